@@ -11,7 +11,7 @@ import type { SeenEvent, WitnessEvent } from './checkers/history.ts'
 import { checkGroup, type GroupEnd } from './checkers/groups.ts'
 import { checkPersonalData, findForgottenKey } from './checkers/personal-data.ts'
 import { LogModel, type ModelEvent } from './checkers/log-model.ts'
-import { passes } from './checkers/matching.ts'
+import { matchesFilter } from './checkers/matching.ts'
 import type { StreamChange } from './checkers/retention-model.ts'
 import { checkRetention } from './checkers/retention.ts'
 import { logReadMs, type Run } from './run.ts'
@@ -19,7 +19,7 @@ import { keyOf } from './workload/group-consumer.ts'
 import { seen } from './workload/sim-event.ts'
 import type { Archive } from './world/archive.ts'
 import { hasLostKeys } from './liveness.ts'
-import { presentForm } from './world/next-build.ts'
+import { toVersion1 } from './world/next-build.ts'
 import type { Serving, SimNode } from './world/sim-node.ts'
 
 const pageEvents = 4096
@@ -49,7 +49,7 @@ async function check(run: Run): Promise<void> {
   const servings = asked.nodes.flatMap(({ serving }) => serving ?? [])
   const [serving] = servings
   if (serving === undefined) throw new Error('no node of the quorum is up')
-  const { applied, pages } = await readAlike(run, servings)
+  const { applied, pages } = await readAtSameSlot(run, servings)
   // Read the group's state before the log. A tick that is still in flight may hide an event, and the group then omits
   // that event. To explain the omission, the log that is read here must include the tick.
   const groupEnd = await readGroupEnd(run, serving)
@@ -64,7 +64,7 @@ async function check(run: Run): Promise<void> {
   const answered = runModel(run, model, log, 1, applied)
   const visible = model.events.filter(({ hiddenAfter }) => hiddenAfter === undefined).map(seen)
   for (const [at, events] of pages.entries()) {
-    const name = servings[at]?.life.name ?? ''
+    const name = servings[at]?.simProcess.name ?? ''
     compare(run, visible, events.map(seen), name)
     for (const violation of checkPersonalData(name, events, model)) onViolation(violation)
   }
@@ -88,17 +88,24 @@ async function check(run: Run): Promise<void> {
   checkDisks(run, log)
 }
 
-function hiddenAs({ stream, hiddenAfter, hiddenIn = 0, isReborn }: ModelEvent, { agreement }: Run, model: LogModel): Partial<WitnessEvent> {
-  if (hiddenAfter === undefined) return isReborn ? { isReborn } : {}
+function hiddenAs(
+  { stream, hiddenAfter, hiddenIn = 0, isFirstAfterDelete }: ModelEvent,
+  { agreement }: Run,
+  model: LogModel,
+): Partial<WitnessEvent> {
+  if (hiddenAfter === undefined) return isFirstAfterDelete ? { isFirstAfterDelete } : {}
   const isTombstoned = model.changesOf(stream).at(-1)?.state === 'tombstoned'
-  return { hiddenAfter, hiddenSince: agreement.appliedAt(hiddenIn) ?? -Infinity, isReborn, isTombstoned }
+  return { hiddenAfter, hiddenSince: agreement.appliedAt(hiddenIn) ?? -Infinity, isFirstAfterDelete, isTombstoned }
 }
 
 /**
  * Reads from each node all events that are visible after the slot `applied`. It waits until all nodes have applied the
  * same slots, and starts over if a later slot may have changed the events during the read.
  */
-async function readAlike({ world, archive }: Run, servings: readonly Serving[]): Promise<{ applied: number; pages: RecordedEvent[][] }> {
+async function readAtSameSlot(
+  { world, archive }: Run,
+  servings: readonly Serving[],
+): Promise<{ applied: number; pages: RecordedEvent[][] }> {
   const applied = (): number | undefined => {
     const [first, ...others] = servings.map(({ log }) => log.status().applied)
     return others.every((other) => other === first) ? first : undefined
@@ -116,7 +123,7 @@ async function readAlike({ world, archive }: Run, servings: readonly Serving[]):
 
 /** The commands of consumer groups do not change events, and their heartbeats keep coming during the checks. */
 function mayChangeEvents({ entry }: LogSlot): boolean {
-  return entry.kind === 'commands' && entry.commands.some((command) => commandKind(presentForm(command)) !== 'group')
+  return entry.kind === 'commands' && entry.commands.some((command) => commandKind(toVersion1(command)) !== 'group')
 }
 
 interface SeenGroupEnd extends Omit<GroupEnd, 'wanted'> {
@@ -139,7 +146,7 @@ async function readGroupEnd({ group }: Run, { events }: Serving): Promise<SeenGr
 function checkConsumers({ group, onViolation }: Run, end: SeenGroupEnd, all: readonly (WitnessEvent & SeenEvent)[]): void {
   const { group: name, definition, history } = group!
   const wanted = all
-    .filter((event) => passes(event, definition.filter ?? {}))
+    .filter((event) => matchesFilter(event, definition.filter ?? {}))
     .map((event) => ({ position: event.position, key: keyOf(definition, event), isHidden: event.hiddenAfter !== undefined }))
   for (const violation of checkGroup(name, history, { ...end, wanted })) onViolation(violation)
   const shown = [...history.deliveries.map(({ event }) => event), ...end.parked]
@@ -244,7 +251,7 @@ function checkDisks({ nodes, archive, onViolation }: Run, log: readonly LogSlot[
     for (const { epoch, decidedThrough } of content.takeOver(node.id, undefined).epochs) {
       const base = chain.of(epoch)?.base ?? 0
       const through = Math.min(base + decidedThrough, chain.endOf(epoch) ?? Infinity)
-      const wrong = firstWrong(node, epoch, base, through, { archive, log })
+      const wrong = firstMismatch(node, epoch, base, through, { archive, log })
       if (wrong === undefined) continue
       onViolation({ kind: 'agreement', message: `slot ${wrong.slot} is decided on the disk of ${node.id}, but ${wrong.what}` })
       break
@@ -252,7 +259,7 @@ function checkDisks({ nodes, archive, onViolation }: Run, log: readonly LogSlot[
   }
 }
 
-function firstWrong(
+function firstMismatch(
   { disk }: SimNode,
   epoch: number,
   base: number,
@@ -261,12 +268,12 @@ function firstWrong(
 ): { readonly slot: number; readonly what: string } | undefined {
   const held = new Map<number, Uint8Array>()
   for (let next = base + 1; next <= through; next++) {
-    if (disk.gaveBack(next)) continue
+    if (disk.wasReclaimed(next)) continue
     for (const { index, entry } of disk.content.slots(epoch, next - base, through - base, Number.MAX_SAFE_INTEGER))
       held.set((next = base + index), entry)
   }
   for (let slot = base + 1; slot <= through; slot++) {
-    const bytes = disk.gaveBack(slot) ? archive.entry(slot) : held.get(slot)
+    const bytes = disk.wasReclaimed(slot) ? archive.entry(slot) : held.get(slot)
     if (bytes === undefined) return { slot, what: 'is missing there' }
     // A slot that is missing from `log` is not an error: it was decided after the log had been read.
     if (Buffer.compare(log[slot - 1]?.bytes ?? bytes, bytes) !== 0) return { slot, what: 'differs from the log' }

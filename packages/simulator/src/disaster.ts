@@ -7,8 +7,8 @@
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { decodeEntry } from '@synod/log'
-import { convergeMsMax, demandServing } from './liveness.ts'
-import { admit, demand } from './operator.ts'
+import { convergeMsMax, requireServing } from './liveness.ts'
+import { admit, requireChange } from './operator.ts'
 import type { Run } from './run.ts'
 import type { SimNode } from './world/sim-node.ts'
 
@@ -33,7 +33,7 @@ export async function loseMajority(run: Run): Promise<void> {
   const [survivors, lost] = [voters.slice(0, count), voters.slice(count)]
   if (count === 0) return
   const load = append(run, voters)
-  const isGood = (isUndecided: boolean) => (): boolean => isAllHeld(run, survivors, lost, isUndecided)
+  const isGood = (isUndecided: boolean) => (): boolean => survivorsHoldAll(run, survivors, lost, isUndecided)
   const isFound = (await world.runUntil(isGood(true), undecidedMsMax)) || (await world.runUntil(isGood(false), anyMsMax))
   load.end()
   if (!isFound) {
@@ -49,16 +49,16 @@ export async function loseMajority(run: Run): Promise<void> {
     node.wipe()
   }
   asked.nodes = survivors
-  await demand(run, dice, { kind: 'force', without })
-  if (violations.length > 0 || !(await demandServing(run, survivors, 'after a forced end'))) return
+  await requireChange(run, dice, { kind: 'force', without })
+  if (violations.length > 0 || !(await requireServing(run, survivors, 'after a forced end'))) return
   await world.runUntil(() => load.isOver, probeMs * 2)
   // One of the lost machines comes back with an empty disk.
-  await demand(run, dice, admit(run, dice, lost[0]!))
+  await requireChange(run, dice, admit(run, dice, lost[0]!))
   if (violations.length > 0) return
   asked.nodes = run.nodes.filter((node) => node.hasVote)
   const growMsMax = convergeMsMax + (lost.length - 1) * silentMs
-  await demandServing(run, asked.nodes, `after ${lost[0]!.id} came back with an empty disk`, growMsMax)
-  for (const reader of [...run.subscribers, ...run.consumers]) reader.hurry()
+  await requireServing(run, asked.nodes, `after ${lost[0]!.id} came back with an empty disk`, growMsMax)
+  for (const reader of [...run.subscribers, ...run.consumers]) reader.speedUp()
 }
 
 /** Makes each client append at randomly chosen nodes until `end()` is called. */
@@ -76,7 +76,7 @@ function append({ clients, dice }: Run, nodes: readonly SimNode[]): { readonly i
  * True if the survivors, taken together, have accepted every entry that any node has applied. With `isUndecided`, the
  * survivors must also be behind: a node in `lost` has applied an entry that no survivor has applied yet.
  */
-function isAllHeld(run: Run, survivors: readonly SimNode[], lost: readonly SimNode[], isUndecided: boolean): boolean {
+function survivorsHoldAll(run: Run, survivors: readonly SimNode[], lost: readonly SimNode[], isUndecided: boolean): boolean {
   const { agreement, latest } = run
   const epoch = latest.configuration.epoch
   const known = [...survivors, ...lost].map(({ serving }) => serving?.log.status())

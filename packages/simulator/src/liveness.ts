@@ -34,25 +34,25 @@ export async function heal(run: Run): Promise<number | undefined> {
   trace.add(world.now, 'world', 'heal', quorum.map(({ id }) => id).join(' '))
   for (const node of nodes) if (!quorum.includes(node)) node.pause()
   run.asked.nodes = quorum
-  mend(run, quorum)
+  healNodes(run, quorum)
   for (const client of clientsOf(run)) client.end()
-  for (const reader of [...run.subscribers, ...run.consumers]) reader.hurry()
+  for (const reader of [...run.subscribers, ...run.consumers]) reader.speedUp()
   const healedAt = world.now
-  if (!(await demandServing(run, quorum, 'after the quorum was healed'))) return undefined
+  if (!(await requireServing(run, quorum, 'after the quorum was healed'))) return undefined
   const convergedMs = world.now - healedAt
-  return (await demandReturn(run, quorum, returning)) ? convergedMs : undefined
+  return (await requireVotesRegained(run, quorum, returning)) ? convergedMs : undefined
 }
 
 /**
  * Waits until the nodes whose disks were set back have caught up with the log and regained their votes. They must do
  * this without help.
  */
-async function demandReturn(run: Run, quorum: readonly SimNode[], returning: readonly SimNode[]): Promise<boolean> {
+async function requireVotesRegained(run: Run, quorum: readonly SimNode[], returning: readonly SimNode[]): Promise<boolean> {
   if (returning.length === 0) return true
   run.asked.nodes = [...quorum, ...returning]
-  mend(run, run.asked.nodes)
+  healNodes(run, run.asked.nodes)
   run.tally.add('votes given back', returning.length)
-  return demandServing(run, run.asked.nodes, `after ${returning.map(({ id }) => id).join(' and ')} began with an older disk`, returnMsMax)
+  return requireServing(run, run.asked.nodes, `after ${returning.map(({ id }) => id).join(' and ')} began with an older disk`, returnMsMax)
 }
 
 /**
@@ -60,12 +60,12 @@ async function demandReturn(run: Run, quorum: readonly SimNode[], returning: rea
  * slow. No violation is reported if the cluster cannot continue because too many disks, or the keys for personal data,
  * are lost.
  */
-export async function demandServing(run: Run, nodes: readonly SimNode[], when: string, msMax = convergeMsMax): Promise<boolean> {
+export async function requireServing(run: Run, nodes: readonly SimNode[], when: string, msMax = convergeMsMax): Promise<boolean> {
   const { world, clients, tally, violations, onViolation } = run
   const serve = async (node: SimNode, at: number): Promise<boolean> => {
     const client = clients[at % clients.length]
     if (client === undefined) return false
-    return (await client.probe(node, msMax)) && (await client.look(node, msMax))
+    return (await client.probe(node, msMax)) && (await client.probeRead(node, msMax))
   }
   const done: SimNode[] = []
   nodes.forEach((node, at) => void serve(node, at).then((served) => served && done.push(node)))
@@ -178,13 +178,13 @@ function watchGroup({ world, group: watchedGroup }: Run, quorum: readonly SimNod
 }
 
 /** Repairs all faults of these nodes and of the links between them, and starts the nodes. */
-export function mend(run: Run, quorum: readonly SimNode[]): void {
+export function healNodes(run: Run, quorum: readonly SimNode[]): void {
   run.streams.heal()
   for (const node of quorum) {
     node.disk.heal()
     node.readDisk.heal()
     for (const other of quorum) if (other !== node) run.network.calm(node.id, other.id)
-    node.life?.spare()
+    node.simProcess?.cancelDeath()
     node.resume()
     node.isKeptUp = true
     node.start()

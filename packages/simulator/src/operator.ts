@@ -5,7 +5,7 @@
  */
 import type { Change } from '@synod/log'
 import { cores } from './cores/index.ts'
-import { demandServing, isMember, mend } from './liveness.ts'
+import { requireServing, isMember, healNodes } from './liveness.ts'
 import { logReadMs, type Run } from './run.ts'
 import type { Dice } from './world/dice.ts'
 import { changeText } from './world/reconfigurer.ts'
@@ -21,15 +21,15 @@ export async function operate(run: Run): Promise<void> {
   const dice = run.dice.named('operator')
   for (let left = plan.changesAfter; left > 0 && violations.length === 0; left--) {
     const change = drawChange(run, dice)
-    await demand(run, dice, change)
+    await requireChange(run, dice, change)
     if (violations.length > 0) return
     asked.nodes = run.nodes.filter((node) => node.hasVote)
     // Start all voters. A node may have become a voter during the safety phase, and may still be stopped.
-    mend(run, asked.nodes)
-    await demandServing(run, asked.nodes, `after ${changeText(change)}`)
+    healNodes(run, asked.nodes)
+    await requireServing(run, asked.nodes, `after ${changeText(change)}`)
   }
   // Make the readers reconnect, because some of them may be connected to a node that was removed.
-  for (const reader of [...run.subscribers, ...run.consumers]) reader.hurry()
+  for (const reader of [...run.subscribers, ...run.consumers]) reader.speedUp()
 }
 
 /**
@@ -55,14 +55,14 @@ function drawChange(run: Run, dice: Dice): Change {
 
 /** Starts the node with its current disk, and returns a change that gives the node a vote. */
 export function admit(run: Run, dice: Dice, node: SimNode): Change {
-  mend(run, [...new Set([...run.asked.nodes, node])])
+  healNodes(run, [...new Set([...run.asked.nodes, node])])
   return isMember(run, node.id) && dice.chance(0.7) ? { kind: 'replace', node: node.id } : run.reconfigurer.addition(node.id)
 }
 
 /**
  * Asks randomly chosen nodes to make the change, until one of them succeeds. If that takes too long, it is a violation.
  */
-export async function demand(run: Run, dice: Dice, change: Change): Promise<void> {
+export async function requireChange(run: Run, dice: Dice, change: Change): Promise<void> {
   const { world, asked, reconfigurer, tally, onViolation } = run
   const msMax = changeMsMax + copyMs(run, change)
   const until = world.now + msMax

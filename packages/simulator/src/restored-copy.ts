@@ -4,7 +4,7 @@
  * the other members have to tell the node. The node must start a new incarnation of its storage and get its vote back
  * without help.
  */
-import { demandServing, returnMsMax } from './liveness.ts'
+import { requireServing, returnMsMax } from './liveness.ts'
 import type { Run } from './run.ts'
 
 export async function restoreCopy(run: Run): Promise<void> {
@@ -18,12 +18,12 @@ export async function restoreCopy(run: Run): Promise<void> {
   // Restart the node after making the copy. The other members will know about this restart, but the copy has no record
   // of it. That difference later shows the node that its disk is an old copy.
   node.crash('started again')
-  if (!(await demandServing(run, voters, 'after a crash'))) return
+  if (!(await requireServing(run, voters, 'after a crash'))) return
   node.isKeptUp = false
   node.crash('restored')
   // While the node is down, the other nodes decide the entries that it voted for before the crash.
   asked.nodes = others
-  if (!(await demandServing(run, others, `without ${node.id}`))) return
+  if (!(await requireServing(run, others, `without ${node.id}`))) return
   trace.add(world.now, 'world', 'restore', node.id)
   tally.add('copies restored')
   node.setBack(disk)
@@ -40,6 +40,6 @@ export async function restoreCopy(run: Run): Promise<void> {
     })
   if (violations.length > 0) return
   asked.nodes = voters
-  await demandServing(run, voters, `after ${node.id} was restored`)
-  for (const reader of [...run.subscribers, ...run.consumers]) reader.hurry()
+  await requireServing(run, voters, `after ${node.id} was restored`)
+  for (const reader of [...run.subscribers, ...run.consumers]) reader.speedUp()
 }

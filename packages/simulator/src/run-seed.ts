@@ -36,9 +36,9 @@ import { Network } from './world/network.ts'
 import { Reconfigurer } from './world/reconfigurer.ts'
 import { drawPlan, type SeedPlan } from './world/seed-plan.ts'
 import { SimNode } from './world/sim-node.ts'
-import { beginStrangeCluster } from './world/strange-cluster.ts'
+import { startForeignCluster } from './world/foreign-cluster.ts'
 import { Streams } from './world/streams.ts'
-import type { Surroundings } from './world/surroundings.ts'
+import type { NodeEnvironment } from './world/node-environment.ts'
 import { Tally } from './world/tally.ts'
 import { Trace, type TraceLine } from './world/trace.ts'
 import { World } from './world/world.ts'
@@ -116,7 +116,7 @@ export async function runSeed(options: SeedOptions): Promise<SeedResult> {
   } catch (error) {
     run.onViolation({ kind: 'node', message: `${String(error)}\n${error instanceof Error ? error.stack : ''}` })
   } finally {
-    for (const node of [...run.nodes, ...run.strangers]) node.life?.die()
+    for (const node of [...run.nodes, ...run.foreignNodes]) node.simProcess?.die()
     await world.end()
     process.off('unhandledRejection', onRejection)
   }
@@ -174,7 +174,7 @@ function begin(options: SeedOptions): Run {
     if (violations.length < violationsMax) violations.push(violation)
   }
   const recorder = options.recorder ?? new TraceRecorder()
-  const around: Surroundings = {
+  const environment: NodeEnvironment = {
     world,
     plan,
     network,
@@ -190,25 +190,25 @@ function begin(options: SeedOptions): Run {
     onOpened: (node) => readEarly(node),
     onDown: (node) => injector.onDown(node),
   }
-  const nodes = members.map((id) => new SimNode(id, members, around, dice.named(id)))
-  const strangers = plan.hasStrangers ? beginStrangeCluster(around, dice.named('strangers')) : []
+  const nodes = members.map((id) => new SimNode(id, members, environment, dice.named(id)))
+  const foreignNodes = plan.hasForeignCluster ? startForeignCluster(environment, dice.named('strangers')) : []
   for (const node of nodes) node.writeGenesis(genesisOf(node.id, configuration))
-  world.onCrash = (life, error) => {
-    const node = [...nodes, ...strangers].find((candidate) => candidate.life === life)
-    if (life === undefined || node === undefined) throw error
-    node.onCrash(life, error)
+  world.onCrash = (simProcess, error) => {
+    const node = [...nodes, ...foreignNodes].find((candidate) => candidate.simProcess === simProcess)
+    if (simProcess === undefined || node === undefined) throw error
+    node.onCrash(simProcess, error)
   }
   const injector = new FaultInjector({ world, dice: dice.named('faults'), plan, nodes, network, tally, trace })
-  const reconfigurer = new Reconfigurer({ ...around, dice: dice.named('changing'), nodes })
+  const reconfigurer = new Reconfigurer({ ...environment, dice: dice.named('changing'), nodes })
   const history: HistoryOperation[] = []
   const boundaries: BoundaryHistory = { appends: [], queries: [], refusals: [] }
   const asked = { nodes }
   const retention: RetentionHistory = { changes: [], operations: [], refusals: [] }
   const histories = { history, boundaries, retention }
-  const who = population(around, dice, histories, () => asked.nodes)
-  const readEarly = earlyReader(around, dice.named('early reader'), history)
-  const quorums = quorumsOf(configuration, around)
-  return { ...around, quorums, dice, nodes, injector, reconfigurer, ...histories, violations, asked, strangers, ...who }
+  const who = createWorkload(environment, dice, histories, () => asked.nodes)
+  const readEarly = earlyReader(environment, dice.named('early reader'), history)
+  const quorums = quorumsOf(configuration, environment)
+  return { ...environment, quorums, dice, nodes, injector, reconfigurer, ...histories, violations, asked, foreignNodes, ...who }
 }
 
 function planOf({ mode, isShort = false }: SeedOptions, dice: Dice): SeedPlan {
@@ -216,15 +216,15 @@ function planOf({ mode, isShort = false }: SeedOptions, dice: Dice): SeedPlan {
   return isShort ? { ...drawn, safetyMs: drawn.safetyMs / 4 } : drawn
 }
 
-function population(
-  around: Surroundings,
+function createWorkload(
+  environment: NodeEnvironment,
   dice: Dice,
   { history, boundaries, retention }: Pick<Run, 'history' | 'boundaries' | 'retention'>,
   nodes: () => readonly SimNode[],
 ): Pick<Run, 'clients' | 'boundaryClients' | 'retentionClients' | 'subjectClients' | 'subscribers' | 'consumers' | 'group'> {
-  const { world, plan, trace, tally, onViolation } = around
+  const { world, plan, trace, tally, onViolation } = environment
   const { workload } = plan
-  const reading = { ...workload, appendShare: 0, localShare: 0.1, thinkMsMean: workload.readerThinkMsMean, staysRate: 0.95 }
+  const reading = { ...workload, appendShare: 0, localShare: 0.1, thinkMsMean: workload.readerThinkMsMean, sameNodeRate: 0.95 }
   const clients = Array.from({ length: workload.clients + workload.readers }, (_, at) => {
     const name = `c${at + 1}`
     const plan = at < workload.clients ? workload : reading
@@ -270,7 +270,7 @@ function population(
  * the disk's random generator. That would change the runs that regression tests and planted faults rely on.
  */
 function earlyReader(
-  { world, plan, trace, tally, onViolation }: Surroundings,
+  { world, plan, trace, tally, onViolation }: NodeEnvironment,
   dice: Dice,
   history: HistoryOperation[],
 ): (node: SimNode) => void {
@@ -279,7 +279,7 @@ function earlyReader(
   // The client starts no operations of its own.
   client.end()
   return (node) => {
-    if (node.hasLostVote && plan.disk.readMsMean === 0 && plan.readDisk.readMsMean === 0) client.glance(node)
+    if (node.hasLostVote && plan.disk.readMsMean === 0 && plan.readDisk.readMsMean === 0) client.readLocally(node)
   }
 }
 

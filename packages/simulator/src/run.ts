@@ -3,7 +3,7 @@ import type { HistoryOperation } from './checkers/history.ts'
 import type { Violation } from './checkers/violation.ts'
 import type { BoundaryClient, BoundaryHistory } from './workload/boundary-client.ts'
 import type { Client } from './workload/client.ts'
-import type { GroupConsumer, GroupWatched } from './workload/group-consumer.ts'
+import type { GroupConsumer, WatchedGroup } from './workload/group-consumer.ts'
 import type { RetentionClient, RetentionHistory } from './workload/retention-client.ts'
 import type { SubjectClient } from './workload/subject-client.ts'
 import type { Subscriber } from './workload/subscriber.ts'
@@ -11,20 +11,20 @@ import type { Dice } from './world/dice.ts'
 import type { FaultInjector } from './world/fault-injector.ts'
 import type { Reconfigurer } from './world/reconfigurer.ts'
 import type { SimNode } from './world/sim-node.ts'
-import type { Surroundings } from './world/surroundings.ts'
+import type { NodeEnvironment } from './world/node-environment.ts'
 
 /** The state of a run. */
-export interface Run extends Surroundings {
+export interface Run extends NodeEnvironment {
   readonly dice: Dice
   readonly quorums: Quorums
   readonly nodes: readonly SimNode[]
   /** The nodes of another cluster on the same network. Empty in most seeds. */
-  readonly strangers: readonly SimNode[]
+  readonly foreignNodes: readonly SimNode[]
   readonly clients: readonly Client[]
   readonly subscribers: readonly Subscriber[]
   readonly consumers: readonly GroupConsumer[]
   /** The consumer group. Undefined if the seed has none. */
-  readonly group?: GroupWatched
+  readonly group?: WatchedGroup
   readonly boundaryClients: readonly BoundaryClient[]
   readonly retentionClients: readonly RetentionClient[]
   readonly subjectClients: readonly SubjectClient[]

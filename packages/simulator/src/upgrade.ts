@@ -3,7 +3,7 @@
  * upgrade, one node after another. The cluster must then begin to use the next version's commands
  * (`world/next-build.ts`) on its own.
  */
-import { demandServing } from './liveness.ts'
+import { requireServing } from './liveness.ts'
 import type { Run } from './run.ts'
 import { nextCommandVersion } from './world/next-build.ts'
 
@@ -17,7 +17,7 @@ export async function finishUpgrade(run: Run): Promise<void> {
   for (const node of asked.nodes) {
     if (!node.upgrade()) continue
     node.crash('upgraded')
-    if (!(await demandServing(run, asked.nodes, `after ${node.id} was upgraded`))) return
+    if (!(await requireServing(run, asked.nodes, `after ${node.id} was upgraded`))) return
   }
   // Skip the check below if a voter is paused. A paused voter does not answer, and the cluster has to wait for it
   // before it can use the new commands.

@@ -17,7 +17,7 @@ const small: Bounds = {
   values: 2,
   slots: 1,
   crashes: 0,
-  isApart: false,
+  splitsSyncAndSend: false,
   hasSmallQuorum: false,
   statesMax: 2_000_000,
 }
@@ -61,7 +61,7 @@ describe('single-decree Paxos', () => {
   })
 
   it('holds if writing and sending are separate steps with a possible crash in between', async () => {
-    const result = await explore({ ...small, ballots: 1, isApart: true, crashes: 1 })
+    const result = await explore({ ...small, ballots: 1, splitsSyncAndSend: true, crashes: 1 })
     expect(result.violation).toBeUndefined()
     expect(result.isCut).toBe(false)
     expect(result.states).toBeGreaterThan(500)
@@ -128,7 +128,7 @@ describe('Multi-Paxos', () => {
 describe('a digest only lacks what does not matter', () => {
   const bounds: readonly (readonly [string, Bounds])[] = [
     ['a second round', { ...small, proposers: 1, rounds: 2 }],
-    ['a crash between write and send', { ...small, proposers: 1, ballots: 1, isApart: true, crashes: 1 }],
+    ['a crash between write and send', { ...small, proposers: 1, ballots: 1, splitsSyncAndSend: true, crashes: 1 }],
     ['a leader change', multi],
     [
       'the first states of a leader that crashes and leads again',
@@ -166,7 +166,7 @@ describe('a digest only lacks what does not matter', () => {
       const definition = paxos(options)
       return { ...definition, open: (opened) => wrap(definition.open(opened), { now: 0 }) }
     }
-  const tiny: Bounds = { ...small, ballots: 1, isApart: true }
+  const tiny: Bounds = { ...small, ballots: 1, splitsSyncAndSend: true }
 
   it('a time in a field with another name is noticed', async () => {
     const definition = told((core, now) => `${core.digest()} lastTick:${now}`)
@@ -184,7 +184,9 @@ describe('a planted fault is found', () => {
     const definition = changedPaxos((effects) =>
       effects.map((effect) => (effect.kind === 'send' && effect.message.kind === 'promise' ? { ...effect, reveals: 'nothing' } : effect)),
     )
-    expect((await explore({ ...small, isApart: true }, { definition })).violation?.what).toMatch(/promise .* leaves before it is on disk/)
+    expect((await explore({ ...small, splitsSyncAndSend: true }, { definition })).violation?.what).toMatch(
+      /promise .* leaves before it is on disk/,
+    )
   })
 
   it('a vote that is not persisted', async () => {
@@ -220,7 +222,7 @@ describe('any core', () => {
     ['Paxos, 2 rounds of each node', { ...small, proposers: 2, rounds: 2 }, ['slot 1 = v1', 'slot 1 = v2']],
     [
       'Paxos, a crash between write and send',
-      { ...small, proposers: 2, ballots: 1, crashes: 1, isApart: true },
+      { ...small, proposers: 2, ballots: 1, crashes: 1, splitsSyncAndSend: true },
       ['slot 1 = v1', 'slot 1 = v2'],
     ],
     ['Fast Paxos, a collision of 4 nodes and a classic round', fast, ['slot 1 = v1', 'slot 1 = v2']],

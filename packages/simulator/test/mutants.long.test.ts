@@ -2,7 +2,7 @@
  * Tests that some of the planted faults are detected, and that an undetected fault is reported.
  */
 import { availableParallelism } from 'node:os'
-import { faultsNotYet, isSound, resultText, runMutants, type Tried } from '@synod/simulator/mutants'
+import { pendingFaults, isSound, resultText, runMutants, type KillerResult } from '@synod/simulator/mutants'
 import { describe, expect, test } from 'vitest'
 
 /**
@@ -33,7 +33,7 @@ const quickest = [
 describe('the harness', () => {
   test('notices the quickest faults and the canary with each of their killers, and reports nothing in the unchanged product', async () => {
     const result = await runMutants({ names: quickest, lanes: Math.min(2, availableParallelism()) })
-    console.log(resultText(result, faultsNotYet))
+    console.log(resultText(result, pendingFaults))
     const missed = [
       ...result.tried.filter(({ trial }) => trial?.isKilled !== true),
       ...result.unchanged.filter(({ trial }) => trial?.isKilled !== false),
@@ -47,12 +47,17 @@ describe('the harness', () => {
     ['a title: Test timed out in 60000ms.', true],
     ['lost: c1.1', false],
   ])('says whether %j is only a time-out', (what, isLate) => {
-    const tried: Tried = { fault: 'some-fault', killer: 'some', seconds: 1, trial: { isKilled: true, count: 1, unit: 'tests', what } }
+    const tried: KillerResult = {
+      fault: 'some-fault',
+      killer: 'some',
+      seconds: 1,
+      trial: { isKilled: true, count: 1, unit: 'tests', what },
+    }
     expect(resultText({ tried: [tried], unchanged: [], seconds: 1 }, []).includes('ONLY BY A TIME-OUT  some-fault')).toBe(isLate)
   })
 
   test('reports a fault that survives, one that cannot be tried, and a violation in the unchanged product', () => {
-    const tried = (isKilled: boolean): Tried => ({
+    const tried = (isKilled: boolean): KillerResult => ({
       fault: 'some-fault',
       killer: 'simulator, basic',
       seconds: 1,

@@ -5,7 +5,7 @@ import { SeedThread } from '../src/command/seed-thread.ts'
 
 test('a seed that never ends is a violation, and the thread continues with the next one', async () => {
   const thread = new SeedThread(['seed-without-end'], 4_000)
-  const task = { mode: 'basic', isTwice: false, isShort: true } as const
+  const task = { mode: 'basic', runsTwice: false, isShort: true } as const
   try {
     expect(await thread.run({ ...task, seed: 2 })).toMatchObject({ seed: 2, violations: [{ kind: 'endless' }] })
     expect(await thread.run({ ...task, seed: 1 })).toMatchObject({ seed: 1, violations: [] })
@@ -21,7 +21,7 @@ test('the processor time of earlier seeds does not count, even if a busy machine
     .mockImplementation((since) => sleep(50, { user: earlier - (since?.user ?? 0), system: 0 }))
   const thread = new SeedThread([], 120)
   try {
-    expect(await thread.run({ mode: 'basic', isTwice: false, isShort: true, seed: 1 })).toMatchObject({ violations: [] })
+    expect(await thread.run({ mode: 'basic', runsTwice: false, isShort: true, seed: 1 })).toMatchObject({ violations: [] })
   } finally {
     await thread.close()
   }

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
-import { canaries, changedText, faults, faultsNotYet, plantable, switchesIn, SwitchError, toChange } from '@synod/simulator/mutants'
+import { canaries, changedText, faults, pendingFaults, plantable, switchesIn, SwitchError, toChange } from '@synod/simulator/mutants'
 import { describe, expect, test } from 'vitest'
 import { typeErrorsOf } from './replacement-types.ts'
 
@@ -19,7 +19,7 @@ describe('the list of planted faults', () => {
 
   test('has not shrunk, has no name twice, and has changes and killers for each fault', () => {
     expect(faults.length).toBeGreaterThanOrEqual(150)
-    const names = [...plantable, ...faultsNotYet].map(({ name }) => name)
+    const names = [...plantable, ...pendingFaults].map(({ name }) => name)
     expect(new Set(names).size).toBe(names.length)
     expect([...faults, ...canaries].filter((fault) => fault.changes.length === 0 || fault.killers.length === 0)).toEqual([])
   })
@@ -48,7 +48,7 @@ describe('the list of planted faults', () => {
   test('is the same as the list in docs/planted-faults.md', () => {
     const page = textOf(join(root, 'docs/planted-faults.md'))
     const named = [...page.matchAll(/^\| `([a-z0-9-]+)` \|/gm)].map(([, name]) => name!)
-    expect(named.toSorted()).toEqual([...faults, ...faultsNotYet].map(({ name }) => name).toSorted())
+    expect(named.toSorted()).toEqual([...faults, ...pendingFaults].map(({ name }) => name).toSorted())
   })
 })
 

@@ -10,7 +10,7 @@ import { randomInt, randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import type { EventFilter } from '@synod/event-record'
-import { checkSubscription, Witness, type SeenEvent, type SubscriptionSeen } from '@synod/simulator/checkers'
+import { checkSubscription, Witness, type SeenEvent, type SeenMessage } from '@synod/simulator/checkers'
 import { startCluster, type LocalCluster } from '../fixtures/local-cluster.ts'
 import { readEverywhere, subscription, type Message } from './client.ts'
 
@@ -35,7 +35,7 @@ interface Connection {
   readonly filter: EventFilter
   readonly from: number
   readonly afterPosition?: number
-  readonly messages: SubscriptionSeen[]
+  readonly messages: SeenMessage[]
 }
 
 test(`${target} events are delivered without gaps`, { timeout: 120_000 + target * 3 }, async () => {
@@ -123,7 +123,7 @@ async function followOn(
   for (let n = 0; !state.isOver; n++) {
     const afterPosition = resume
     const from = afterPosition === undefined ? 1 + randomInt(state.head + 1) : 1
-    const messages: SubscriptionSeen[] = []
+    const messages: SeenMessage[] = []
     connections.push({
       subscriber: `${at}.${n} ${query}`,
       filter,
@@ -156,10 +156,10 @@ async function open(
   url: string,
   query: string,
   lastEventId: number | undefined,
-  enough: (messages: readonly SubscriptionSeen[]) => boolean | Promise<boolean>,
-): Promise<SubscriptionSeen[]> {
+  enough: (messages: readonly SeenMessage[]) => boolean | Promise<boolean>,
+): Promise<SeenMessage[]> {
   const headers: Record<string, string> = lastEventId === undefined ? {} : { 'last-event-id': String(lastEventId) }
-  const messages: SubscriptionSeen[] = []
+  const messages: SeenMessage[] = []
   for await (const arrived of subscription(`${url}/events/subscription?${query}`, headers)) {
     messages.push(...arrived.map(toSeen))
     if (await enough(messages)) return messages
@@ -167,7 +167,7 @@ async function open(
   throw new Error(`${url} ended after ${messages.length} messages`)
 }
 
-function toSeen({ id: position, event: kind, data }: Message): SubscriptionSeen {
+function toSeen({ id: position, event: kind, data }: Message): SeenMessage {
   if (kind === 'event') return { kind, event: seenOf(data) }
   if (kind === 'caughtUp' || kind === 'checkpoint') return { kind, position }
   const { lag } = data as unknown as { lag: number }

@@ -12,7 +12,7 @@ import {
   revealedByStream,
   type AppendOperation,
   type HistoryOperation,
-  type PageAsked,
+  type PageArguments,
   type SeenEvent,
 } from '@synod/simulator/checkers'
 import { expect, test } from 'vitest'
@@ -89,7 +89,7 @@ class History {
 
   async #read(client: string): Promise<void> {
     const stream = pick([undefined, ...streams])
-    const asked: PageAsked = { consistency: pick(['linearizable', 'linearizable', 'local']), direction: 'backward', limit: 20 }
+    const asked: PageArguments = { consistency: pick(['linearizable', 'linearizable', 'local']), direction: 'backward', limit: 20 }
     const call = performance.now()
     const { answer, session } = await this.#ask(
       `/${stream === undefined ? 'events' : `streams/${stream}`}?consistency=${asked.consistency}&direction=backward&limit=20`,

@@ -3,7 +3,7 @@
  * age, measured in true time (the simulator's clock, which nodes cannot read). A wrong wall clock must not affect the
  * age. Only the drift of the monotonic clocks may make an event look older than it is.
  */
-import type { Keepable } from './retention-model.ts'
+import type { StreamEvent } from './retention-model.ts'
 import type { Violation } from './violation.ts'
 
 /** The tolerance for rounding errors, because clocks report whole milliseconds. */
@@ -19,7 +19,7 @@ export interface AgeOptions {
   readonly driftMax: number
 }
 
-export function checkAges(events: readonly Keepable[], { appliedAtMs, driftMax }: AgeOptions): Violation[] {
+export function checkAges(events: readonly StreamEvent[], { appliedAtMs, driftMax }: AgeOptions): Violation[] {
   return events.flatMap(({ position, hiddenAtAgeMs, appendedIn = 0, hiddenIn = 0 }) => {
     const [from, to] = [appliedAtMs(appendedIn), appliedAtMs(hiddenIn)]
     if (hiddenAtAgeMs === undefined || from === undefined || to === undefined) return []

@@ -6,7 +6,7 @@
  */
 import type { AppendRequest } from '@synod/events'
 import { isAsExpected, type AppendOperation, type WitnessEvents } from './history.ts'
-import { fitsItem } from './matching.ts'
+import { matchesItem } from './matching.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
 
@@ -75,7 +75,7 @@ function reasonToRefuse({ checks = [], condition, visible = [] }: BoundaryAppend
   if (after > head) return `its condition begins after position ${after}, and the log ended at ${head}`
   const match = events
     .slice(after, head)
-    .findIndex((event) => (event.hiddenAfter ?? Infinity) > head && failIfEventsMatch.items.some((item) => fitsItem(event, item)))
+    .findIndex((event) => (event.hiddenAfter ?? Infinity) > head && failIfEventsMatch.items.some((item) => matchesItem(event, item)))
   return match < 0 ? undefined : `position ${after + match + 1} matches its condition`
 }
 

@@ -1,7 +1,7 @@
 /** Runs all checks of a history. The final log (the witness) shows what really happened. */
-import { revealAmongHidden } from './among-hidden.ts'
+import { withRevealedEnds } from './revealed-ends.ts'
 import { checkBoundaryAppends, singleAppends, type BoundaryAppend } from './boundary-appends.ts'
-import { checkComebacks } from './comebacks.ts'
+import { checkStaysHidden } from './stays-hidden.ts'
 import { checkExactlyOnce, checkSeen } from './exactly-once.ts'
 import type { HistoryOperation, WitnessEvents } from './history.ts'
 import { checkLinearizability } from './linearizability.ts'
@@ -26,7 +26,7 @@ export interface ClientHistory {
 export function checkHistory(history: ClientHistory, events: WitnessEvents): Violation[] {
   const { boundary = [], queries = [], refusals = [], subscriptions } = history
   const witness = new Witness(events)
-  const revealed = revealAmongHidden(history.operations, witness)
+  const revealed = withRevealedEnds(history.operations, witness)
   const operations = [...revealed.operations, ...boundary.flatMap(singleAppends)]
   const acknowledged = operations.flatMap((operation) =>
     operation.kind === 'append' && operation.outcome.kind === 'appended'
@@ -36,7 +36,7 @@ export function checkHistory(history: ClientHistory, events: WitnessEvents): Vio
   return [
     ...checkBoundaryAppends(boundary, witness),
     ...revealed.violations,
-    ...checkComebacks(operations, witness),
+    ...checkStaysHidden(operations, witness),
     ...checkQueries(queries, acknowledged, witness),
     ...checkExactlyOnce(operations, witness),
     ...checkVerdicts(operations, witness),

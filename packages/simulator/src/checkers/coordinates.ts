@@ -30,7 +30,7 @@ export function intervalOf(read: AllRead | StreamRead, witness: Witness): Interv
  * returned were still visible.
  */
 function beforeHidden({ events }: AllRead | StreamRead, witness: Witness): number {
-  if (events === undefined || !witness.hidesSome) return Infinity
+  if (events === undefined || !witness.hasHiddenEvents) return Infinity
   let after = Infinity
   for (const { position } of events) after = Math.min(after, witness.events[position - 1]?.hiddenAfter ?? Infinity)
   return untilPosition(after + 1, witness)

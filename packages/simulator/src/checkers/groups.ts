@@ -52,17 +52,17 @@ export interface GroupEnd {
 
 export function checkGroup(group: string, history: GroupHistory, end: GroupEnd): Violation[] {
   const violations: Violation[] = []
-  const accuse = (message: string): void => void violations.push({ kind: 'group', message: `group ${group}: ${message}` })
+  const addViolation = (message: string): void => void violations.push({ kind: 'group', message: `group ${group}: ${message}` })
   const keys = new Map(end.wanted.map(({ position, key }) => [position, key]))
   const delivered = new Set(history.deliveries.map(({ event }) => event.position))
   const parked = new Set(end.parked.map(({ position }) => position))
-  for (const position of delivered) if (!keys.has(position)) accuse(`position ${position} was delivered, but is not for the group`)
+  for (const position of delivered) if (!keys.has(position)) addViolation(`position ${position} was delivered, but is not for the group`)
   const skips = history.rejections.filter(({ rejection }) => rejection === 'skip')
   const handled = new Set([...history.acknowledgements, ...skips].map(({ position }) => position))
   for (const { position, key, isHidden = false } of end.wanted)
     if (!isHidden && position <= end.settled && !handled.has(position) && !parked.has(position))
-      accuse(`position ${position} of ${key} is settled, but no consumer has acknowledged or skipped it`)
-  checkOrder(history.deliveries, keys, accuse)
+      addViolation(`position ${position} of ${key} is settled, but no consumer has acknowledged or skipped it`)
+  checkOrder(history.deliveries, keys, addViolation)
   const settledAt = new Map<number, { readonly at: number; readonly generation: number }>()
   for (const { position, at, generation } of history.settled) if (!settledAt.has(position)) settledAt.set(position, { at, generation })
   const acknowledged = new Set(history.acknowledgements.map(({ position }) => position))
@@ -72,7 +72,8 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
     // Skip deliveries from an old generation. A node that was cut off still makes such deliveries, but its consumers'
     // acknowledgements have no effect.
     if (before !== undefined && generation < before.generation) continue
-    if (before !== undefined && before.at < at) accuse(`position ${event.position} was settled, but was delivered again to ${consumer}`)
+    if (before !== undefined && before.at < at)
+      addViolation(`position ${event.position} was settled, but was delivered again to ${consumer}`)
   }
   // Find the first parked event of each key. A hidden event counts too if a handler started on it. That event may have
   // been parked before it was hidden. Hiding removes it from the list of parked events, but the later events with its
@@ -82,21 +83,25 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
     if (parked.has(position) || (isHidden && history.begun.has(position))) firstParked.set(key, position)
   for (const { position, reason } of end.parked) {
     if (reason !== 'follows' && !history.begun.has(position))
-      accuse(`position ${position} was parked (${reason}), but no handler had received it`)
+      addViolation(`position ${position} was parked (${reason}), but no handler had received it`)
     if (reason === 'follows' && firstParked.get(keys.get(position)) === position)
-      accuse(`position ${position} was parked as a follower, but no earlier event with its key is parked`)
+      addViolation(`position ${position} was parked as a follower, but no earlier event with its key is parked`)
   }
   const [before, after] = end.parkedCounts
   if (parked.size > before || parked.size < after)
-    accuse(`it lists ${parked.size} parked events, but counted ${before} before and ${after} after`)
+    addViolation(`it lists ${parked.size} parked events, but counted ${before} before and ${after} after`)
   for (const position of parked)
     if (settledAt.has(position) && acknowledged.has(position) && !rejected.has(position) && !history.unanswered.has(position))
-      accuse(`position ${position} was acknowledged, but is parked`)
+      addViolation(`position ${position} was acknowledged, but is parked`)
   return violations
 }
 
 /** Checks that events with the same key are first delivered in ascending order within a generation. */
-function checkOrder(deliveries: readonly GroupDelivery[], keys: ReadonlyMap<number, string>, accuse: (message: string) => void): void {
+function checkOrder(
+  deliveries: readonly GroupDelivery[],
+  keys: ReadonlyMap<number, string>,
+  addViolation: (message: string) => void,
+): void {
   const last = new Map<string, number>()
   const seen = new Set<string>()
   for (const { event, generation } of deliveries) {
@@ -105,7 +110,7 @@ function checkOrder(deliveries: readonly GroupDelivery[], keys: ReadonlyMap<numb
     if (seen.has(`${generation} ${position}`)) continue
     seen.add(`${generation} ${position}`)
     const before = last.get(key) ?? 0
-    if (position < before) accuse(`position ${position} came after ${before} in generation ${key}`)
+    if (position < before) addViolation(`position ${position} came after ${before} in generation ${key}`)
     last.set(key, position)
   }
 }

@@ -30,7 +30,7 @@ export interface SeenEvent {
  * The arguments of a read. `from` is inclusive. If it is absent, a forward read starts at the beginning, and a backward
  * read at the end.
  */
-export interface PageAsked {
+export interface PageArguments {
   readonly consistency: Consistency
   readonly direction: Direction
   readonly from?: number
@@ -83,9 +83,9 @@ export interface AllRead extends Operation {
   readonly events?: readonly SeenEvent[]
   /**
    * The arguments of the read. Present if events may be hidden. In that case, `head` is computed from the returned page
-   * and from the events that are hidden at the end of the run (`among-hidden.ts`).
+   * and from the events that are hidden at the end of the run (`revealed-ends.ts`).
    */
-  readonly page?: PageAsked
+  readonly page?: PageArguments
 }
 
 /** A read of one stream, and what it revealed about the last revision. -1 means that there was no stream. */
@@ -102,7 +102,7 @@ export interface StreamRead extends Operation {
    * The arguments of the read. Present if events may be hidden. In that case, `revision` is computed like the `head` of
    * an `AllRead`.
    */
-  readonly page?: PageAsked
+  readonly page?: PageArguments
 }
 
 export type HistoryOperation = AppendOperation | AllRead | StreamRead
@@ -121,7 +121,7 @@ export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
    * True if this is the first event appended to its stream after the stream was deleted. For that append, the expected
    * revision `noStream` is valid.
    */
-  readonly isReborn?: boolean
+  readonly isFirstAfterDelete?: boolean
   /** True if the event's stream is tombstoned at the end of the run. */
   readonly isTombstoned?: boolean
 }

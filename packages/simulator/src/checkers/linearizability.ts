@@ -134,12 +134,13 @@ class Sweep {
     const operation = this.#history[at]
     const [low = 0, high = 0] = [this.#lows[at], this.#highs[at]]
     if (part === 3) {
-      if (low >= high) this.#accuse(at, 'matches no moment of the log')
+      if (low >= high) this.#addViolation(at, 'matches no moment of the log')
       return
     }
     const isAppend = operation?.kind === 'append' && high === low + 1 && (low & 1) === 1
     const fits = isAppend ? low > bound : Math.max(low, bound) < high
-    if (!fits) this.#accuse(at, `is at place ${text({ low, high })}, but place ${bound} had been seen before by ${this.#named(boundBy)}`)
+    if (!fits)
+      this.#addViolation(at, `is at place ${text({ low, high })}, but place ${bound} had been seen before by ${this.#named(boundBy)}`)
     this.#lows[at] = Math.max(low, isAppend ? low : bound)
   }
 
@@ -149,13 +150,13 @@ class Sweep {
     const place = Math.min(Math.ceil(low / 2), this.#calledBy.length) - 1
     const returned = this.#history[at]?.returned ?? 0
     if (place < 0 || (this.#calledBy[place] ?? 0) <= returned) return
-    this.#accuse(
+    this.#addViolation(
       at,
       `returned at ${returned}, but saw append ${this.#witness.appends[place]?.identity}, or one before it, which was called later`,
     )
   }
 
-  #accuse(at: number, what: string): void {
+  #addViolation(at: number, what: string): void {
     this.#violations.push({ kind: 'linearizability', message: `${this.#named(at)} ${what}` })
   }
 

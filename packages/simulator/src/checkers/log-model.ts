@@ -16,9 +16,9 @@ import {
   type Verdict,
 } from '@synod/events'
 import type { Entry, EntryId, Envelope } from '@synod/log'
-import { presentForm } from '../world/next-build.ts'
-import { fitsItem } from './matching.ts'
-import { RetentionModel, type Keepable, type StreamChange } from './retention-model.ts'
+import { toVersion1 } from '../world/next-build.ts'
+import { matchesItem } from './matching.ts'
+import { RetentionModel, type StreamEvent, type StreamChange } from './retention-model.ts'
 import { SubjectModel, type EventSubject } from './subject-model.ts'
 
 export interface LogModelLimits {
@@ -48,7 +48,7 @@ interface Executed {
 }
 
 /** An event in the log, together with its position. */
-export interface ModelEvent extends Keepable {
+export interface ModelEvent extends StreamEvent {
   readonly stream: string
   readonly type: string
   readonly tags: readonly string[]
@@ -56,7 +56,7 @@ export interface ModelEvent extends Keepable {
   /** Undefined if the event has no subject. */
   readonly subject: EventSubject | undefined
   /** True if this is the first event after its stream was deleted. */
-  readonly isReborn: boolean
+  readonly isFirstAfterDelete: boolean
 }
 
 type Labelled = Pick<ModelEvent, 'type' | 'tags' | 'record' | 'subject'> & { readonly id: string }
@@ -138,7 +138,7 @@ export class LogModel {
   }
 
   #judge(command: Envelope): ModelAnswer | undefined {
-    switch (commandKind(presentForm(command))) {
+    switch (commandKind(toVersion1(command))) {
       case 'append':
         return this.#judgeAppend(command)
       case 'retention':
@@ -200,8 +200,8 @@ export class LogModel {
     const before = this.#head
     const stored = events.map(({ type, tags, record, subject }, at) => {
       const stream = streams[at] ?? ''
-      const [isReborn, revision] = [this.#retention.isDeleted(stream), this.#retention.nextRevision(stream)]
-      const event = { type, tags, record, subject, stream, revision, position: ++this.#head, isReborn }
+      const [isFirstAfterDelete, revision] = [this.#retention.isDeleted(stream), this.#retention.nextRevision(stream)]
+      const event = { type, tags, record, subject, stream, revision, position: ++this.#head, isFirstAfterDelete }
       this.#retention.append(stream, event)
       this.#ids.set(ids[at] ?? '', event)
       this.#events.push(event)
@@ -238,7 +238,7 @@ export class LogModel {
     if (found !== undefined) return this.#events[found.position - 1]?.hiddenAfter !== undefined
     const since = Math.max(after, through)
     if (since < this.#head - this.#limits.conditionWindow) return true
-    return this.#events.slice(since).some((event) => items.some((item) => fitsItem(event, item)))
+    return this.#events.slice(since).some((event) => items.some((item) => matchesItem(event, item)))
   }
 
   /**
@@ -249,7 +249,7 @@ export class LogModel {
     if (found === 'tooBroad') return 0
     for (let position = found === undefined ? this.#head : through; position > after; position--) {
       const event = this.#events[position - 1]!
-      if (event.hiddenAfter === undefined && items.some((item) => fitsItem(event, item))) return position
+      if (event.hiddenAfter === undefined && items.some((item) => matchesItem(event, item))) return position
     }
     return 0
   }

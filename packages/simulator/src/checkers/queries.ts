@@ -5,7 +5,7 @@
  */
 import type { Consistency, Direction, EventFilter } from '@synod/event-record'
 import { checkSeen } from './exactly-once.ts'
-import { passes } from './matching.ts'
+import { matchesFilter } from './matching.ts'
 import type { SeenEvent, WitnessEvent } from './history.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
@@ -61,9 +61,9 @@ function wrong(
   const [first] = events
   const shown = new Set(events.map(({ position }) => position))
   const wanted = isForward
-    ? all.filter((event) => event.position >= (from ?? 1) && event.position <= considered && passes(event, filter))
+    ? all.filter((event) => event.position >= (from ?? 1) && event.position <= considered && matchesFilter(event, filter))
     : all
-        .filter((event) => event.position >= considered && event.position <= (from ?? Infinity) && passes(event, filter))
+        .filter((event) => event.position >= considered && event.position <= (from ?? Infinity) && matchesFilter(event, filter))
         .toReversed()
         // Leave out events that may have been appended after the read. The only positions known to have existed at the
         // time of the read are those up to `reached`, and those up to the page's first event.

@@ -5,7 +5,7 @@
  */
 import type { AppendRequest, StreamCheck } from '@synod/events'
 import { isAsExpected, type HistoryOperation, type WitnessEvents } from './history.ts'
-import { fitsItem } from './matching.ts'
+import { matchesItem } from './matching.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
 
@@ -32,14 +32,14 @@ export function checkRefusals(refusals: readonly Refusal[], operations: readonly
       if (returned < refusal.call) low = Math.max(low, position)
       if (call > refusal.returned) high = Math.min(high, position - 1)
     }
-    if (mayBeRight(refusal, witness.events, low, high)) return []
+    if (mayBeJustified(refusal, witness.events, low, high)) return []
     const message = `${refusal.what} was refused with ${refusal.code}, but there was no such reason between positions ${low} and ${high}`
     return { kind: 'verdict', message }
   })
 }
 
 /** True if the reason may have held while the log ended at some position from `low` to `high`. */
-function mayBeRight(
+function mayBeJustified(
   { code, streams, condition, visible = [], from = 0 }: Refusal,
   events: WitnessEvents,
   low: number,
@@ -73,7 +73,7 @@ function mayBeRight(
     case 'condition_failed':
       return events
         .slice(after, high)
-        .some((event) => (event.hiddenAfter ?? Infinity) >= low && failIfEventsMatch?.items.some((item) => fitsItem(event, item)))
+        .some((event) => (event.hiddenAfter ?? Infinity) >= low && failIfEventsMatch?.items.some((item) => matchesItem(event, item)))
     default:
       return code === 'condition_too_broad' && condition !== undefined
   }

@@ -10,7 +10,7 @@ import type { Expected } from '@synod/event-record'
 import { isAsExpected } from './history.ts'
 
 /** An event in a stream. */
-export interface Keepable {
+export interface StreamEvent {
   readonly position: number
   readonly revision: number
   /**
@@ -37,14 +37,14 @@ export interface StreamChange {
   readonly first: number
 }
 
-interface KeptStream {
+interface StreamState {
   metadata: Metadata
   /** True if the stream was deleted and has not been used since. */
   isDeleted: boolean
   isTombstoned: boolean
   readonly changes: StreamChange[]
   /** The events by revision. */
-  readonly events: Keepable[]
+  readonly events: StreamEvent[]
   /** The number of hidden events. They are always the first ones. */
   hidden: number
 }
@@ -59,7 +59,7 @@ interface Moment {
  * The values that a voter's process reported in its last tick. Here, `time` is the reading of the process's monotonic
  * clock, not retention time.
  */
-interface Told extends Moment {
+interface TickReport extends Moment {
   readonly nonce: number
   /**
    * The clock reading from which this process measures elapsed time. It is reset whenever retention time advances. A
@@ -77,10 +77,10 @@ interface Told extends Moment {
 const tickMs = 1000
 
 export class RetentionModel {
-  readonly #streams = new Map<string, KeptStream>()
+  readonly #streams = new Map<string, StreamState>()
   /** The streams whose retention was ever changed. */
-  readonly #changed = new Set<KeptStream>()
-  readonly #told = new Map<string, Told>()
+  readonly #changed = new Set<StreamState>()
+  readonly #lastTicks = new Map<string, TickReport>()
   #slot = 0
   readonly #ticks: Moment[] = []
   #now: Moment = { time: 0, head: 0 }
@@ -120,7 +120,7 @@ export class RetentionModel {
     return this.#stream(stream).events.length
   }
 
-  append(stream: string, event: Keepable): void {
+  append(stream: string, event: StreamEvent): void {
     const kept = this.#stream(stream)
     kept.isDeleted = false
     event.appendedIn = this.#slot
@@ -153,16 +153,16 @@ export class RetentionModel {
    * a majority of the voters have measured.
    */
   tick({ node, nonce, clock, time, position, voters }: Tick, head: number): void {
-    const known = this.#told.get(node)
+    const known = this.#lastTicks.get(node)
     const from = known?.nonce === nonce ? known.from : undefined
-    this.#told.set(node, { nonce, time: clock, head: position, from: from ?? (time === this.#now.time ? clock : undefined) })
-    for (const other of this.#told.keys()) if (!voters.includes(other)) this.#told.delete(other)
+    this.#lastTicks.set(node, { nonce, time: clock, head: position, from: from ?? (time === this.#now.time ? clock : undefined) })
+    for (const other of this.#lastTicks.keys()) if (!voters.includes(other)) this.#lastTicks.delete(other)
     const seen = voters.map((voter) => this.#seen(voter))
     const ms = seen.toSorted((left, right) => left - right)[Math.floor((voters.length - 1) / 2)] ?? 0
     if (ms > 0) {
-      const counted = voters.flatMap((voter, at) => (seen[at]! >= ms ? (this.#told.get(voter) ?? []) : []))
-      for (const told of this.#told.values()) told.from = counted.includes(told) ? told.time : undefined
-      this.#now = { time: this.#now.time + ms, head: Math.max(this.#now.head, Math.min(...counted.map((told) => told.head))) }
+      const counted = voters.flatMap((voter, at) => (seen[at]! >= ms ? (this.#lastTicks.get(voter) ?? []) : []))
+      for (const report of this.#lastTicks.values()) report.from = counted.includes(report) ? report.time : undefined
+      this.#now = { time: this.#now.time + ms, head: Math.max(this.#now.head, Math.min(...counted.map((report) => report.head))) }
     }
     const last = this.#ticks.at(-1) ?? { time: 0, head: 0 }
     if (this.#now.head > last.head && second(this.#now.time) > second(last.time)) this.#ticks.push(this.#now)
@@ -175,10 +175,10 @@ export class RetentionModel {
    */
   hide(head: number): void {
     for (const kept of this.#changed) {
-      const oldThrough = this.#oldThrough(kept.metadata)
+      const expiredThrough = this.#expiredThrough(kept.metadata)
       for (let event = kept.events[kept.hidden]; event !== undefined; event = kept.events[kept.hidden]) {
-        const isKept = mayStay(event, kept)
-        if (isKept && event.position > oldThrough) break
+        const isKept = isRetained(event, kept)
+        if (isKept && event.position > expiredThrough) break
         if (isKept) event.hiddenAtAgeMs = (kept.metadata.maxAgeSeconds ?? 0) * 1000
         event.hiddenAfter = head
         event.hiddenIn = this.#slot
@@ -187,18 +187,18 @@ export class RetentionModel {
     }
   }
 
-  #oldThrough({ maxAgeSeconds }: Metadata): number {
+  #expiredThrough({ maxAgeSeconds }: Metadata): number {
     if (maxAgeSeconds === undefined) return 0
     return this.#ticks.findLast(({ time }) => time <= this.#now.time - maxAgeSeconds * 1000)?.head ?? 0
   }
 
   #seen(voter: string): number {
-    const { time = 0, from } = this.#told.get(voter) ?? {}
+    const { time = 0, from } = this.#lastTicks.get(voter) ?? {}
     if (from === undefined) return 0
     return time - from + (this.#now.time === 0 ? tickMs : 0)
   }
 
-  #stream(name: string): KeptStream {
+  #stream(name: string): StreamState {
     let kept = this.#streams.get(name)
     if (kept === undefined) {
       kept = { metadata: {}, isDeleted: false, isTombstoned: false, changes: [], events: [], hidden: 0 }
@@ -209,18 +209,18 @@ export class RetentionModel {
 }
 
 /** True if no retention rule hides the event. The maximum age is not checked here. */
-function mayStay({ revision }: Keepable, { metadata, isDeleted, events }: KeptStream): boolean {
+function isRetained({ revision }: StreamEvent, { metadata, isDeleted, events }: StreamState): boolean {
   const { maxCount = Infinity, truncateBefore = 0 } = metadata
   return !isDeleted && revision >= truncateBefore && revision >= events.length - maxCount
 }
 
-function stateOf({ isTombstoned, isDeleted, events }: KeptStream): string {
+function stateOf({ isTombstoned, isDeleted, events }: StreamState): string {
   if (isTombstoned) return 'tombstoned'
   if (events.length === 0) return 'absent'
   return isDeleted ? 'deleted' : 'open'
 }
 
-function answer(kept: KeptStream): string {
+function answer(kept: StreamState): string {
   return `retention changed ${kept.changes.length} ${stateOf(kept)}`
 }
 

@@ -31,26 +31,26 @@ export function checkRetention(
   changesOf: (stream: string) => readonly StreamChange[],
 ): Violation[] {
   const violations: Violation[] = []
-  const accuse = (message: string): void => void violations.push({ kind: 'retention', message })
+  const addViolation = (message: string): void => void violations.push({ kind: 'retention', message })
   for (const operation of operations) {
     const { client, call, op, stream, metadata, version, state, consistency } = operation
     const who = `${op} of ${stream} by ${client} at ${call}`
     const made = changesOf(stream)[version - 1]
-    const change = made && { ...made, metadata: asTold(made.metadata) }
+    const change = made && { ...made, metadata: asAnswered(made.metadata) }
     const isRead = op === 'metadata'
     if (change === undefined ? !isRead || version > 0 || Object.keys(metadata).length > 0 : !isDeepStrictEqual(metadata, change.metadata))
-      accuse(`${who} was answered with version ${version} and ${JSON.stringify(metadata)}; the log says ${JSON.stringify(change)}`)
+      addViolation(`${who} was answered with version ${version} and ${JSON.stringify(metadata)}; the log says ${JSON.stringify(change)}`)
     else if (change !== undefined && !isRead && ((change.op !== op && change.state !== 'deleted') || change.state !== state))
-      accuse(`${who} was answered with version ${version} ${state}; the log says ${JSON.stringify(change)}`)
+      addViolation(`${who} was answered with version ${version} ${state}; the log says ${JSON.stringify(change)}`)
     const known = consistency === 'local' ? 0 : versionBefore(operations, stream, call)
-    if (version < known) accuse(`${who} was answered with version ${version}, but version ${known} was acknowledged before`)
+    if (version < known) addViolation(`${who} was answered with version ${version}, but version ${known} was acknowledged before`)
   }
   for (const read of reads) {
     if (read.kind !== 'readStream' || read.consistency !== 'linearizable' || read.events === undefined) continue
     const change = changesOf(read.stream)[versionBefore(operations, read.stream, read.call) - 1]
     const early = read.events.find(({ revision }) => revision < (change?.first ?? 0))
     if (early !== undefined)
-      accuse(
+      addViolation(
         `readStream of ${read.stream} by ${read.client} at ${read.call} shows revision ${early.revision}, but ${change?.first} was the first visible one`,
       )
   }
@@ -58,7 +58,7 @@ export function checkRetention(
 }
 
 /** The log stores a client's own metadata (`custom`) as JSON text, but the answer contains the parsed value. */
-function asTold({ custom, ...rest }: StreamChange['metadata']): object {
+function asAnswered({ custom, ...rest }: StreamChange['metadata']): object {
   return custom === undefined ? rest : { ...rest, custom: JSON.parse(custom) as object }
 }
 

@@ -3,18 +3,18 @@
  * last revision) must have been at the time of the read. If the page is wrong, the result is a message that says why:
  * the page has a gap, starts in the wrong place, or contains more than was requested.
  */
-import type { AllRead, PageAsked, SeenEvent, StreamRead } from './history.ts'
+import type { AllRead, PageArguments, SeenEvent, StreamRead } from './history.ts'
 
-export type { PageAsked } from './history.ts'
+export type { PageArguments } from './history.ts'
 
 type Common = 'client' | 'call' | 'returned' | 'session'
 export type Revealed = Omit<AllRead, Common> | Omit<StreamRead, Common>
 
 /** Checks a page of all events. Returns a message if the page is wrong. */
-export function revealedByAll(events: readonly SeenEvent[], options: PageAsked): Revealed | string {
+export function revealedByAll(events: readonly SeenEvent[], options: PageArguments): Revealed | string {
   const { from, direction, consistency } = options
   const positions = events.map(({ position }) => position)
-  const wrong = disorder(positions, options, 1)
+  const wrong = pageProblem(positions, options, 1)
   if (wrong !== undefined) return wrong
   const [first] = positions
   const common = { kind: 'readAll', consistency, events } as const
@@ -28,12 +28,12 @@ export function revealedByAll(events: readonly SeenEvent[], options: PageAsked):
 }
 
 /** Checks a page of a stream. `events` is undefined if there is no such stream. */
-export function revealedByStream(events: readonly SeenEvent[] | undefined, stream: string, options: PageAsked): Revealed | string {
+export function revealedByStream(events: readonly SeenEvent[] | undefined, stream: string, options: PageArguments): Revealed | string {
   const { from, direction, consistency } = options
   const common = { kind: 'readStream', consistency, stream, events: events ?? [] } as const
   if (events === undefined) return { ...common, revision: { is: -1 } }
   const revisions = events.map(({ revision }) => revision)
-  const wrong = disorder(revisions, options, 0)
+  const wrong = pageProblem(revisions, options, 0)
   if (wrong !== undefined) return wrong
   if (events.some((event) => event.stream !== stream)) return 'an event of another stream'
   const [first] = revisions
@@ -49,7 +49,7 @@ export function revealedByStream(events: readonly SeenEvent[] | undefined, strea
  * Checks that a page has no gaps, runs in the requested direction, starts in the right place and does not exceed the
  * limit. Returns a description of the problem, or undefined if there is none.
  */
-function disorder(numbers: readonly number[], { from, direction, limit }: PageAsked, first: number): string | undefined {
+function pageProblem(numbers: readonly number[], { from, direction, limit }: PageArguments, first: number): string | undefined {
   if (numbers.length > limit) return `${numbers.length} events, but the limit was ${limit}`
   const step = direction === 'backward' ? -1 : 1
   const hole = numbers.findIndex((number, at) => at > 0 && number !== (numbers[at - 1] ?? 0) + step)

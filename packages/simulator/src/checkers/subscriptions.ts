@@ -6,7 +6,7 @@
 import { checkSeen } from './exactly-once.ts'
 import type { SeenEvent } from './history.ts'
 import type { EventFilter } from '@synod/event-record'
-import { passes } from './matching.ts'
+import { matchesFilter } from './matching.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
 
@@ -21,10 +21,10 @@ export interface SubscriptionHistory {
   readonly from: number
   /** Events up to and including this position are skipped, even if `from` is earlier. */
   readonly afterPosition?: number
-  readonly messages: readonly SubscriptionSeen[]
+  readonly messages: readonly SeenMessage[]
 }
 
-export type SubscriptionSeen =
+export type SeenMessage =
   | { readonly kind: 'event'; readonly event: SeenEvent }
   /** Every matching event up to the position was delivered before this message. */
   | { readonly kind: 'caughtUp' | 'checkpoint'; readonly position: number }
@@ -36,12 +36,12 @@ export function checkSubscription(subscription: SubscriptionHistory, witness: Wi
     .map((event, at) => ({ ...event, position: at + 1 }))
     .filter((event) =>
       stream === undefined
-        ? event.position >= from && event.position > afterPosition && passes(event, filter)
+        ? event.position >= from && event.position > afterPosition && matchesFilter(event, filter)
         : event.stream === stream && event.revision >= from && event.position > afterPosition,
     )
   let next = 0
-  let told = 0
-  const accuse = (message: string): Violation[] => [
+  let reported = 0
+  const addViolation = (message: string): Violation[] => [
     { kind: 'subscription', message: `${subscriber}${stream === undefined ? '' : ` to ${stream}`}: ${message}` },
   ]
   for (const message of subscription.messages) {
@@ -49,25 +49,27 @@ export function checkSubscription(subscription: SubscriptionHistory, witness: Wi
       const { event } = message
       while ((wanted[next]?.position ?? Infinity) < event.position && wanted[next]?.hiddenAfter !== undefined) next++
       const expected = wanted[next]
-      if (expected === undefined) return accuse(`event at position ${event.position}, after the end of the log`)
+      if (expected === undefined) return addViolation(`event at position ${event.position}, after the end of the log`)
       if (expected.position !== event.position)
-        return accuse(
+        return addViolation(
           `position ${event.position} (${event.identity} in ${event.stream}) was delivered, but position ${expected.position} (${expected.identity} in ${expected.stream}) was next`,
         )
       const [wrong] = checkSeen('it', [event], witness)
-      if (wrong !== undefined) return accuse(wrong.message)
+      if (wrong !== undefined) return addViolation(wrong.message)
       next++
       continue
     }
-    if (message.position < told) return accuse(`${message.kind} at ${message.position}, after position ${told} had been reported`)
-    told = message.position
+    if (message.position < reported)
+      return addViolation(`${message.kind} at ${message.position}, after position ${reported} had been reported`)
+    reported = message.position
     // If the position were beyond the end of the log, a subscriber that resumes there would miss events.
-    if (told > witness.events.length) return accuse(`${message.kind} at ${told}, but the log ends at ${witness.events.length}`)
+    if (reported > witness.events.length)
+      return addViolation(`${message.kind} at ${reported}, but the log ends at ${witness.events.length}`)
     if (message.kind === 'fellBehind') continue
-    while ((wanted[next]?.position ?? Infinity) <= told && wanted[next]?.hiddenAfter !== undefined) next++
+    while ((wanted[next]?.position ?? Infinity) <= reported && wanted[next]?.hiddenAfter !== undefined) next++
     const skipped = wanted[next]
     if (skipped !== undefined && skipped.position <= message.position)
-      return accuse(`${message.kind} at ${message.position}, but position ${skipped.position} was not delivered`)
+      return addViolation(`${message.kind} at ${message.position}, but position ${skipped.position} was not delivered`)
   }
   return []
 }

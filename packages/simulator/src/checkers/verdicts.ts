@@ -17,10 +17,10 @@ export function checkVerdicts(history: readonly HistoryOperation[], witness: Wit
       })
   }
   const revisions = new Map<string, number>()
-  for (const { identity, stream, count, position, isReborn } of witness.appends) {
+  for (const { identity, stream, count, position, isFirstAfterDelete } of witness.appends) {
     const revision = revisions.get(stream) ?? -1
     const expected = appends.get(identity)?.expected ?? 'any'
-    if (!isAsExpected(expected, revision, isReborn))
+    if (!isAsExpected(expected, revision, isFirstAfterDelete))
       violations.push({
         kind: 'verdict',
         message: `append ${identity} expected ${expected}, but took effect at position ${position}, where ${stream} was at revision ${revision}`,

@@ -13,7 +13,7 @@ export interface WitnessAppend {
   readonly revision: number
   readonly position: number
   /** True if this is the first append to its stream after the stream was deleted. */
-  readonly isReborn: boolean
+  readonly isFirstAfterDelete: boolean
 }
 
 export class Witness {
@@ -44,13 +44,20 @@ export class Witness {
       const end = this.#endOfAppend(at, violations)
       const last = events[end - 1]
       if (last === undefined) break
-      const isReborn = events[at]?.isReborn === true
+      const isFirstAfterDelete = events[at]?.isFirstAfterDelete === true
       const place = appends.length
       if (this.#places.has(last.identity)) {
         const message = `append ${last.identity} is at position ${at + 1}, and also before that, at ${appends[this.#places.get(last.identity) ?? 0]?.position}`
         violations.push({ kind: 'duplicated', message })
       } else this.#places.set(last.identity, place)
-      appends.push({ identity: last.identity, stream: last.stream, count: end - at, revision: last.revision, position: end, isReborn })
+      appends.push({
+        identity: last.identity,
+        stream: last.stream,
+        count: end - at,
+        revision: last.revision,
+        position: end,
+        isFirstAfterDelete,
+      })
       this.#byPosition.fill(place, at, end)
       this.#addRevisions(at, end, place, violations)
       at = end
@@ -77,7 +84,7 @@ export class Witness {
     return this.#byStream.get(stream)?.[revision]
   }
 
-  get hidesSome(): boolean {
+  get hasHiddenEvents(): boolean {
     return this.#hidden.size > 0
   }
 

@@ -73,7 +73,7 @@ const faults = {
   framesDoubled: 'frames duplicated',
   framesVeryLate: 'frames delayed for a long time',
   framesCut: 'frames lost at cut links',
-  framesAstray: 'frames that strayed into another cluster',
+  strayFrames: 'frames that strayed into another cluster',
 } as const
 
 export function figuresText(figures: Figures): string {

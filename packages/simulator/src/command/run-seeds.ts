@@ -12,7 +12,7 @@ export interface RunSeedsOptions {
   readonly threads: number
 }
 
-const twiceEvery = 100
+const runTwiceEvery = 100
 /**
  * One out of this many seeds gets a short run. In the same amount of time, short runs exercise more startups and
  * recoveries than long ones.
@@ -35,7 +35,7 @@ export async function runSeeds(
 
 function* tasks({ modes, first, count }: RunSeedsOptions): Generator<SeedTask, undefined> {
   for (let seed = first; seed < first + count; seed++) {
-    for (const mode of modes) yield { mode, seed, isTwice: seed % twiceEvery === 0, isShort: seed % shortEvery === 0 }
+    for (const mode of modes) yield { mode, seed, runsTwice: seed % runTwiceEvery === 0, isShort: seed % shortEvery === 0 }
   }
   return undefined
 }

@@ -7,7 +7,7 @@ export interface SeedTask {
   readonly mode: Mode
   readonly seed: number
   /** True to run the seed twice and compare the traces. */
-  readonly isTwice: boolean
+  readonly runsTwice: boolean
   /** See SeedOptions. Default: false. */
   readonly isShort?: boolean
 }
@@ -28,13 +28,13 @@ export interface SeedReport {
   readonly traceHash: string
 }
 
-export async function runTask({ mode, seed, isTwice, isShort = false }: SeedTask): Promise<SeedReport> {
+export async function runTask({ mode, seed, runsTwice, isShort = false }: SeedTask): Promise<SeedReport> {
   const before = process.threadCpuUsage()
   const options = { mode, seed, isShort }
   const first = await runSeed(options)
   const violations = [...first.violations]
   let simulatedMs = first.simulatedMs
-  if (isTwice) {
+  if (runsTwice) {
     const second = await runSeed(options)
     simulatedMs += second.simulatedMs
     violations.push(...differences(first, second))
@@ -52,7 +52,7 @@ export async function runTask({ mode, seed, isTwice, isShort = false }: SeedTask
     slots,
     operations,
     counts,
-    runs: isTwice ? 2 : 1,
+    runs: runsTwice ? 2 : 1,
     traceHash,
   }
 }

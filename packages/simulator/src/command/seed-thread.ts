@@ -11,7 +11,7 @@ interface Run {
   readonly task: SeedTask
   readonly resolve: (report: SeedReport) => void
   readonly reject: (error: Error) => void
-  /** The processor time that the thread had used when `#look` first saw this task. */
+  /** The processor time that the thread had used when `#checkProcessorTime` first saw this task. */
   beforeMs?: number
 }
 
@@ -53,7 +53,7 @@ export class SeedThread {
     worker.on('message', (report: SeedReport) => this.#run?.resolve(report))
     worker.on('error', (error: Error) => this.#run?.reject(error))
     worker.on('exit', () => this.#run?.reject(new Error('a thread of the simulator ended early')))
-    this.#watch = setInterval(() => void this.#look(worker), this.#seedMsMax / 12)
+    this.#watch = setInterval(() => void this.#checkProcessorTime(worker), this.#seedMsMax / 12)
     return worker
   }
 
@@ -61,7 +61,7 @@ export class SeedThread {
    * Ends a seed that has used too much processor time, and so is presumably stuck in a busy loop. Virtual time stands
    * still during a busy loop, so no timeout inside the thread can end it.
    */
-  async #look(worker: Worker): Promise<void> {
+  async #checkProcessorTime(worker: Worker): Promise<void> {
     const run = this.#run
     const usage = await worker.cpuUsage().catch(() => undefined)
     if (usage === undefined || run === undefined || run !== this.#run) return
@@ -69,12 +69,12 @@ export class SeedThread {
     run.beforeMs ??= usedMs
     if (usedMs - run.beforeMs > this.#seedMsMax) {
       await this.close()
-      run.resolve(endless(run.task, this.#seedMsMax))
+      run.resolve(stuckReport(run.task, this.#seedMsMax))
     }
   }
 }
 
-function endless({ mode, seed, isShort = false }: SeedTask, seedMsMax: number): SeedReport {
+function stuckReport({ mode, seed, isShort = false }: SeedTask, seedMsMax: number): SeedReport {
   const message = `the seed did not end within ${seedMsMax / 1000} s of processor time: it is stuck in a busy loop. Find the loop with a profiler`
   const violations = [{ kind: 'endless', message }] as const
   return {

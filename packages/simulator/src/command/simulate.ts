@@ -26,7 +26,7 @@ export interface SimulateOptions {
 
 const seedsDefault = 200
 /** One out of this many seeds is run twice. */
-const twiceEvery = 100
+const runTwiceEvery = 100
 const progressMs = 1000
 
 /** Runs the simulation. Returns the exit code, which is 1 if a violation was found. */
@@ -73,7 +73,7 @@ async function runMany(options: SimulateOptions): Promise<number> {
       const [first] = violations
       if (first !== undefined) {
         failed.push({ mode, seed, violations })
-        progress.tell(`${mode} ${seed} ${first.kind}: ${first.message.split('\n')[0]}`)
+        progress.print(`${mode} ${seed} ${first.kind}: ${first.message.split('\n')[0]}`)
       }
       if (progress.on(state) || first !== undefined) writeState(file, state)
     },
@@ -117,7 +117,7 @@ function* tasks(state: SimulateState, { modes, isShort }: SimulateOptions, count
     for (const mode of modes) {
       if (left <= 0 || done.has(`${mode}/${seed}`)) continue
       left--
-      yield { mode, seed, isTwice: seed % twiceEvery === 0, isShort }
+      yield { mode, seed, runsTwice: seed % runTwiceEvery === 0, isShort }
     }
   }
   return undefined
@@ -151,7 +151,7 @@ class Progress {
   readonly #before: number
   readonly #began = performance.now()
   readonly #isLive = process.stdout.isTTY
-  #told = -Infinity
+  #printedAt = -Infinity
   #done = 0
 
   constructor(wanted: number, before: number) {
@@ -166,18 +166,18 @@ class Progress {
   on(state: SimulateState): boolean {
     this.#done++
     const now = performance.now()
-    if (now - this.#told < (this.#isLive ? progressMs : progressMs * 15)) return false
-    this.#told = now
+    if (now - this.#printedAt < (this.#isLive ? progressMs : progressMs * 15)) return false
+    this.#printedAt = now
     const simulated = Object.values(state.figures).reduce((sum, { simulatedMs }) => sum + simulatedMs, 0)
     const of = this.#wanted === Infinity ? '' : ` of ${this.#wanted}`
-    this.tell(
+    this.print(
       `${this.#before + this.#done}${of} seeds, ${(simulated / 3_600_000).toFixed(2)} simulated hours, ${((now - this.#began) / 1000).toFixed(0)} s`,
       true,
     )
     return true
   }
 
-  tell(text: string, isTemporary = false): void {
+  print(text: string, isTemporary = false): void {
     if (!this.#isLive) console.log(text)
     else process.stdout.write(isTemporary ? `\r\u001b[K${text}` : `\r\u001b[K${text}\n`)
   }

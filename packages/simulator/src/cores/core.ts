@@ -33,13 +33,13 @@ export interface Core<Name extends string = string> {
 }
 
 /** The objects that all nodes of a run share. */
-export interface CoreSurroundings {
+export interface CoreEnvironment {
   readonly recorder: TraceRecorder
   readonly streams: Streams
 }
 
 /**
  * Returns the core's `protocol`, or a loglet. If the core has `isReplayed` set, the factory wraps the protocol with
- * `around.recorder`. The explorer calls the factory without `around`.
+ * `environment.recorder`. The explorer calls the factory without `environment`.
  */
-type CoreFactory = (options: unknown, around?: CoreSurroundings) => ProtocolDefinition<unknown> | LogletFactory
+type CoreFactory = (options: unknown, environment?: CoreEnvironment) => ProtocolDefinition<unknown> | LogletFactory

@@ -19,7 +19,7 @@ const explored: ExploredCore<FastPaxosMessage> = {
   hasLeader: false,
   learnsHeaders: false,
   greetings: (boot) => [{ kind: 'statusAck', boot, sequence: 1, decidedThrough: 0, high: 0 }],
-  carry(message, slots) {
+  classify(message, slots) {
     // Deliver only the messages of a round. Refusals (`nack`) can be dropped, because a node that gets no refusal does
     // the same thing after a timeout.
     const isOfRound = message.kind === 'prepare' || message.kind === 'promise' || message.kind === 'accept' || message.kind === 'accepted'
@@ -28,7 +28,7 @@ const explored: ExploredCore<FastPaxosMessage> = {
   roundOf: (message) => (message.kind === 'prepare' ? roundText(message.ballot) : undefined),
   // Ignore the fields that only affect how long a node waits: `missing` (when to close the slots that other nodes left
   // open), `waitMs` (how long a round waits) and `lost` (how many attempts the node lost to other nodes).
-  timeless: (digest) => withoutTimes(digest).replaceAll(/\bmissing:Map\{[^{}]*\}|\b(?:lost|waitMs):\d+/g, ''),
+  normalizeDigest: (digest) => withoutTimes(digest).replaceAll(/\bmissing:Map\{[^{}]*\}|\b(?:lost|waitMs):\d+/g, ''),
 }
 
 export const fastPaxos: Core<'fast'> = {

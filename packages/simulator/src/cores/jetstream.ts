@@ -10,10 +10,11 @@ export const jetstream: Core<'jetstream'> = {
   drawOptions,
   load: async () => {
     const { SimulatedStream } = await import('@synod/consensus-jetstream/simulated')
-    return (options, around) => {
-      if (around === undefined) throw new RangeError('JetStream cannot be explored, because the stream decides the order')
+    return (options, environment) => {
+      if (environment === undefined) throw new RangeError('JetStream cannot be explored, because the stream decides the order')
       const { offerMsMax, messageBytesMax } = options as { readonly offerMsMax: number; readonly messageBytesMax: number }
-      const of = (epoch: number) => around.streams.of(epoch, (scheduler, seed) => new SimulatedStream({ scheduler, seed, messageBytesMax }))
+      const of = (epoch: number) =>
+        environment.streams.of(epoch, (scheduler, seed) => new SimulatedStream({ scheduler, seed, messageBytesMax }))
       return {
         ...of(0).loglet('quorumDisk', offerMsMax),
         open: (opened: LogletOptions) => of(opened.configuration.epoch).loglet('quorumDisk', offerMsMax).open(opened),

@@ -4,7 +4,7 @@ import { neverMs, roundText, withoutTimes, type ExploredCore, type SpecifiedStep
 import type { Dice } from '../world/dice.ts'
 import type { Core, CoreOptions } from './core.ts'
 
-const neverAgain = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeoutMs: neverMs }
+const noTimeouts = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeoutMs: neverMs }
 
 /**
  * The parts of a digest that are ignored when node states are compared. Fetches are ignored because the explorer lets
@@ -22,24 +22,24 @@ const specified = (hasNoops: boolean) => async (): Promise<SpecifiedSteps<PaxosM
 const explored: Record<'basic' | 'multi', ExploredCore<PaxosMessage>> = {
   basic: {
     bounds: { nodes: 3, proposers: 2, values: 2, ballots: 2, rounds: 2, slots: 1 },
-    options: { mode: 'basic', heartbeatMs: 100_000, electionTimeoutMs: neverMs, ...neverAgain },
+    options: { mode: 'basic', heartbeatMs: 100_000, electionTimeoutMs: neverMs, ...noTimeouts },
     hasLeader: false,
     learnsHeaders: false,
     greetings: (boot) => [{ kind: 'statusAck', boot, sequence: 1, decidedThrough: 0, high: 0 }],
-    carry,
+    classify,
     roundOf,
     // Ignore `lost`, the number of attempts that were lost to another proposer. It only affects how long the node
     // waits.
-    timeless: (digest) => withoutTimes(digest).replaceAll(/\blost:\d+/g, ''),
+    normalizeDigest: (digest) => withoutTimes(digest).replaceAll(/\blost:\d+/g, ''),
     specified: specified(false),
   },
   multi: {
     bounds: { nodes: 3, proposers: 2, values: 2, ballots: 2, rounds: 1, slots: 1 },
-    options: { mode: 'multi', heartbeatMs: 10_000, electionTimeoutMs: 100_000, ...neverAgain },
+    options: { mode: 'multi', heartbeatMs: 10_000, electionTimeoutMs: 100_000, ...noTimeouts },
     hasLeader: true,
     learnsHeaders: false,
     greetings: () => [],
-    carry(message, slots) {
+    classify(message, slots) {
       if (message.kind === 'preVote') {
         const { boot, nonce } = message
         return [{ kind: 'preVoteReply', boot, nonce, granted: true, promised: { round: 0, node: '', boot: 0 }, decidedThrough: 0 }]
@@ -47,18 +47,18 @@ const explored: Record<'basic' | 'multi', ExploredCore<PaxosMessage>> = {
       // Do not continue from a step in which a leader or candidate acts on a slot beyond the explored range. Simply
       // dropping the message would be wrong, because the step can affect the explored slots too. For example, the
       // promise that a candidate writes covers every slot.
-      const isBeyond =
+      const isOutOfBounds =
         (message.kind === 'prepare' && message.index > slots) ||
         (message.kind === 'accept' && message.slots.some(({ index }) => index > slots))
-      return isBeyond ? 'beyond' : message.kind === 'commit' ? 'sent' : carry(message, slots)
+      return isOutOfBounds ? 'beyond' : message.kind === 'commit' ? 'sent' : classify(message, slots)
     },
     roundOf,
-    timeless: (digest) => withoutTimes(digest).replaceAll(fetchesAndPreVotes, ''),
+    normalizeDigest: (digest) => withoutTimes(digest).replaceAll(fetchesAndPreVotes, ''),
     specified: specified(true),
   },
 }
 
-function carry(message: PaxosMessage, slots: number): 'sent' | 'refusal' | 'lost' {
+function classify(message: PaxosMessage, slots: number): 'sent' | 'refusal' | 'lost' {
   switch (message.kind) {
     case 'prepare':
       return message.index <= slots ? 'sent' : 'lost'
@@ -94,7 +94,7 @@ function paxos<Mode extends 'basic' | 'multi'>(mode: Mode): Core<Mode> {
     drawOptions: (dice) => ({ mode, ...drawOptions(dice) }),
     load: async () => {
       const { protocol } = await import('@synod/consensus-paxos')
-      return (options, around) => around?.recorder.watch(protocol(options)) ?? protocol(options)
+      return (options, environment) => environment?.recorder.watch(protocol(options)) ?? protocol(options)
     },
     explored: explored[mode],
   }

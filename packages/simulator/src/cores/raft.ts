@@ -13,7 +13,7 @@ const explored: ExploredCore<RaftMessage> = {
   hasLeader: true,
   learnsHeaders: true,
   greetings: () => [],
-  carry(message, slots) {
+  classify(message, slots) {
     switch (message.kind) {
       case 'requestVote': {
         const { boot, nonce, isPreVote } = message
@@ -31,7 +31,7 @@ const explored: ExploredCore<RaftMessage> = {
     }
   },
   roundOf: (message, from) => (message.kind === 'requestVote' ? `${message.term} ${from} ${message.boot}` : undefined),
-  timeless: withoutTimes,
+  normalizeDigest: withoutTimes,
 }
 
 export const raft: Core<'raft'> = {

@@ -26,7 +26,7 @@ export interface Bounds {
    * True if completing a write and sending the messages that wait for it are two separate steps. A crash can then
    * happen between the two.
    */
-  readonly isApart: boolean
+  readonly splitsSyncAndSend: boolean
   /** True if phase-2 quorums are one node too small. The exploration must then find a violation. */
   readonly hasSmallQuorum: boolean
   /** The search gives up when it has found more states than this. */
@@ -46,7 +46,7 @@ export function boundsText(bounds: Bounds): string {
     counted(values, 'value'),
     counted(slots, 'slot'),
     crashes === 0 ? 'no crash' : `${crashes} ${crashes === 1 ? 'crash' : 'crashes'} with restart`,
-    bounds.isApart ? 'write and send as two steps' : 'write and send as one step',
+    bounds.splitsSyncAndSend ? 'write and send as two steps' : 'write and send as one step',
     ...(bounds.hasSmallQuorum ? ['phase-2 quorums that are one node too small'] : []),
   ].join(', ')
 }

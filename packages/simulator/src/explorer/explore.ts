@@ -11,7 +11,7 @@ import { valueText } from '../specification/event-text.ts'
 import type { Bounds } from './bounds.ts'
 import { entryOf, ExploredNode, noop, type NodeInput, type NodeSetting } from './node.ts'
 import { NodeTable, type Exchange } from './node-table.ts'
-import { noticedSteps, singleSteps, type NodeStep } from './noticed-steps.ts'
+import { observableSteps, singleSteps, type NodeStep } from './observable-steps.ts'
 import { ordersOf, Refinement, type Compared } from './refinement.ts'
 import { numbersOf, SentMessages, type SentSet } from './sent-messages.ts'
 import { StateTable } from './state-table.ts'
@@ -51,8 +51,8 @@ export interface ExploreOptions {
   /** Replaces the real core, for example with one that has a fault. */
   readonly definition?: (options: unknown) => ProtocolDefinition<unknown>
   /**
-   * True to reduce the search. A reduced search explores only one of several equivalent runs (`noticed-steps.ts`). If
-   * the bounds allow no crashes, it also merges states that differ only in the names of the non-proposing nodes.
+   * True to reduce the search. A reduced search explores only one of several equivalent runs (`observable-steps.ts`).
+   * If the bounds allow no crashes, it also merges states that differ only in the names of the non-proposing nodes.
    * Default: true.
    */
   readonly isReduced?: boolean
@@ -83,12 +83,12 @@ export async function explore(bounds: Bounds, options: ExploreOptions = {}): Pro
   const loaded = (options.definition ?? (await core.load()))(explored.options)
   if (!('quorums' in loaded)) throw new RangeError(`${core.name} cannot be explored, because it is not a pure core`)
   const definition = bounds.hasSmallQuorum ? { ...loaded, quorums: (all: readonly NodeId[]) => tooSmall(loaded.quorums(all)) } : loaded
-  const { nodes, slots, rounds, isApart, crashes } = bounds
+  const { nodes, slots, rounds, splitsSyncAndSend, crashes } = bounds
   const members = Array.from({ length: nodes }, (_, at) => `n${at + 1}`)
   const { clockMs = 0, seed = 1 } = options
   const specified = await explored.specified?.()
   const isDiskRead = crashes > 0 || specified !== undefined
-  const setting = { definition, explored, specified, members, slots, rounds, isApart, isDiskRead, clockMs, seed }
+  const setting = { definition, explored, specified, members, slots, rounds, splitsSyncAndSend, isDiskRead, clockMs, seed }
   return new Search(bounds, setting, options).run()
 }
 
@@ -210,7 +210,7 @@ class Search {
   #stepsOf(node: number, number: number, view: string): readonly NodeStep[] {
     const known = (this.#steps[number] ??= new Map())
     const inputsOf = (of: number, seen: string): number[] => this.#inputsOf(node, of, seen)
-    const steps = known.get(view) ?? (this.#isReduced ? noticedSteps : singleSteps)(this.#nodes, number, view, inputsOf)
+    const steps = known.get(view) ?? (this.#isReduced ? observableSteps : singleSteps)(this.#nodes, number, view, inputsOf)
     known.set(view, steps)
     return steps
   }

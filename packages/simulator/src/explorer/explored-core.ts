@@ -36,7 +36,7 @@ export interface ExploredCore<M> {
    * - An array: every peer immediately answers with these messages. The answers must not promise or reveal anything.
    *   For example, a pre-vote is always granted.
    */
-  carry(message: M, slots: number): 'sent' | 'lost' | 'refusal' | 'beyond' | readonly M[]
+  classify(message: M, slots: number): 'sent' | 'lost' | 'refusal' | 'beyond' | readonly M[]
   /**
    * If this message from the node `from` begins a round, returns a name for that round. Otherwise returns undefined.
    */
@@ -45,7 +45,7 @@ export interface ExploredCore<M> {
    * Removes the parts of a digest that are ignored when node states are compared: times, the state of the random
    * generator (which is only used for times), and any other field that makes no difference to the exploration.
    */
-  timeless(digest: string): string
+  normalizeDigest(digest: string): string
   /** Loads the translation from the core's steps to specification events. Absent if the core has no specification. */
   specified?(): Promise<SpecifiedSteps<M>>
 }

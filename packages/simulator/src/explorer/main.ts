@@ -59,7 +59,7 @@ const bounds: Bounds = {
   crashes: 0,
   ...given,
   core: protocol,
-  isApart: apart,
+  splitsSyncAndSend: apart,
   hasSmallQuorum: quorumTooSmall,
 }
 

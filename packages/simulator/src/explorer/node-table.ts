@@ -17,7 +17,7 @@ export interface Transition {
   readonly items: string
   readonly events: readonly SpecificationEvent[]
   /** True if the node exceeded the bounds, so the search does not continue from this step. */
-  readonly isBeyond: boolean
+  readonly isOutOfBounds: boolean
   readonly broken: string | undefined
 }
 
@@ -152,15 +152,15 @@ export class NodeTable {
   #compute(node: ExploredNode, input: NodeInput): Transition {
     try {
       const outcome = node.take(input)
-      const { events, isBeyond, broken } = outcome
-      return { to: this.number(outcome.after), items: this.itemsOf(outcome), events, isBeyond, broken }
+      const { events, isOutOfBounds, broken } = outcome
+      return { to: this.number(outcome.after), items: this.itemsOf(outcome), events, isOutOfBounds, broken }
     } catch (error) {
       // The core throws an error if one of its own invariants is broken.
       return {
         to: this.number(node),
         items: '',
         events: [],
-        isBeyond: false,
+        isOutOfBounds: false,
         broken: `the core of ${node.id} throws: ${error instanceof Error ? error.message : String(error)}`,
       }
     }

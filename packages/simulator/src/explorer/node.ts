@@ -30,7 +30,7 @@ export interface NodeSetting {
   readonly slots: number
   /** The maximum number of rounds that one node may begin. */
   readonly rounds: number
-  readonly isApart: boolean
+  readonly splitsSyncAndSend: boolean
   /**
    * True if the disk is ever read, either after a crash or to compare it with the specification. If false, nodes that
    * differ only in their disks count as equal.
@@ -62,7 +62,7 @@ export interface NodeOutcome {
   /** The steps of the node as events of the specification, in order. Empty if the core has no specification. */
   readonly events: readonly SpecificationEvent[]
   /** True if the node exceeded the bounds, so the search does not continue from this step. */
-  readonly isBeyond: boolean
+  readonly isOutOfBounds: boolean
   /** Says which rule of the Protocol port the node broke, if it broke one. */
   readonly broken: string | undefined
 }
@@ -125,17 +125,27 @@ export class ExploredNode {
       ...(header && { decidedHeader: header }),
     }
     const core = definition.open({ self: id, epoch: 1, boot, members, quorums: definition.quorums(members), recovered, seed, noop })
-    const stepping = new Stepping(setting, { id, boot, core, disk, writes: [], now: clockMs, isLeader: false, offers: 0, known: new Set() })
+    const stepping = new NodeStepper(setting, {
+      id,
+      boot,
+      core,
+      disk,
+      writes: [],
+      now: clockMs,
+      isLeader: false,
+      offers: 0,
+      known: new Set(),
+    })
     stepping.step({ kind: 'tick', now: clockMs })
     for (const from of members)
       if (from !== id) for (const message of explored.greetings(boot)) stepping.step({ kind: 'message', from, message })
     return ExploredNode.#outcome(setting, stepping)
   }
 
-  static #outcome(setting: NodeSetting, stepping: Stepping): NodeOutcome {
-    if (!setting.isApart) stepping.syncAll()
-    const { data, sent, decided, events, isBeyond, broken } = stepping
-    return { after: new ExploredNode(setting, data), sent, decided, events, isBeyond, broken }
+  static #outcome(setting: NodeSetting, stepping: NodeStepper): NodeOutcome {
+    if (!setting.splitsSyncAndSend) stepping.syncAll()
+    const { data, sent, decided, events, isOutOfBounds, broken } = stepping
+    return { after: new ExploredNode(setting, data), sent, decided, events, isOutOfBounds, broken }
   }
 
   get id(): NodeId {
@@ -174,7 +184,7 @@ export class ExploredNode {
     const disk = { ...this.#data.disk, meta: new Map(this.#data.disk.meta), slots: new Map(this.#data.disk.slots) }
     if (input.kind === 'restart') return ExploredNode.start(this.#setting, id, boot + 1, disk)
     const writes = this.#data.writes.map((write) => ({ ...write, waiting: [...write.waiting] }))
-    const stepping = new Stepping(this.#setting, { ...this.#data, disk, writes, core: this.#data.core.fork() })
+    const stepping = new NodeStepper(this.#setting, { ...this.#data, disk, writes, core: this.#data.core.fork() })
     if (input.kind === 'wait') stepping.wait()
     else if (input.kind === 'offer') stepping.offer(input.value)
     else if (input.kind === 'sync') stepping.sync()
@@ -216,19 +226,19 @@ export class ExploredNode {
     const own = `${rename(id)} ${boot} ${offers} ${[...known].toSorted((left, right) => left - right).join()}`
     // The core identifies its writes by tokens. Remove the tokens from the digest. Only the order of the pending writes
     // matters, not the values of their tokens.
-    const digest = explored.timeless(core.digest(rename))
+    const digest = explored.normalizeDigest(core.digest(rename))
     return [own, onDisk.join(), writes.length, writesText.join(), digest.replaceAll(/\w+Token:\d+/g, '')].join('\n')
   }
 }
 
-class Stepping {
+class NodeStepper {
   readonly #setting: NodeSetting
   readonly data: NodeData
   readonly sent: Sent[] = []
   readonly decided: Decision[] = []
   readonly events: SpecificationEvent[] = []
   readonly #answers: Input<unknown>[] = []
-  isBeyond = false
+  isOutOfBounds = false
   broken: string | undefined
 
   constructor(setting: NodeSetting, data: NodeData) {
@@ -312,8 +322,8 @@ class Stepping {
 
   #release({ to, message }: Sent): void {
     const { explored, slots, rounds } = this.#setting
-    const how = explored.carry(message, slots)
-    if (how === 'beyond') this.isBeyond = true
+    const how = explored.classify(message, slots)
+    if (how === 'beyond') this.isOutOfBounds = true
     if (how === 'lost' || how === 'beyond' || (how === 'refusal' && rounds === 1)) return
     this.#note(this.#setting.specified?.sent(this.#specifiedNode, message))
     if (how === 'sent' || how === 'refusal') this.sent.push({ to, message })

@@ -19,7 +19,7 @@ export const paxosSteps = (hasNoops: boolean): SpecifiedSteps<PaxosMessage> => (
   hasNoops,
   written(node, operations) {
     for (const operation of operations) {
-      const broken = operation.op === 'slot' ? fallen(node, operation) : undefined
+      const broken = operation.op === 'slot' ? slotRegression(node, operation) : undefined
       if (broken !== undefined) return broken
     }
     return eventsOfWrite(node.id, operations, node.members)
@@ -47,7 +47,10 @@ export const paxosSteps = (hasNoops: boolean): SpecifiedSteps<PaxosMessage> => (
  * may only change in a vote. A vote is a write in which the accepted ballot equals the promised ballot and has not
  * decreased. These rules ensure that the disk always agrees with the acceptor in the model.
  */
-function fallen({ disk, members }: SpecifiedNode, { index, header, entry }: Extract<StoreOperation, { op: 'slot' }>): string | undefined {
+function slotRegression(
+  { disk, members }: SpecifiedNode,
+  { index, header, entry }: Extract<StoreOperation, { op: 'slot' }>,
+): string | undefined {
   const before = disk.slots.get(index)
   if (before === undefined) return undefined
   const [was, is] = [decodeSlotHeader(before.header, members), decodeSlotHeader(header, members)]

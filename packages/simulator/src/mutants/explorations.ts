@@ -9,11 +9,11 @@ const twoRounds: Bounds = {
   values: 2,
   slots: 1,
   crashes: 0,
-  isApart: false,
+  splitsSyncAndSend: false,
   hasSmallQuorum: false,
   statesMax: defaultStatesMax,
 }
-const crash = { proposers: 1, crashes: 1, isApart: true }
+const crash = { proposers: 1, crashes: 1, splitsSyncAndSend: true }
 
 /** The explorations that must detect planted faults, keyed by name. The first two explore Basic Paxos. */
 export const explorations: Readonly<Record<string, Bounds>> = {

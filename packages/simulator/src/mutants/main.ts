@@ -6,9 +6,9 @@ import { availableParallelism } from 'node:os'
 import { Command } from 'commander'
 import { faultNames, whole } from '../command/arguments.ts'
 import { faults } from './all-faults.ts'
-import { faultsNotYet } from './faults-not-yet.ts'
+import { pendingFaults } from './pending-faults.ts'
 import { resultText, triedText } from './mutants-text.ts'
-import { isSound, runMutants, type Tried } from './run-mutants.ts'
+import { isSound, runMutants, type KillerResult } from './run-mutants.ts'
 
 const given = new Command('mutants')
   .description(
@@ -21,7 +21,7 @@ const given = new Command('mutants')
   .opts<{ only?: string[]; lanes?: number; json: boolean }>()
 
 const isLive = process.stderr.isTTY
-const onTried = (tried: Tried, done: number, of: number): void => {
+const onTried = (tried: KillerResult, done: number, of: number): void => {
   const text = `${String(done).padStart(3)} of ${of}  ${triedText(tried)}`
   process.stderr.write(isLive ? `\r\u001b[K${text.slice(0, (process.stderr.columns ?? 80) - 1)}` : `${text}\n`)
 }
@@ -29,6 +29,6 @@ const names = given.only ?? faults.map(({ name }) => name)
 const result = await runMutants({ names, lanes: given.lanes ?? availableParallelism(), onTried })
 if (isLive) process.stderr.write('\r\u001b[K')
 process.stdout.write(
-  given.json ? `${JSON.stringify({ ...result, notYet: faultsNotYet }, undefined, 1)}\n` : `${resultText(result, faultsNotYet)}\n`,
+  given.json ? `${JSON.stringify({ ...result, notYet: pendingFaults }, undefined, 1)}\n` : `${resultText(result, pendingFaults)}\n`,
 )
 process.exitCode = isSound(result) ? 0 : 1

@@ -1,9 +1,9 @@
 /** The texts that `pnpm mutants` prints. */
-import type { FaultNotYet } from './planted-fault.ts'
-import { isSound, type MutantsResult, type Tried } from './run-mutants.ts'
+import type { PendingFault } from './planted-fault.ts'
+import { isSound, type MutantsResult, type KillerResult } from './run-mutants.ts'
 
 /** Formats the result of one killer (a check that must detect a planted fault) as a line of text. */
-export function triedText({ fault, killer, seconds, trial, error }: Tried): string {
+export function triedText({ fault, killer, seconds, trial, error }: KillerResult): string {
   const name = (fault ?? 'the unchanged product').padEnd(nameWidth)
   const time = `${seconds.toFixed(1)} s`.padStart(8)
   if (trial === undefined) return `${name} NOT TRIED ${time}  ${killer}: ${error}`
@@ -11,7 +11,7 @@ export function triedText({ fault, killer, seconds, trial, error }: Tried): stri
   return `${name} ${verdict(fault, trial.isKilled).padEnd(9)} ${time} ${amount}  ${killer}${trial.what === '' ? '' : `  ⇒ ${cut(trial.what)}`}`
 }
 
-export function resultText(result: MutantsResult, notYet: readonly FaultNotYet[]): string {
+export function resultText(result: MutantsResult, notYet: readonly PendingFault[]): string {
   const names = new Set(result.tried.map(({ fault }) => fault))
   const survivors = result.tried.filter(({ trial }) => trial?.isKilled !== true)
   const alarms = result.unchanged.filter(({ trial }) => trial?.isKilled !== false)
@@ -23,7 +23,7 @@ export function resultText(result: MutantsResult, notYet: readonly FaultNotYet[]
     'Not yet, and not counted:',
     ...notYet.map(({ name, breaks, needs }) => `${name.padEnd(nameWidth)} needs ${needs}: ${breaks}`),
     '',
-    ...result.tried.filter(isOnlyLate).map((tried) => `ONLY BY A TIME-OUT  ${triedText(tried)}`),
+    ...result.tried.filter(onlyTimedOut).map((tried) => `ONLY BY A TIME-OUT  ${triedText(tried)}`),
     ...survivors.map((tried) => `SURVIVOR  ${triedText(tried)}`),
     ...alarms.map((tried) => `FALSE ALARM  ${triedText(tried)}`),
     `${names.size} faults, including the canaries, ${isSound(result) ? 'each noticed by every one of its killers, and none found a fault in the unchanged product' : `${survivors.length} killers noticed nothing, ${alarms.length} false alarms`}: ${result.seconds.toFixed(0)} s`,
@@ -34,7 +34,7 @@ export function resultText(result: MutantsResult, notYet: readonly FaultNotYet[]
  * True if the killer only ran out of time. That is the expected symptom of a liveness fault. For any other fault, it
  * may just mean that the machine was busy, or that the fault makes the code hang.
  */
-function isOnlyLate({ trial }: Tried): boolean {
+function onlyTimedOut({ trial }: KillerResult): boolean {
   return /^endless: |(?:Test|Hook) timed out in /.test(trial?.what ?? '')
 }
 
@@ -45,7 +45,7 @@ const whatMax = 110
  * Formats the results for one fault, with one line for each killer. The name of the fault appears only on the first
  * line.
  */
-function linesOf(tried: readonly Tried[]): string[] {
+function linesOf(tried: readonly KillerResult[]): string[] {
   return tried.map((one, at) => (at === 0 ? triedText(one) : ' '.repeat(nameWidth) + triedText(one).slice(nameWidth)))
 }
 

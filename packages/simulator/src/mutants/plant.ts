@@ -1,5 +1,5 @@
 import { registerHooks } from 'node:module'
-import { Planting } from './planting.ts'
+import { FaultPlanter } from './fault-planter.ts'
 
 /**
  * Plants faults in every module that this thread loads from now on. Modules that are already loaded keep their code, so
@@ -10,17 +10,17 @@ import { Planting } from './planting.ts'
  */
 export function plant(names: readonly string[]): () => void {
   if (names.length === 0) return () => {}
-  const planting = new Planting(names)
+  const planter = new FaultPlanter(names)
   registerHooks({
     load(url, context, nextLoad) {
       const loaded = nextLoad(url, context)
       const { source } = loaded
       if (!url.endsWith('.ts') || source === undefined) return loaded
-      return { ...loaded, source: planting.apply(typeof source === 'string' ? source : new TextDecoder().decode(source)) }
+      return { ...loaded, source: planter.apply(typeof source === 'string' ? source : new TextDecoder().decode(source)) }
     },
   })
   return () => {
-    const missing = planting.missingSwitches.join(', ')
+    const missing = planter.missingSwitches.join(', ')
     if (missing !== '') throw new Error(`${names.join(', ')} was not planted: no module that was loaded has the switch ${missing}`)
   }
 }

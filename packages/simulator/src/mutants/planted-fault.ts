@@ -42,7 +42,7 @@ export interface PlantedFault {
 }
 
 /** A fault that cannot be planted yet. It is listed, but not counted. */
-export interface FaultNotYet {
+export interface PendingFault {
   readonly name: string
   readonly breaks: string
   /** The part of the product that has to be built before this fault can be planted. */

@@ -17,11 +17,11 @@ export interface RunMutantsOptions {
   readonly names: readonly string[]
   /** How many killers (checks that must detect a fault) run at the same time. */
   readonly lanes: number
-  readonly onTried?: (tried: Tried, done: number, of: number) => void
+  readonly onTried?: (tried: KillerResult, done: number, of: number) => void
 }
 
 /** A killer that was tried on a fault or, if `fault` is undefined, on the unchanged product. */
-export interface Tried {
+export interface KillerResult {
   readonly fault?: string
   readonly killer: string
   readonly seconds: number
@@ -35,9 +35,9 @@ export interface MutantsResult {
    * One result for each killer of each fault. The canaries (faults that test the harness itself) come first, followed
    * by the faults in the order of `names`.
    */
-  readonly tried: readonly Tried[]
+  readonly tried: readonly KillerResult[]
   /** The results for the unchanged product. No killer should report a problem here. */
-  readonly unchanged: readonly Tried[]
+  readonly unchanged: readonly KillerResult[]
   readonly seconds: number
 }
 
@@ -62,11 +62,11 @@ export async function runMutants({ names, lanes, onTried = () => {} }: RunMutant
   const first = faults.flatMap((fault) => fault.killers.map((killer) => jobOf(fault, killer)))
   const fixed = [...unchangedTests(killers), ...unchangedBounds(killers)]
   let of = first.length + fixed.length
-  const tell = (tried: Tried): void => onTried(tried, ++done, of)
-  const tried = await inLanes(first, lanes, tell)
+  const report = (tried: KillerResult): void => onTried(tried, ++done, of)
+  const tried = await runConcurrently(first, lanes, report)
   const seeds = unchangedSeeds(tried)
   of += seeds.length
-  const unchanged = await inLanes([...fixed, ...seeds], lanes, tell)
+  const unchanged = await runConcurrently([...fixed, ...seeds], lanes, report)
   return { tried, unchanged, seconds: (performance.now() - began) / 1000 }
 }
 
@@ -95,7 +95,7 @@ function attempt(killer: Killer, faultsPlanted: readonly string[]): Promise<Tria
  * Returns jobs for the seeds that detected a fault. The jobs run these seeds again on the unchanged product, where they
  * must pass.
  */
-function unchangedSeeds(tried: readonly Tried[]): Job[] {
+function unchangedSeeds(tried: readonly KillerResult[]): Job[] {
   const seeds = new Map<string, SeedToTry>()
   for (const { trial } of tried) if (trial?.seed !== undefined) seeds.set(`${trial.seed.mode} ${trial.seed.seed}`, trial.seed)
   const all = [...seeds.values()]
@@ -132,8 +132,8 @@ function unchangedTests(killers: readonly Killer[]): Job[] {
 }
 
 /** Runs the jobs, and returns the results in the same order. */
-async function inLanes(jobs: readonly Job[], lanes: number, onTried: (tried: Tried) => void): Promise<Tried[]> {
-  const results: Tried[] = []
+async function runConcurrently(jobs: readonly Job[], lanes: number, onTried: (tried: KillerResult) => void): Promise<KillerResult[]> {
+  const results: KillerResult[] = []
   let next = 0
   const lane = async (): Promise<void> => {
     for (let at = next++; at < jobs.length; at = next++) {
@@ -146,7 +146,7 @@ async function inLanes(jobs: readonly Job[], lanes: number, onTried: (tried: Tri
   return results
 }
 
-async function timed({ fault, killer, run }: Job): Promise<Tried> {
+async function timed({ fault, killer, run }: Job): Promise<KillerResult> {
   const began = performance.now()
   const of = fault === undefined ? { killer } : { fault, killer }
   const seconds = (): number => (performance.now() - began) / 1000

@@ -4,7 +4,7 @@
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createVitest, type TestCase } from 'vitest/node'
-import { Planting } from './planting.ts'
+import { FaultPlanter } from './fault-planter.ts'
 import { firstLine } from './trial.ts'
 
 export interface TestTask {
@@ -46,12 +46,12 @@ process.once('message', (task: TestTask) => {
 })
 
 async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<TestReport> {
-  const planting = new Planting(faultsPlanted)
+  const planter = new FaultPlanter(faultsPlanted)
   const faults: string[] = []
   const plugin = {
     name: 'synod:planted-faults',
     enforce: 'pre' as const,
-    transform: (code: string) => ({ code: planting.apply(code), map: null }), // no source map, so line numbers may be wrong
+    transform: (code: string) => ({ code: planter.apply(code), map: null }), // no source map, so line numbers may be wrong
   }
   const root = join(repositoryFolder, folder)
   const vitest = await createVitest(
@@ -81,7 +81,7 @@ async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<T
   const failed = tests
     .filter((test) => test.result().state === 'failed')
     .map((test) => ({ title: test.fullName, message: messageOf(test) }))
-  const missing = planting.missingSwitches.join(', ')
+  const missing = planter.missingSwitches.join(', ')
   if (faults.length === 0 && missing !== '') faults.push(`it loads no module with the switch ${missing}`)
   const passed = tests.filter((test) => test.result().state === 'passed').map((test) => test.fullName)
   await vitest.close()

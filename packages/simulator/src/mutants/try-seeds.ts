@@ -37,6 +37,6 @@ export function* seedsUpTo(mode: Mode, seedsMax: number): Generator<SeedToTry, u
 }
 
 function* tasks(seeds: Iterable<SeedToTry>): Generator<SeedTask, undefined> {
-  for (const { mode, seed } of seeds) yield { mode, seed, isTwice: false }
+  for (const { mode, seed } of seeds) yield { mode, seed, runsTwice: false }
   return undefined
 }

@@ -13,7 +13,7 @@ export async function tryTests(folder: string, file: string, titles: readonly st
   const { passed, failed, outside, faults } = await reported({ folder, file, titles, faultsPlanted })
   if (faults.length > 0) throw new TrialError(`${folder}/test/${file} cannot be run: ${faults.join('; ')}`)
   for (const title of titles)
-    if (![...passed, ...failed.map((test) => test.title)].some((name) => isTitled(name, title)))
+    if (![...passed, ...failed.map((test) => test.title)].some((name) => hasTitle(name, title)))
       throw new TrialError(
         `${folder}/test/${file} has no test ${JSON.stringify(title)}: correct the killer in packages/simulator/src/mutants/faults`,
       )
@@ -23,7 +23,7 @@ export async function tryTests(folder: string, file: string, titles: readonly st
   return { isKilled: what !== '', count: passed.length + failed.length, unit: 'tests', what }
 }
 
-function isTitled(name: string, title: string): boolean {
+function hasTitle(name: string, title: string): boolean {
   return name.startsWith(title) || name.includes(` > ${title}`)
 }
 

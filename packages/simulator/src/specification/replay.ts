@@ -137,9 +137,9 @@ class Replay {
       case 'applied':
         return this.#log.apply(event.node, event.index)
       case 'says1b':
-        return this.#onSaidPromise(event)
+        return this.#onPromiseSent(event)
       case 'says2b':
-        return this.#onSaidVote(event)
+        return this.#onVoteSent(event)
       case 'saysDecided':
         return this.#log.chosenThrough(event.through) ? undefined : 'no value is chosen at one of these slots'
       case 'saysChosen':
@@ -186,7 +186,7 @@ class Replay {
     return this.#belowFloor(node, ballot) ?? this.#counted(this.#slots.get(index)!, (slot) => slot.accept(acceptor, ballot, value))
   }
 
-  #onSaidPromise({ node, ballot, report }: Event<'says1b'>): string | undefined {
+  #onPromiseSent({ node, ballot, report }: Event<'says1b'>): string | undefined {
     const acceptor = this.#acceptor(node)
     if (typeof acceptor === 'string') return acceptor
     const covers = this.#covered.get(ballotText(ballot))
@@ -203,7 +203,7 @@ class Replay {
     return undefined
   }
 
-  #onSaidVote({ node, ballot, index }: Event<'says2b'>): string | undefined {
+  #onVoteSent({ node, ballot, index }: Event<'says2b'>): string | undefined {
     const acceptor = this.#acceptor(node)
     if (typeof acceptor === 'string') return acceptor
     const isKnown = this.#log.knows(node, index)

@@ -41,17 +41,17 @@ export class TraceRecorder {
     const writes = this.#outstanding.get(self) ?? []
     for (const { events } of writes.slice(0, survivors(writes, recovered))) this.trace.push(...events)
     this.#outstanding.set(self, [])
-    const life = (this.#lives.get(self) ?? 0) + 1
-    this.#lives.set(self, life)
+    const simProcess = (this.#lives.get(self) ?? 0) + 1
+    this.#lives.set(self, simProcess)
     this.#prefixes.set(self, 0)
     this.trace.push(eventOfRestart(self, recovered, members))
     const core = definition.open(options)
     return new WatchedProtocol(core, {
       before: (input) => {
-        if (this.#lives.get(self) === life && input.kind === 'durable') this.#onDurable(self, input.token)
+        if (this.#lives.get(self) === simProcess && input.kind === 'durable') this.#onDurable(self, input.token)
       },
       after: (effects) => {
-        if (this.#lives.get(self) === life) for (const effect of effects) this.#onEffect(self, effect, members)
+        if (this.#lives.get(self) === simProcess) for (const effect of effects) this.#onEffect(self, effect, members)
       },
     })
   }

@@ -149,7 +149,7 @@ export class BoundaryClient {
     if (reply.kind === 'none') return { kind: 'unknown' }
     const { error } = reply
     if (refusals.includes(codeOf(error))) return { kind: 'refused' }
-    if (!isTemporary(error)) this.#accuse(`append ${identity} failed: ${String(error)}`)
+    if (!isTemporary(error)) this.#addViolation(`append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }
   }
 
@@ -170,7 +170,7 @@ export class BoundaryClient {
     tally.add('queries')
     if (reply.kind === 'none') return
     if (reply.kind === 'error') {
-      if (!isTemporary(reply.error)) this.#accuse(`a query failed: ${String(reply.error)}`)
+      if (!isTemporary(reply.error)) this.#addViolation(`a query failed: ${String(reply.error)}`)
       return
     }
     tally.add('queries answered')
@@ -200,7 +200,7 @@ export class BoundaryClient {
     return request({ world, dice, node, withinMs, lossRate: this.#isOver ? 0 : plan.lossRate }, work)
   }
 
-  #accuse(message: string): void {
+  #addViolation(message: string): void {
     this.#options.onViolation({ kind: 'verdict', message: `${this.#options.name}: ${message}` })
   }
 }

@@ -10,7 +10,7 @@ import type { SimNode } from '../world/sim-node.ts'
 import type { Tally } from '../world/tally.ts'
 import type { Trace } from '../world/trace.ts'
 import type { World } from '../world/world.ts'
-import { drawRead, type ReadDrawn } from './reads.ts'
+import { drawRead, type DrawnRead } from './reads.ts'
 import { codeOf, isTemporary, request, temporaryCodes, type Reply } from './request.ts'
 import { contentOf, idOf, simEvent, toWrite, type SimWrite } from './sim-event.ts'
 import { mayTryAgain, type WorkloadPlan } from './workload-plan.ts'
@@ -33,27 +33,27 @@ export interface ClientOptions {
 }
 
 /** An append to one stream. */
-interface Asked extends Pick<AppendRequest, 'principal' | 'idempotencyKey'> {
+interface StreamAppend extends Pick<AppendRequest, 'principal' | 'idempotencyKey'> {
   readonly write: SimWrite & { readonly expected: Expected }
 }
 
 interface Append {
   readonly identity: string
-  readonly request: Asked
+  readonly request: StreamAppend
   readonly isRetried: boolean
   /** True if the cluster remembers a refusal, so that a retry is refused too. */
   readonly remembersRefusals: boolean
 }
 
 /** The errors for an append whose ids or key belong to another append. */
-const misused = ['event_id_conflict', 'idempotency_key_reused']
+const misuseCodes = ['event_id_conflict', 'idempotency_key_reused']
 
 /**
- * The timeout of the calls that `probe`, `look` and `glance` make. If it were shorter, a slow cluster might never
- * answer in time, however often the client retries.
+ * The timeout of the calls that `probe`, `probeRead` and `readLocally` make. If it were shorter, a slow cluster might
+ * never answer in time, however often the client retries.
  */
-const patientMs = 4_000
-const glanceReads = 4
+const probeTimeoutMs = 4_000
+const localReadCount = 4
 
 export class Client {
   readonly #options: ClientOptions
@@ -62,7 +62,7 @@ export class Client {
   #misuses = 0
   #isOver = false
   /** The latest acknowledged append. Its ids and its key are already in use. */
-  #acknowledged: Asked | undefined
+  #acknowledged: StreamAppend | undefined
   readonly #revisions = new Map<string, number>()
   readonly done: Promise<void>
 
@@ -82,23 +82,23 @@ export class Client {
   /** Makes one append in the liveness phase, and retries it until it is answered or the time is up. */
   async probe(node: SimNode, withinMs: number): Promise<boolean> {
     const append = this.#drawAppend({ stream: 's1', expected: 'any', hasKey: this.#options.plan.forgets === 'ids', hasIds: true })
-    return this.#append(append, { untilMs: this.#options.world.now + withinMs, at: node, callMs: patientMs })
+    return this.#append(append, { untilMs: this.#options.world.now + withinMs, at: node, callMs: probeTimeoutMs })
   }
 
   /** Makes one linearizable read of the newest event, and retries it like `probe`. */
-  async look(node: SimNode, withinMs: number): Promise<boolean> {
+  async probeRead(node: SimNode, withinMs: number): Promise<boolean> {
     const { world } = this.#options
     const until = world.now + withinMs
     while (world.now < until) {
-      if (await this.#read(this.#drawRead('tail'), node, patientMs)) return true
+      if (await this.#read(this.#drawRead('tail'), node, probeTimeoutMs)) return true
       await world.sleep(100)
     }
     return false
   }
 
   /** Makes several local reads at once. */
-  glance(node: SimNode): void {
-    for (let left = glanceReads; left > 0; left--) void this.#read(this.#drawRead('local'), node, patientMs)
+  readLocally(node: SimNode): void {
+    for (let left = localReadCount; left > 0; left--) void this.#read(this.#drawRead('local'), node, probeTimeoutMs)
   }
 
   get #lossRate(): number {
@@ -138,7 +138,7 @@ export class Client {
     await this.#read(this.#drawRead(dice.chance(plan.localShare) ? 'local' : 'linearizable'), this.#choose(), plan.callMsMax)
   }
 
-  #drawRead(kind: Parameters<typeof drawRead>[1]): ReadDrawn {
+  #drawRead(kind: Parameters<typeof drawRead>[1]): DrawnRead {
     const { dice, plan } = this.#options
     const streams = Array.from({ length: plan.streams }, (_, at) => `s${at + 1}`)
     return drawRead(dice, kind, streams, this.#mayHide)
@@ -212,7 +212,7 @@ export class Client {
       ...session,
       ...(mayFollowRefusal ? { mayFollowRefusal } : {}),
     })
-    this.#onAppended(asked, outcome, tries, `${identity}${figure(outcome)} ${call} to ${returned}`)
+    this.#onAppended(asked, outcome, tries, `${identity}${outcomeText(outcome)} ${call} to ${returned}`)
     return outcome.kind !== 'unknown'
   }
 
@@ -225,10 +225,10 @@ export class Client {
       .map((reply) => this.#outcomeOf(reply, append))
       .filter(({ kind }) => kind === 'appended' || (kind === 'rejected' && append.remembersRefusals))
       .map((outcome) => JSON.stringify(outcome))
-    if (one !== other) this.#accuse(`append ${append.identity} was answered with both ${one} and ${other}`)
+    if (one !== other) this.#addViolation(`append ${append.identity} was answered with both ${one} and ${other}`)
   }
 
-  #onAppended(asked: Asked, outcome: AppendOperation['outcome'], tries: number, text: string): void {
+  #onAppended(asked: StreamAppend, outcome: AppendOperation['outcome'], tries: number, text: string): void {
     const { world, tally, trace, name } = this.#options
     tally.add('appends')
     tally.add('retries', tries - 1)
@@ -247,8 +247,8 @@ export class Client {
     if (error instanceof WrongExpectedRevisionError) return { kind: 'rejected', actual: error.actual === 'noStream' ? -1 : error.actual }
     // In some runs, the nodes forget event ids or idempotency keys, and only the model knows when they do. So in those
     // runs, this client accepts any refusal for a reused id or key, because it cannot check it.
-    const isTaken = this.#options.plan.forgets !== 'nothing' && misused.includes(codeOf(error))
-    if (!isTaken && !isTemporary(error)) this.#accuse(`append ${identity} failed: ${String(error)}`)
+    const isTaken = this.#options.plan.forgets !== 'nothing' && misuseCodes.includes(codeOf(error))
+    if (!isTaken && !isTemporary(error)) this.#addViolation(`append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }
   }
 
@@ -258,7 +258,7 @@ export class Client {
    * used id and a new event must be refused. An append must also be refused if its key belongs to another request. If
    * the nodes have forgotten the id or the key, the append counts as a new one.
    */
-  async #misuse(taken: Asked): Promise<void> {
+  async #misuse(taken: StreamAppend): Promise<void> {
     const { tally, name, plan } = this.#options
     tally.add('misuses')
     const { idempotencyKey, write } = taken
@@ -268,7 +268,7 @@ export class Client {
     const identity = `${name}.misuse${++this.#misuses}`
     const isElsewhere = !isOfKey && this.#misuses % 2 === 0
     const events = isOfKey ? [simEvent(identity, 0, 0, undefined)] : [simEvent(identity, 0, 0, id), simEvent(identity, 1, 0, undefined)]
-    const asked: Asked = isOfKey
+    const asked: StreamAppend = isOfKey
       ? { ...taken, write: { ...write, events } }
       : { write: { stream: isElsewhere ? `${write.stream}-other` : write.stream, expected: 'any', events } }
     if (isElsewhere || plan.forgets === (isOfKey ? 'keys' : 'ids')) {
@@ -281,11 +281,11 @@ export class Client {
     const reply = await this.#call(this.#choose(), asked, plan.callMsMax)
     if (reply.kind === 'none') return
     const code = reply.kind === 'error' ? codeOf(reply.error) : 'appended'
-    if (![...misused, ...temporaryCodes].includes(code))
-      this.#accuse(`a taken ${isOfKey ? idempotencyKey : 'event id'} was answered with ${code}`)
+    if (![...misuseCodes, ...temporaryCodes].includes(code))
+      this.#addViolation(`a taken ${isOfKey ? idempotencyKey : 'event id'} was answered with ${code}`)
   }
 
-  async #read(read: ReadDrawn, node: SimNode, withinMs: number): Promise<boolean> {
+  async #read(read: DrawnRead, node: SimNode, withinMs: number): Promise<boolean> {
     const { world, dice, name, history, tally, trace } = this.#options
     const call = world.stamp()
     const reply = await request({ world, dice, node, withinMs, lossRate: this.#lossRate }, read.run)
@@ -295,15 +295,15 @@ export class Client {
       return false
     }
     const code = reply.kind === 'error' ? codeOf(reply.error) : undefined
-    const isBeyond = code === 'unknown_position'
-    if (reply.kind === 'error' && !isBeyond && code !== 'stream_not_found') {
-      if (!isTemporary(reply.error)) this.#accuse(`${read.text} failed: ${String(reply.error)}`)
+    const isOutOfBounds = code === 'unknown_position'
+    if (reply.kind === 'error' && !isOutOfBounds && code !== 'stream_not_found') {
+      if (!isTemporary(reply.error)) this.#addViolation(`${read.text} failed: ${String(reply.error)}`)
       return false
     }
     tally.add('reads answered')
-    const operation = isBeyond ? read.refused : read.operation(reply.kind === 'answer' ? reply.value : undefined)
+    const operation = isOutOfBounds ? read.refused : read.operation(reply.kind === 'answer' ? reply.value : undefined)
     if (typeof operation === 'string') {
-      this.#accuse(`${read.text}: ${operation}`)
+      this.#addViolation(`${read.text}: ${operation}`)
       return false
     }
     const returned = world.stamp()
@@ -312,7 +312,7 @@ export class Client {
     return true
   }
 
-  #call(node: SimNode, { write, ...rest }: Asked, withinMs?: number): Promise<Reply<Appended>> {
+  #call(node: SimNode, { write, ...rest }: StreamAppend, withinMs?: number): Promise<Reply<Appended>> {
     const { world, dice, plan } = this.#options
     const ms = withinMs ?? dice.between(Math.min(100, plan.callMsMax), plan.callMsMax)
     return request({ world, dice, node, withinMs: ms, lossRate: this.#lossRate }, (events, signal) =>
@@ -323,12 +323,12 @@ export class Client {
   #choose(): SimNode {
     const { dice, plan, nodes } = this.#options
     const choice = nodes()
-    const stays = this.#node !== undefined && choice.includes(this.#node) && dice.chance(plan.staysRate)
+    const stays = this.#node !== undefined && choice.includes(this.#node) && dice.chance(plan.sameNodeRate)
     if (!stays) this.#node = dice.pick(choice)
     return this.#node ?? dice.pick(choice)
   }
 
-  #accuse(message: string): void {
+  #addViolation(message: string): void {
     this.#options.onViolation({ kind: 'verdict', message: `${this.#options.name}: ${message}` })
   }
 }
@@ -345,7 +345,7 @@ async function firstAnswer<T>(calls: readonly Promise<Reply<T>>[]): Promise<Repl
 }
 
 /** Formats the outcome for the trace. */
-function figure(outcome: AppendOperation['outcome']): string {
+function outcomeText(outcome: AppendOperation['outcome']): string {
   if (outcome.kind === 'appended') return ` ${outcome.position}`
   return outcome.kind === 'rejected' ? ` ${outcome.actual}` : ''
 }

@@ -13,16 +13,16 @@ import type { Tally } from '../world/tally.ts'
 import type { World } from '../world/world.ts'
 import { temporaryCodes } from './request.ts'
 import { seen } from './sim-event.ts'
-import { visit, type Visit } from './visit.ts'
+import { connectReader, type ReaderConnection } from './connect-reader.ts'
 
 /** A consumer group, and what its consumers saw. */
-export interface GroupWatched {
+export interface WatchedGroup {
   readonly group: string
   readonly definition: GroupDefinition
   readonly history: GroupHistory
 }
 
-export interface GroupConsumerOptions extends GroupWatched {
+export interface GroupConsumerOptions extends WatchedGroup {
   readonly name: string
   readonly world: World
   readonly dice: Dice
@@ -33,15 +33,15 @@ export interface GroupConsumerOptions extends GroupWatched {
 
 const handleMsMean = 5
 /**
- * The mean time to handle an event once `hurry` has been called. Some simulations append thousands of events with the
+ * The mean time to handle an event once `speedUp` has been called. Some simulations append thousands of events with the
  * same key in their last seconds. The consumers must be fast to get through these events in time.
  */
-const hurriedMsMean = 0.5
+const fastHandleMsMean = 0.5
 
 /** A value for `parkedMax` that is higher than the number of events that any seed parks. */
 export const parkedMaxWide = 10_000
 
-export function drawGroup(dice: Dice): GroupWatched {
+export function drawGroup(dice: Dice): WatchedGroup {
   const parkedMax = dice.named('parked').whole(1, 20)
   return {
     group: 'g',
@@ -69,7 +69,7 @@ export function keyOf({ partitionBy = 'stream' }: GroupDefinition, { stream, tag
 
 export class GroupConsumer {
   readonly #options: GroupConsumerOptions
-  #isCareful = false
+  #isDraining = false
   #break: () => void = () => {}
 
   constructor(options: GroupConsumerOptions) {
@@ -81,15 +81,15 @@ export class GroupConsumer {
    * From now on, the consumer handles events quickly and acknowledges each of them. It also disconnects from its
    * current node, because that node may not have been healed.
    */
-  hurry(): void {
-    this.#isCareful = true
+  speedUp(): void {
+    this.#isDraining = true
     this.#break()
   }
 
   async #live(): Promise<void> {
     const { world, dice, nodes } = this.#options
     for (;;) {
-      await world.sleep(dice.exponential(this.#isCareful ? 50 : 300))
+      await world.sleep(dice.exponential(this.#isDraining ? 50 : 300))
       await this.#connect(dice.pick(nodes()))
     }
   }
@@ -97,13 +97,13 @@ export class GroupConsumer {
   async #connect(node: SimNode): Promise<void> {
     const { world, name, group, definition, tally } = this.#options
     const { serving } = node
-    if (serving?.events === undefined || !serving.life.isAlive) return
-    const { life, events } = serving
+    if (serving?.events === undefined || !serving.simProcess.isAlive) return
+    const { simProcess, events } = serving
     tally.add('group connections')
     const expected = [...temporaryCodes, 'group_not_found']
     const onOther = (error: unknown): void =>
-      this.#options.onViolation({ kind: 'group', message: `${name} at ${life.name}: ${String(error)}` })
-    await visit({ world, life, expected, onOther }, (opened) => {
+      this.#options.onViolation({ kind: 'group', message: `${name} at ${simProcess.name}: ${String(error)}` })
+    await connectReader({ world, simProcess, expected, onOther }, (opened) => {
       const { signal, isOpen, leave } = opened
       this.#break = leave
       return async () => {
@@ -123,7 +123,7 @@ export class GroupConsumer {
   #take(
     consumer: Consumer,
     event: Parameters<typeof seen>[0] & { readonly partition: number; readonly attempt: number; readonly generation: number },
-    { isOpen, leave }: Visit,
+    { isOpen, leave }: ReaderConnection,
   ): void {
     const { world, dice, name, history, tally } = this.#options
     const { generation, partition, attempt, position } = event
@@ -131,10 +131,10 @@ export class GroupConsumer {
     history.deliveries.push(delivery)
     history.unanswered.add(position)
     tally.add('group deliveries')
-    const fate = this.#isCareful
+    const fate = this.#isDraining
       ? 'acknowledge'
       : dice.pick(['acknowledge', 'acknowledge', 'acknowledge', 'acknowledge', 'retry', 'park', 'skip', 'nothing', 'break'])
-    const milliseconds = dice.exponential(this.#isCareful ? hurriedMsMean : handleMsMean)
+    const milliseconds = dice.exponential(this.#isDraining ? fastHandleMsMean : handleMsMean)
     world.after(milliseconds / 2, () => {
       if (!isOpen()) return
       history.begun.add(position)

@@ -1,10 +1,10 @@
 /** Generates random reads for the simulated clients. */
 import type { EventStore, RecordedEvent } from '@synod/events'
-import { revealedByAll, revealedByStream, type PageAsked, type Revealed } from '../checkers/revealed.ts'
+import { revealedByAll, revealedByStream, type PageArguments, type Revealed } from '../checkers/revealed.ts'
 import type { Dice } from '../world/dice.ts'
 import { seen } from './sim-event.ts'
 
-export interface ReadDrawn {
+export interface DrawnRead {
   readonly text: string
   readonly run: (events: EventStore, signal: AbortSignal) => Promise<readonly RecordedEvent[]>
   /**
@@ -23,13 +23,13 @@ export interface ReadDrawn {
  * Draws a random read. The kind `tail` reads only the newest event, linearizably. `mayHide` is true if retention may
  * hide events. In that case, the result of `readAll` cannot be interpreted until the final checks.
  */
-export function drawRead(dice: Dice, kind: 'tail' | 'linearizable' | 'local', streams: readonly string[], mayHide: boolean): ReadDrawn {
+export function drawRead(dice: Dice, kind: 'tail' | 'linearizable' | 'local', streams: readonly string[], mayHide: boolean): DrawnRead {
   const consistency = kind === 'local' ? 'local' : 'linearizable'
   const direction = kind === 'tail' || dice.chance(0.6) ? 'backward' : 'forward'
   const isFromAnywhere = direction === 'forward' || dice.chance(0.3)
   const from = kind !== 'tail' && isFromAnywhere ? dice.whole(0, dice.chance(0.5) ? 10 : 200) : undefined
   const limit = kind === 'tail' ? 1 : dice.whole(1, 30)
-  const options: PageAsked = { consistency, direction, limit, ...(from === undefined ? {} : { from }) }
+  const options: PageArguments = { consistency, direction, limit, ...(from === undefined ? {} : { from }) }
   if (kind === 'tail' || dice.chance(0.5)) {
     return {
       text: `${consistency} all ${direction} ${from ?? ''} ${limit}`,

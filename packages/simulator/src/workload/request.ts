@@ -23,7 +23,7 @@ export interface RequestOptions {
   readonly lossRate: number
 }
 
-const wayMsMean = 1
+const transitMsMean = 1
 
 /** Errors that a node may return at any time. They do not say whether an append has taken effect. */
 export const temporaryCodes: readonly string[] = ['unavailable', 'busy', 'aborted']
@@ -49,8 +49,8 @@ export function request<T>(options: RequestOptions, work: (events: EventStore, s
   const isLost = dice.chance(lossRate)
   const isAnswerLost = dice.chance(lossRate)
   const tellsAbort = dice.chance(0.7)
-  const thereMs = dice.exponential(wayMsMean)
-  const backMs = dice.exponential(wayMsMean)
+  const thereMs = dice.exponential(transitMsMean)
+  const backMs = dice.exponential(transitMsMean)
   return new Promise((resolve) => {
     const aborting = world.request()
     let forget = (): void => {}
@@ -60,29 +60,29 @@ export function request<T>(options: RequestOptions, work: (events: EventStore, s
       resolve(reply)
     }
     const cancel = world.after(withinMs, () => {
-      const { life } = node
-      if (tellsAbort && life !== undefined) world.after(thereMs, () => aborting.abort(), life)
+      const { simProcess } = node
+      if (tellsAbort && simProcess !== undefined) world.after(thereMs, () => aborting.abort(), simProcess)
       settle({ kind: 'none' })
     })
     if (isLost) return
     world.after(thereMs, () => {
       const { serving } = node
-      const { events, life } = serving ?? {}
+      const { events, simProcess } = serving ?? {}
       const none = (): void => void world.after(backMs, () => settle({ kind: 'none' }))
-      if (events === undefined || life === undefined) return none()
-      forget = life.onDeath(none)
+      if (events === undefined || simProcess === undefined) return none()
+      forget = simProcess.onDeath(none)
       const back = (reply: Reply<T>): void => {
         world.forget(aborting)
-        if (!life.isAlive || isAnswerLost) return
+        if (!simProcess.isAlive || isAnswerLost) return
         forget()
         world.after(backMs, () => settle(reply))
       }
       world.defer(() => {
         work(events, aborting.signal).then(
-          (value) => back({ kind: 'answer', value, session: life.name }),
-          (error: unknown) => back({ kind: 'error', error, session: life.name }),
+          (value) => back({ kind: 'answer', value, session: simProcess.name }),
+          (error: unknown) => back({ kind: 'error', error, session: simProcess.name }),
         )
-      }, life)
+      }, simProcess)
     })
   })
 }

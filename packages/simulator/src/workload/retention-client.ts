@@ -4,7 +4,7 @@
  * shows whether the change was made.
  */
 import { EventStoreError, type Expected, type StreamMetadata, type StreamMetadataState } from '@synod/events'
-import type { HistoryOperation, PageAsked } from '../checkers/history.ts'
+import type { HistoryOperation, PageArguments } from '../checkers/history.ts'
 import type { Refusal } from '../checkers/refusals.ts'
 import type { RetentionOperation } from '../checkers/retention.ts'
 import type { Dice } from '../world/dice.ts'
@@ -87,11 +87,11 @@ export class RetentionClient {
     const call = world.stamp()
     const reply = await this.#call(work)
     tally.add('changes of retention')
-    const told = this.#told(reply, { what: `${of.op} of ${of.stream}`, call, streams: [{ stream: of.stream, expected }] })
-    trace.add(world.now, name, 'retain', `${of.op} ${of.stream} ${JSON.stringify(metadata)} ${told?.version ?? ''}`)
-    if (told === undefined) return
+    const answer = this.#answerOf(reply, { what: `${of.op} of ${of.stream}`, call, streams: [{ stream: of.stream, expected }] })
+    trace.add(world.now, name, 'retain', `${of.op} ${of.stream} ${JSON.stringify(metadata)} ${answer?.version ?? ''}`)
+    if (answer === undefined) return
     tally.add('changes of retention answered')
-    history.changes.push({ ...of, client: name, call, returned: world.stamp(), metadata, version: told.version, state: told.state })
+    history.changes.push({ ...of, client: name, call, returned: world.stamp(), metadata, version: answer.version, state: answer.state })
   }
 
   async #metadata(stream: string): Promise<void> {
@@ -99,9 +99,9 @@ export class RetentionClient {
     const consistency = dice.chance(plan.localShare) ? 'local' : 'linearizable'
     const call = world.stamp()
     const reply = await this.#call((store, signal) => store.retention.metadata(stream, { consistency, signal }))
-    const told = this.#told(reply, { what: `the metadata of ${stream}`, call, streams: [] })
-    if (told === undefined) return
-    const { metadata, version, state } = told
+    const answer = this.#answerOf(reply, { what: `the metadata of ${stream}`, call, streams: [] })
+    if (answer === undefined) return
+    const { metadata, version, state } = answer
     history.changes.push({ op: 'metadata', stream, client: name, call, returned: world.stamp(), consistency, metadata, version, state })
   }
 
@@ -115,25 +115,25 @@ export class RetentionClient {
     const call = world.stamp()
     trace.add(world.now, name, 'append', `${identity} ${stream} ${expected}`)
     const reply = await this.#call((store, signal) => store.append(asked, { signal }))
-    const told = this.#told(reply, { what: `append ${identity}`, call, streams: [{ stream, expected }] })
-    trace.add(world.now, name, told === undefined ? 'unknown' : 'appended', `${identity} ${told?.position ?? ''}`)
+    const answer = this.#answerOf(reply, { what: `append ${identity}`, call, streams: [{ stream, expected }] })
+    trace.add(world.now, name, answer === undefined ? 'unknown' : 'appended', `${identity} ${answer?.position ?? ''}`)
     // Do not record a refused append. If the append turns up in the log anyway, the checks report that no client
     // requested it.
     if (reply.kind === 'error' && !isTemporary(reply.error)) return
     const of = { kind: 'append', client: name, call, identity, stream, expected, count: 1, contents: events.map(contentOf) } as const
-    if (told === undefined || reply.kind === 'none') {
+    if (answer === undefined || reply.kind === 'none') {
       history.operations.push({ ...of, returned: Infinity, outcome: { kind: 'unknown' } })
       return
     }
     tally.add('appends to what is kept')
-    this.#revisions.set(stream, told.revision)
-    history.operations.push({ ...of, returned: world.stamp(), session: reply.session, outcome: { kind: 'appended', ...told } })
+    this.#revisions.set(stream, answer.revision)
+    history.operations.push({ ...of, returned: world.stamp(), session: reply.session, outcome: { kind: 'appended', ...answer } })
   }
 
   async #look(stream: string): Promise<void> {
     const { world, dice, plan, history, tally, trace, name } = this.#options
     const isForward = dice.chance(0.7)
-    const page: PageAsked = {
+    const page: PageArguments = {
       consistency: dice.chance(plan.localShare) ? 'local' : 'linearizable',
       direction: isForward ? 'forward' : 'backward',
       limit: dice.whole(1, 30),
@@ -144,7 +144,7 @@ export class RetentionClient {
     const isMissing = reply.kind === 'error' && reply.error instanceof EventStoreError && reply.error.code === 'stream_not_found'
     const found = isMissing
       ? []
-      : this.#told(reply, { what: `a read of ${stream}`, call, streams: [{ stream, expected: 'any' }], from: page.from })
+      : this.#answerOf(reply, { what: `a read of ${stream}`, call, streams: [{ stream, expected: 'any' }], from: page.from })
     if (found === undefined || reply.kind === 'none') return
     tally.add('looks at what is kept')
     const events = found.map(seen)
@@ -157,15 +157,15 @@ export class RetentionClient {
       `${stream} ${page.consistency} ${page.direction} ${events.map(({ revision }) => revision).join(' ')}`,
     )
     const { consistency } = page
-    const told = { stream, consistency, page, events, client: name, call, returned: world.stamp(), session: reply.session }
-    history.operations.push({ kind: 'readStream', revision: { atLeast: -1 }, ...told })
+    const answer = { stream, consistency, page, events, client: name, call, returned: world.stamp(), session: reply.session }
+    history.operations.push({ kind: 'readStream', revision: { atLeast: -1 }, ...answer })
   }
 
   /**
    * Returns the value of a reply, or undefined if there was no answer or the request was refused. Reports a violation
    * if the reply is an error that no node should return.
    */
-  #told<T>(reply: Reply<T>, asked: Omit<Refusal, 'code' | 'returned'>): T | undefined {
+  #answerOf<T>(reply: Reply<T>, asked: Omit<Refusal, 'code' | 'returned'>): T | undefined {
     if (reply.kind === 'answer') return reply.value
     if (reply.kind === 'none') return undefined
     const { name, world, history, onViolation } = this.#options

@@ -21,7 +21,7 @@ export class SubjectClient {
   /** For each person, the position up to which their data has been forgotten. */
   readonly #forgotten = new Map<string, number>()
   /** The people whom the cluster may forget at any time, because a request to forget them got no answer. */
-  readonly #doubtful = new Set<string>()
+  readonly #maybeForgotten = new Set<string>()
   /** The position of the last acknowledged append. */
   #position = 0
   #count = 0
@@ -75,7 +75,7 @@ export class SubjectClient {
     const { world, tally, trace, name } = this.#options
     trace.add(world.now, name, 'forget', subject)
     const reply = await this.#call((store, signal) => store.subjects.forget(subject, { signal }))
-    if (reply.kind !== 'answer') return void this.#doubtful.add(subject)
+    if (reply.kind !== 'answer') return void this.#maybeForgotten.add(subject)
     tally.add('people forgotten')
     trace.add(world.now, name, 'forgotten', `${subject} ${reply.value.position}`)
     // The data of all appends acknowledged so far must be forgotten, even if the node reports a lower position.
@@ -92,7 +92,7 @@ export class SubjectClient {
       const shown = personalDataOf(event)
       const [subject = ''] = seen(event).tags ?? []
       const isForgotten = event.position <= (this.#forgotten.get(subject) ?? 0)
-      const isRight = shown === 'forgotten' ? isForgotten || this.#doubtful.has(subject) : shown === 'shown' && !isForgotten
+      const isRight = shown === 'forgotten' ? isForgotten || this.#maybeForgotten.has(subject) : shown === 'shown' && !isForgotten
       if (isRight) continue
       const should = isForgotten ? 'forgotten' : 'shown'
       const message = `${name} asked ${reply.session}: the data of ${subject} at position ${event.position} is ${shown}, and should be ${should}`

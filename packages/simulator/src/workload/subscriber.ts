@@ -4,14 +4,14 @@
  */
 import { fingerprintOf, type Fingerprinted } from '@synod/event-record'
 import type { EventFilter, SubscribeOptions } from '@synod/events'
-import type { SubscriptionHistory, SubscriptionSeen } from '../checkers/subscriptions.ts'
+import type { SubscriptionHistory, SeenMessage } from '../checkers/subscriptions.ts'
 import type { Violation } from '../checkers/violation.ts'
 import type { Dice } from '../world/dice.ts'
 import type { SimNode } from '../world/sim-node.ts'
 import type { Tally } from '../world/tally.ts'
 import type { World } from '../world/world.ts'
 import { seen } from './sim-event.ts'
-import { visit } from './visit.ts'
+import { connectReader } from './connect-reader.ts'
 
 export interface SubscriberOptions {
   readonly name: string
@@ -58,7 +58,7 @@ export class Subscriber {
    * Disconnects from the current node, because that node may still be affected by faults. From now on, the subscriber
    * reads quickly, and no longer disconnects at random.
    */
-  hurry(): void {
+  speedUp(): void {
     this.#isSlow = false
     this.#break()
   }
@@ -74,17 +74,17 @@ export class Subscriber {
   async #connect(node: SimNode): Promise<void> {
     const { world, dice, stream, filter, name, tally } = this.#options
     const { serving } = node
-    if (serving?.events === undefined || !serving.life.isAlive) return
-    const { life, events } = serving
+    if (serving?.events === undefined || !serving.simProcess.isAlive) return
+    const { simProcess, events } = serving
     const after = dice.chance(0.5) ? this.#event : this.#checkpoint
     const options: SubscribeOptions = {
       ...(stream === undefined ? {} : { stream }),
       ...(filter === undefined ? {} : { filter }),
       ...(after.position === 0 ? { from: 0 } : { after }),
     }
-    const messages: SubscriptionSeen[] = []
+    const messages: SeenMessage[] = []
     this.connections.push({
-      subscriber: `${name} at ${life.name}`,
+      subscriber: `${name} at ${simProcess.name}`,
       ...(stream === undefined ? {} : { stream }),
       ...(filter === undefined ? {} : { filter }),
       from: 0,
@@ -93,29 +93,32 @@ export class Subscriber {
     })
     tally.add('subscriptions')
     const onOther = (error: unknown): void =>
-      this.#options.onViolation({ kind: 'subscription', message: `${name} at ${life.name}: ${String(error)}` })
-    await visit({ world, life, expected: ['unavailable', 'busy', 'stream_tombstoned'], onOther }, ({ signal, isOpen, leave }) => {
-      this.#break = leave
-      const take = (message: SubscriptionSeen & Fingerprinted): void => {
-        if (!isOpen()) return
-        messages.push(message)
-        tally.add('subscription messages')
-        if (message.kind === 'event') this.#event = { position: message.event.position, fingerprint: message.fingerprint }
-        else if (message.kind !== 'fellBehind') this.#checkpoint = { position: message.position, fingerprint: message.fingerprint }
-        if (dice.chance(0.002) && this.#isSlow) leave()
-      }
-      return async () => {
-        let arrival = 0
-        for await (const message of events.subscribe({ ...options, signal })) {
-          const told: readonly (SubscriptionSeen & Fingerprinted)[] =
-            message.kind === 'events'
-              ? message.events.map((event) => ({ kind: 'event', event: seen(event), fingerprint: fingerprintOf(event.record) }))
-              : [message]
-          arrival = Math.max(arrival, world.now + dice.exponential(1))
-          for (const one of told) world.at(arrival, () => take(one))
-          if (this.#isSlow && this.#options.slowMs > 0) await life.sleep(dice.exponential(this.#options.slowMs))
+      this.#options.onViolation({ kind: 'subscription', message: `${name} at ${simProcess.name}: ${String(error)}` })
+    await connectReader(
+      { world, simProcess, expected: ['unavailable', 'busy', 'stream_tombstoned'], onOther },
+      ({ signal, isOpen, leave }) => {
+        this.#break = leave
+        const take = (message: SeenMessage & Fingerprinted): void => {
+          if (!isOpen()) return
+          messages.push(message)
+          tally.add('subscription messages')
+          if (message.kind === 'event') this.#event = { position: message.event.position, fingerprint: message.fingerprint }
+          else if (message.kind !== 'fellBehind') this.#checkpoint = { position: message.position, fingerprint: message.fingerprint }
+          if (dice.chance(0.002) && this.#isSlow) leave()
         }
-      }
-    })
+        return async () => {
+          let arrival = 0
+          for await (const message of events.subscribe({ ...options, signal })) {
+            const delivered: readonly (SeenMessage & Fingerprinted)[] =
+              message.kind === 'events'
+                ? message.events.map((event) => ({ kind: 'event', event: seen(event), fingerprint: fingerprintOf(event.record) }))
+                : [message]
+            arrival = Math.max(arrival, world.now + dice.exponential(1))
+            for (const one of delivered) world.at(arrival, () => take(one))
+            if (this.#isSlow && this.#options.slowMs > 0) await simProcess.sleep(dice.exponential(this.#options.slowMs))
+          }
+        }
+      },
+    )
   }
 }

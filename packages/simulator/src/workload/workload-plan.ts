@@ -2,7 +2,7 @@ import type { Dice } from '../world/dice.ts'
 
 /**
  * Which data the nodes remember only briefly in this seed: event ids, idempotency keys, or neither
- * (`verdict-bounds.ts`).
+ * (`window-limits.ts`).
  */
 export type Forgotten = 'ids' | 'keys' | 'nothing'
 
@@ -24,7 +24,7 @@ export interface WorkloadPlan {
   /** The chance that an append is sent to two nodes at once. It applies only to appends that can be retried safely. */
   readonly hedgeRate: number
   /** The share of operations that a client sends to the same node as its previous operation. */
-  readonly staysRate: number
+  readonly sameNodeRate: number
   readonly subscribers: number
   readonly slowSubscriberMs: number
   /**
@@ -97,7 +97,7 @@ export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan,
     triesMax: dice.whole(1, 8),
     lossRate: dice.chance(0.3) ? dice.scaled(0.001, 0.1) : 0,
     hedgeRate: dice.chance(0.3) ? dice.between(0, 0.3) : 0,
-    staysRate: dice.unit(),
+    sameNodeRate: dice.unit(),
     subscribers: dice.whole(0, 4),
     slowSubscriberMs: dice.chance(0.3) ? dice.scaled(1, 200) : 0,
     readers: apart.chance(0.15) ? apart.whole(2, 4) : 0,

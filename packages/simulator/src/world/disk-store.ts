@@ -17,7 +17,7 @@ import {
   type StoreOperation,
 } from '@synod/log'
 import type { MemoryDisk } from '@synod/log/memory'
-import type { Life } from './life.ts'
+import type { SimProcess } from './sim-process.ts'
 
 interface Write {
   readonly operations: readonly StoreOperation[]
@@ -27,15 +27,15 @@ interface Write {
 
 interface DiskStoreOptions {
   readonly disk: MemoryDisk
-  readonly life: Life
+  readonly simProcess: SimProcess
   readonly readMs: () => number
   readonly readBatchBytesMax: number
   /** Starts to sync the writes in `store.syncing`. */
   readonly sync: (store: DiskStore) => void
   readonly onFounded: (genesis: Genesis) => void
-  /** `onChain` and `onLife` are called when a new value of the meta key `chain` or `life` has become durable. */
+  /** `onChain` and `onIncarnation` are called when a new value of the meta key `chain` or `life` has become durable. */
   readonly onChain: (chain: Bytes) => void
-  readonly onLife: (life: Bytes) => void
+  readonly onIncarnation: (incarnation: Bytes) => void
   readonly onReclaim: (epoch: number, slots: readonly StoredSlot[]) => void
   /**
    * Called when this store receives slots that a peer has reclaimed. Only the parts that the peer kept arrive, so the
@@ -82,9 +82,9 @@ export class DiskStore implements LogStore {
   }
 
   write(operations: readonly StoreOperation[]): Promise<void> {
-    const { life, sync } = this.#options
+    const { simProcess, sync } = this.#options
     const { promise, resolve, reject } = Promise.withResolvers<void>()
-    if (!life.calls(true)) return promise
+    if (!simProcess.calls(true)) return promise
     if (this.#dead !== undefined) return Promise.reject(this.#dead)
     if (this.#boot === 0 || this.#closing !== undefined) return Promise.reject(new StoreError('closed', 'the store is not open'))
     try {
@@ -129,8 +129,8 @@ export class DiskStore implements LogStore {
     const kept: KeptSlot[] = []
     for await (const batch of keep) kept.push(...batch)
     await this.#read()
-    const { disk, life, onReclaim } = this.#options
-    if (!life.calls(true)) return new Promise(() => {})
+    const { disk, simProcess, onReclaim } = this.#options
+    if (!simProcess.calls(true)) return new Promise(() => {})
     // If the piece was reclaimed before, it contains only parts of its slots, and the archive already has the complete
     // slots.
     const whole = piece.keptBytes === undefined ? disk.slots(epoch, piece.from, piece.to, Number.MAX_SAFE_INTEGER) : []
@@ -152,8 +152,8 @@ export class DiskStore implements LogStore {
   async writeKept(epoch: number, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
     this.#checker.beginKept(epoch, range, entries)
     await this.#read()
-    const { disk, life, onKept } = this.#options
-    if (!life.calls(true)) return new Promise(() => {})
+    const { disk, simProcess, onKept } = this.#options
+    if (!simProcess.calls(true)) return new Promise(() => {})
     disk.writeKept(this.#boot, epoch, range, entries)
     onKept(epoch, range)
   }
@@ -161,8 +161,8 @@ export class DiskStore implements LogStore {
   async repair(epoch: number, slots: readonly StoredSlot[]): Promise<void> {
     this.#checker.checkRepair(epoch, slots, this.pieces(epoch, Number.MAX_SAFE_INTEGER))
     await this.#read()
-    const { disk, life } = this.#options
-    if (!life.calls(true)) return new Promise(() => {})
+    const { disk, simProcess } = this.#options
+    if (!simProcess.calls(true)) return new Promise(() => {})
     disk.apply(
       this.#boot,
       slots.map((slot) => ({ op: 'slot', epoch, ...slot })),
@@ -185,20 +185,20 @@ export class DiskStore implements LogStore {
     for (const operation of operations) {
       if (operation.op !== 'meta' || operation.epoch !== 0) continue
       if (operation.key === 'chain') this.#options.onChain(operation.value)
-      if (operation.key === 'life') this.#options.onLife(operation.value)
+      if (operation.key === 'life') this.#options.onIncarnation(operation.value)
     }
   }
 
   onSynced(): void {
-    const { life, sync } = this.#options
+    const { simProcess, sync } = this.#options
     const synced = this.syncing
     this.persist(synced)
     this.#begin()
     if (this.syncing.length > 0) sync(this)
-    life.world.defer(() => {
+    simProcess.world.defer(() => {
       for (const write of synced) write.resolve()
       if (this.syncing.length === 0) this.#closing?.resolve()
-    }, life)
+    }, simProcess)
   }
 
   onFailed(error: StoreError): void {
@@ -206,11 +206,11 @@ export class DiskStore implements LogStore {
     const failed = [...this.syncing, ...this.waiting]
     this.syncing = []
     this.waiting = []
-    const { life } = this.#options
-    life.world.defer(() => {
+    const { simProcess } = this.#options
+    simProcess.world.defer(() => {
       for (const write of failed) write.reject(error)
       this.#closing?.resolve()
-    }, life)
+    }, simProcess)
   }
 
   #begin(): void {
@@ -220,10 +220,10 @@ export class DiskStore implements LogStore {
 
   /** Simulates the delay of a read. If the process is dead, the promise never resolves. */
   async #read(): Promise<void> {
-    const { life, readMs } = this.#options
+    const { simProcess, readMs } = this.#options
     if (this.#dead !== undefined) throw this.#dead
     const ms = readMs()
-    if (ms > 0) await life.sleep(ms)
-    if (!life.isAlive) await new Promise(() => {})
+    if (ms > 0) await simProcess.sleep(ms)
+    if (!simProcess.isAlive) await new Promise(() => {})
   }
 }

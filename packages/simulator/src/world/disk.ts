@@ -12,7 +12,7 @@ import { MemoryDisk, type MemoryDiskCopy } from '@synod/log/memory'
 import type { Dice } from './dice.ts'
 import { DiskStore } from './disk-store.ts'
 import { KeyDisk } from './key-disk.ts'
-import type { Life } from './life.ts'
+import type { SimProcess } from './sim-process.ts'
 import type { Tally } from './tally.ts'
 import type { World } from './world.ts'
 
@@ -37,14 +37,14 @@ export interface DiskCopy {
   readonly given: ReadonlySet<string>
   readonly genesis: Genesis | undefined
   readonly chain: EpochChain | undefined
-  readonly life: string | undefined
+  readonly incarnation: string | undefined
   readonly keys: ReadonlyMap<string, Bytes>
 }
 
 /**
  * A placeholder for the incarnation of a disk that was set back. It is used until the node starts a new incarnation.
  */
-const noLife = 'none'
+const noIncarnation = 'none'
 
 export class Disk {
   readonly #world: World
@@ -60,7 +60,7 @@ export class Disk {
   #given = new Set<string>()
   #genesis: Genesis | undefined
   /** The incarnation that the node started after the disk was set back. Undefined if the disk was never set back. */
-  #life: string | undefined
+  #incarnation: string | undefined
   #chain: EpochChain | undefined
   #store: DiskStore | undefined
   #isHealthy = false
@@ -77,7 +77,7 @@ export class Disk {
    */
   constructor(world: World, dice: Dice, rates: DiskRates, tally: Tally, pieceBytes?: number) {
     this.#pieceBytes = pieceBytes
-    this.#disk = this.#blank()
+    this.#disk = this.#emptyDisk()
     this.#world = world
     this.#dice = dice
     this.#rates = rates
@@ -97,7 +97,7 @@ export class Disk {
 
   /** The disk's current incarnation. Undefined while the disk belongs to no member. */
   get incarnation(): string | undefined {
-    return this.#life ?? this.#genesis?.incarnation
+    return this.#incarnation ?? this.#genesis?.incarnation
   }
 
   /** The chain of epochs that is stored on the disk. */
@@ -105,16 +105,17 @@ export class Disk {
     return this.#chain ?? (this.#genesis && EpochChain.begin(this.#genesis.configuration))
   }
 
-  open(life: Life): LogStore {
+  open(simProcess: SimProcess): LogStore {
     this.#store = new DiskStore({
       disk: this.#disk,
-      life,
+      simProcess,
       readMs: () => this.#readMs(),
       readBatchBytesMax: this.#rates.readBatchBytesMax,
       sync: (store) => this.#sync(store),
       onFounded: (genesis) => this.writeGenesis(genesis),
       onChain: (chain) => void (this.#chain = EpochChain.decode(chain)),
-      onLife: (life) => void (this.#life = life.length === 0 ? undefined : bytesToHex(life.subarray(0, 16))),
+      onIncarnation: (incarnation) =>
+        void (this.#incarnation = incarnation.length === 0 ? undefined : bytesToHex(incarnation.subarray(0, 16))),
       onReclaim: (epoch, given) => {
         const base = this.chain?.of(epoch)?.base ?? 0
         const slots = given.map((slot) => ({ ...slot, index: base + slot.index }))
@@ -150,7 +151,7 @@ export class Disk {
 
   copy(): DiskCopy {
     const [given, keys] = [new Set(this.#given), new Map(this.keys.contents)]
-    return { content: this.#disk.copy(), given, genesis: this.#genesis, chain: this.#chain, life: this.#life, keys }
+    return { content: this.#disk.copy(), given, genesis: this.#genesis, chain: this.#chain, incarnation: this.#incarnation, keys }
   }
 
   /**
@@ -158,14 +159,14 @@ export class Disk {
    * writes are missing. Pass undefined if the journal is set back together with the rest of the disk, and so cannot
    * notice the loss.
    */
-  setBack({ content, given, genesis, chain, life, keys }: DiskCopy, why: string | undefined): void {
+  setBack({ content, given, genesis, chain, incarnation, keys }: DiskCopy, why: string | undefined): void {
     this.crash()
     this.keys.setBack(keys)
     this.#disk.setBack(content, why)
     this.#given = new Set(given)
     this.#genesis = genesis
     this.#chain = chain
-    this.#life = why === undefined ? life : noLife
+    this.#incarnation = why === undefined ? incarnation : noIncarnation
   }
 
   /** Makes some adjacent decided slots unreadable. */
@@ -189,20 +190,20 @@ export class Disk {
   wipe(): void {
     this.crash()
     this.keys.setBack()
-    this.#life = undefined
+    this.#incarnation = undefined
     this.#given.clear()
     this.#genesis = undefined
     this.#chain = undefined
-    this.#disk = this.#blank()
+    this.#disk = this.#emptyDisk()
   }
 
   /** True if the slot was reclaimed, at least in part. */
-  gaveBack(slot: number): boolean {
+  wasReclaimed(slot: number): boolean {
     const { epoch, index } = this.chain?.place(slot) ?? { epoch: 1, index: slot }
     return this.#given.has(`${epoch}/${index}`)
   }
 
-  #blank(): MemoryDisk {
+  #emptyDisk(): MemoryDisk {
     return new MemoryDisk(this.#pieceBytes === undefined ? {} : { pieceBytes: this.#pieceBytes })
   }
 

@@ -31,26 +31,26 @@ export class FaultInjector {
   begin(): void {
     const { nodes } = this.#options
     for (const node of nodes) {
-      this.#often('crash', () => node.crash('crash'))
-      this.#often('crashInTurn', () => this.#crashInTurn(node))
-      this.#often('stop', () => node.stop())
-      this.#often('pause', () => this.#pause(node))
-      this.#often('stall', () => this.#stall(node))
-      this.#often('failSync', () => node.fail('sync'))
-      this.#often('failFlush', () => node.fail('flush'))
-      this.#often('wipe', () => this.#wipe(node))
-      this.#often('setBack', () => this.#setBack(node))
-      this.#often('damage', () => this.#damage(node))
+      this.#scheduleAtRate('crash', () => node.crash('crash'))
+      this.#scheduleAtRate('crashInTurn', () => this.#crashInTurn(node))
+      this.#scheduleAtRate('stop', () => node.stop())
+      this.#scheduleAtRate('pause', () => this.#pause(node))
+      this.#scheduleAtRate('stall', () => this.#stall(node))
+      this.#scheduleAtRate('failSync', () => node.fail('sync'))
+      this.#scheduleAtRate('failFlush', () => node.fail('flush'))
+      this.#scheduleAtRate('wipe', () => this.#wipe(node))
+      this.#scheduleAtRate('setBack', () => this.#setBack(node))
+      this.#scheduleAtRate('damage', () => this.#damage(node))
     }
-    this.#often('crashAll', () => this.#crashAll())
+    this.#scheduleAtRate('crashAll', () => this.#crashAll())
     if (nodes.length === 1) return
-    this.#often('cutLink', () => this.#breakLink('cut'))
-    this.#often('clogLink', () => this.#breakLink('clog'))
-    this.#often('partition', () => this.#partition())
-    if (nodes.length > 2) this.#often('strike', () => this.#strike())
-    this.#often('swizzle', () => this.#swizzle())
-    this.#often('lag', () => this.#lag())
-    this.#often('move', () => this.#move())
+    this.#scheduleAtRate('cutLink', () => this.#breakLink('cut'))
+    this.#scheduleAtRate('clogLink', () => this.#breakLink('clog'))
+    this.#scheduleAtRate('partition', () => this.#partition())
+    if (nodes.length > 2) this.#scheduleAtRate('strike', () => this.#attackDurability())
+    this.#scheduleAtRate('swizzle', () => this.#swizzle())
+    this.#scheduleAtRate('lag', () => this.#lag())
+    this.#scheduleAtRate('move', () => this.#move())
   }
 
   end(): void {
@@ -69,7 +69,7 @@ export class FaultInjector {
     })
   }
 
-  #often(name: keyof FaultRates, run: () => void): void {
+  #scheduleAtRate(name: keyof FaultRates, run: () => void): void {
     const { world, dice, plan, tally } = this.#options
     const rate = plan.faults[name]
     if (rate === 0) return
@@ -90,21 +90,21 @@ export class FaultInjector {
     const crash = (): void => {
       for (const node of nodes) node.crash('all at once')
     }
-    const { life } = dice.pick(nodes)
-    if (life === undefined || dice.chance(0.3)) crash()
-    else life.dieAfterWrite(dice.whole(1, 6), crash)
+    const { simProcess } = dice.pick(nodes)
+    if (simProcess === undefined || dice.chance(0.3)) crash()
+    else simProcess.dieAfterWrite(dice.whole(1, 6), crash)
   }
 
   #crashInTurn(node: SimNode): void {
-    node.life?.dieAfterCalls(this.#options.dice.whole(1, 12), () => node.crash('in the middle of a turn'))
+    node.simProcess?.dieAfterCalls(this.#options.dice.whole(1, 12), () => node.crash('in the middle of a turn'))
   }
 
   #pause(node: SimNode): void {
     const { world, dice, plan } = this.#options
-    const { life } = node
+    const { simProcess } = node
     node.pause()
     world.after(dice.exponential(plan.pauseMsMean), () => {
-      if (!this.#isOver && node.life === life) node.resume()
+      if (!this.#isOver && node.simProcess === simProcess) node.resume()
     })
   }
 
@@ -125,7 +125,7 @@ export class FaultInjector {
     const { world, dice, plan } = this.#options
     if (node.disk.incarnation === undefined) return
     const copy = node.disk.copy()
-    world.after(dice.chance(0.3) ? 0 : dice.exponential(plan.partMsMean), () => {
+    world.after(dice.chance(0.3) ? 0 : dice.exponential(plan.partitionMsMean), () => {
       if (!this.#isOver && this.#mayLoseVote()) node.setBack(copy, 'the simulator took an older copy')
     })
   }
@@ -149,24 +149,24 @@ export class FaultInjector {
     const [from, to] = dice.shuffled(nodes)
     if (from === undefined || to === undefined) return
     const isBothWays = dice.chance(0.5)
-    this.#tell(how, `${from.id} ${isBothWays ? 'and' : 'to'} ${to.id}`)
+    this.#trace(how, `${from.id} ${isBothWays ? 'and' : 'to'} ${to.id}`)
     network[how](from.id, to.id)
     if (isBothWays) network[how](to.id, from.id)
     this.#later(() => {
-      network.mend(from.id, to.id)
-      network.mend(to.id, from.id)
+      network.reconnect(from.id, to.id)
+      network.reconnect(to.id, from.id)
     })
   }
 
   /**
-   * Clogs the links of a node one after another, and later mends them in a different order, which releases the delayed
-   * messages. For example, a deposed leader gets old answers before it learns that it was replaced.
+   * Clogs the links of a node one after another, and later reconnects them in a different order, which releases the
+   * delayed messages. For example, a deposed leader gets old answers before it learns that it was replaced.
    */
   #swizzle(): void {
     const { world, dice, network, nodes } = this.#options
     const [victim, ...others] = dice.shuffled(nodes)
     if (victim === undefined) return
-    this.#tell('swizzle', victim.id)
+    this.#trace('swizzle', victim.id)
     const forMs = 300 + dice.exponential(1_500)
     const links = others.flatMap(({ id }) => [[victim.id, id] as const, [id, victim.id] as const])
     for (const [from, to] of links) {
@@ -174,7 +174,7 @@ export class FaultInjector {
         if (!this.#isOver) network.clog(from, to)
       })
       world.after(forMs + dice.exponential(100), () => {
-        if (!this.#isOver) network.mend(from, to)
+        if (!this.#isOver) network.reconnect(from, to)
       })
     }
   }
@@ -189,15 +189,15 @@ export class FaultInjector {
     if (victim === undefined) return
     const ms = dice.scaled(50, 1_500)
     const isBothWays = dice.chance(0.3)
-    this.#tell('lag', `${victim.id} by ${Math.round(ms)} ms${isBothWays ? ' both ways' : ''}`)
+    this.#trace('lag', `${victim.id} by ${Math.round(ms)} ms${isBothWays ? ' both ways' : ''}`)
     for (const { id } of others) {
       network.lag(id, victim.id, ms)
       if (isBothWays) network.lag(victim.id, id, ms)
     }
     this.#later(() => {
       for (const { id } of others) {
-        network.mend(id, victim.id)
-        network.mend(victim.id, id)
+        network.reconnect(id, victim.id)
+        network.reconnect(victim.id, id)
       }
     })
   }
@@ -226,7 +226,7 @@ export class FaultInjector {
     const pairs = isRing
       ? order.map((node, at) => [node, order[(at + 1) % order.length] ?? node] as const)
       : order.slice(0, size).flatMap((left) => order.slice(size).map((right) => [left, right] as const))
-    this.#tell('partition', pairs.map(([left, right]) => `${left.id}${isBothWays ? '-' : '>'}${right.id}`).join(' '))
+    this.#trace('partition', pairs.map(([left, right]) => `${left.id}${isBothWays ? '-' : '>'}${right.id}`).join(' '))
     for (const [left, right] of pairs) {
       if (left === right) continue
       network.cut(left.id, right.id)
@@ -235,8 +235,8 @@ export class FaultInjector {
     this.#later(() => {
       for (const [left, right] of pairs) {
         if (left === right) continue
-        network.mend(left.id, right.id)
-        network.mend(right.id, left.id)
+        network.reconnect(left.id, right.id)
+        network.reconnect(right.id, left.id)
       }
     })
   }
@@ -246,37 +246,37 @@ export class FaultInjector {
    * the other nodes continue. Then one node of the majority, the victim, loses power just after it has written and sent
    * something. The victim comes back together with the minority, while the remaining nodes are disconnected.
    */
-  #strike(): void {
+  #attackDurability(): void {
     const { world, dice, plan, nodes } = this.#options
     const [victim, ...rest] = dice.shuffled(nodes)
     if (victim === undefined) return
     const absent = rest.slice(0, Math.floor((nodes.length - 1) / 2))
     const others = nodes.filter((node) => !absent.includes(node))
     const witnesses = others.filter((node) => node !== victim)
-    this.#tell('strike', `${victim.id}, first without ${absent.map(({ id }) => id).join(' ')}, then with them`)
+    this.#trace('strike', `${victim.id}, first without ${absent.map(({ id }) => id).join(' ')}, then with them`)
     this.#split(absent, others, 'cut')
     world.after(dice.exponential(300), () => {
-      victim.life?.dieAfterWrite(dice.whole(2, 4), () => {
+      victim.simProcess?.dieAfterWrite(dice.whole(2, 4), () => {
         if (this.#isOver) return
         victim.crash('struck')
         // Wait for the victim's last messages to arrive before changing the links.
         world.after(plan.network.delayMsMin + 3 * plan.network.delayMsMean, () => {
           if (this.#isOver) return
-          this.#split(absent, others, 'mend')
+          this.#split(absent, others, 'reconnect')
           this.#split(witnesses, [victim, ...absent], 'cut')
           victim.start()
         })
-        world.after(1_000 + dice.exponential(plan.partMsMean), () => {
-          if (!this.#isOver) this.#split(witnesses, [victim, ...absent], 'mend')
+        world.after(1_000 + dice.exponential(plan.partitionMsMean), () => {
+          if (!this.#isOver) this.#split(witnesses, [victim, ...absent], 'reconnect')
         })
       })
     })
-    world.after(600 + dice.exponential(plan.partMsMean), () => {
-      if (!this.#isOver) this.#split(absent, others, 'mend')
+    world.after(600 + dice.exponential(plan.partitionMsMean), () => {
+      if (!this.#isOver) this.#split(absent, others, 'reconnect')
     })
   }
 
-  #split(left: readonly SimNode[], right: readonly SimNode[], how: 'cut' | 'mend'): void {
+  #split(left: readonly SimNode[], right: readonly SimNode[], how: 'cut' | 'reconnect'): void {
     const { network } = this.#options
     for (const one of left) {
       for (const other of right) {
@@ -286,16 +286,16 @@ export class FaultInjector {
     }
   }
 
-  #later(mend: () => void): void {
+  #later(reconnect: () => void): void {
     const { world, dice, plan } = this.#options
-    world.after(dice.exponential(plan.partMsMean), () => {
+    world.after(dice.exponential(plan.partitionMsMean), () => {
       if (this.#isOver) return
-      this.#tell('mend', '')
-      mend()
+      this.#trace('mend', '')
+      reconnect()
     })
   }
 
-  #tell(event: string, detail: string): void {
+  #trace(event: string, detail: string): void {
     const { trace, world } = this.#options
     trace.add(world.now, 'world', event, detail)
   }

@@ -5,7 +5,7 @@
 import type { Bytes } from '@synod/codec'
 import type { KeyStore } from '@synod/events'
 import type { Dice } from './dice.ts'
-import type { Life } from './life.ts'
+import type { SimProcess } from './sim-process.ts'
 
 const saveMsMean = 5
 
@@ -27,8 +27,8 @@ export class KeyDisk {
     return this.#wasEmptied
   }
 
-  open(life: Life): KeyStore {
-    const sleep = (): Promise<void> => life.sleep(this.#dice.exponential(saveMsMean))
+  open(simProcess: SimProcess): KeyStore {
+    const sleep = (): Promise<void> => simProcess.sleep(this.#dice.exponential(saveMsMean))
     return {
       load: () => Promise.resolve(new Map(this.#contents)),
       save: async (name, content) => {

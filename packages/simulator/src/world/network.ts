@@ -1,8 +1,8 @@
 /**
- * The network between nodes, with a Transport for each process (`Life`) of a node. Frames are lost, duplicated, or
- * delayed. Some are delayed for so long that they seem to come from an old connection. Only some seeds deliver frames
- * in order. A link can be cut, in one direction or both. It can also be clogged, which holds its frames back until the
- * link is mended.
+ * The network between nodes, with a Transport for each process (`SimProcess`) of a node. Frames are lost, duplicated,
+ * or delayed. Some are delayed for so long that they seem to come from an old connection. Only some seeds deliver
+ * frames in order. A link can be cut, in one direction or both. It can also be clogged, which holds its frames back
+ * until the link is reconnected.
  *
  * A frame is delivered to the receiver's current process, but only if the sender is one of that process's peers. Two
  * nodes are connected if one of them knows the address of the other, because a real connection carries frames in both
@@ -11,7 +11,7 @@
 import type { Bytes, NodeId } from '@synod/codec'
 import { type Transport, TransportError } from '@synod/transport'
 import type { Dice } from './dice.ts'
-import type { Life } from './life.ts'
+import type { SimProcess } from './sim-process.ts'
 import type { Tally } from './tally.ts'
 import type { Trace } from './trace.ts'
 import type { World } from './world.ts'
@@ -46,8 +46,8 @@ interface Link {
 }
 
 /** The connection of one process of a node to the network. */
-interface Place {
-  readonly life: Life
+interface Endpoint {
+  readonly simProcess: SimProcess
   /** The addresses at which each peer may listen. */
   readonly peers: Map<NodeId, readonly string[]>
   listener: ((from: NodeId, frame: Bytes) => void) | undefined
@@ -68,9 +68,9 @@ export class Network {
   readonly #tally: Tally
   readonly #rates: NetworkRates
   readonly #links = new Map<NodeId, Map<NodeId, Link>>()
-  readonly #places = new Map<NodeId, Place>()
+  readonly #places = new Map<NodeId, Endpoint>()
   readonly #addresses: Map<NodeId, string>
-  /** The network of the other cluster, if there is one (`strange-cluster.ts`). */
+  /** The network of the other cluster, if there is one (`foreign-cluster.ts`). */
   #crossed: Network | undefined
 
   constructor(world: World, dice: Dice, members: readonly NodeId[], rates: NetworkRates, trace: Trace, tally: Tally) {
@@ -93,8 +93,12 @@ export class Network {
   }
 
   /** Returns the transport of a process. Its initial peers are the other nodes in its config. */
-  open(self: NodeId, life: Life): Transport {
-    const place: Place = { life, peers: new Map([...this.#addresses].map(([peer, address]) => [peer, [address]])), listener: undefined }
+  open(self: NodeId, simProcess: SimProcess): Transport {
+    const place: Endpoint = {
+      simProcess,
+      peers: new Map([...this.#addresses].map(([peer, address]) => [peer, [address]])),
+      listener: undefined,
+    }
     place.peers.delete(self)
     this.#places.set(self, place)
     return {
@@ -142,7 +146,7 @@ export class Network {
     this.#link(from, to).lagMs = ms
   }
 
-  mend(from: NodeId, to: NodeId): void {
+  reconnect(from: NodeId, to: NodeId): void {
     const link = this.#link(from, to)
     link.isCut = false
     link.lagMs = 0
@@ -154,10 +158,10 @@ export class Network {
   /** From now on, the link is fast and loses nothing. */
   calm(from: NodeId, to: NodeId): void {
     this.#link(from, to).isFaulty = false
-    this.mend(from, to)
+    this.reconnect(from, to)
   }
 
-  #knows(peers: Place['peers'] | undefined, peer: NodeId): boolean {
+  #knows(peers: Endpoint['peers'] | undefined, peer: NodeId): boolean {
     return peers?.get(peer)?.includes(this.#addresses.get(peer)!) === true
   }
 
@@ -170,15 +174,15 @@ export class Network {
     return link
   }
 
-  #send(from: NodeId, to: NodeId, frame: Bytes, { life, peers }: Place): void {
-    if (!life.calls()) return
+  #send(from: NodeId, to: NodeId, frame: Bytes, { simProcess, peers }: Endpoint): void {
+    if (!simProcess.calls()) return
     if (!peers.has(to)) throw TransportError.unknownPeer(from, to)
     const link = this.#link(from, to)
     if (frame.length > this.#rates.frameBytesMax) throw TransportError.frameTooLarge(to, frame.length, this.#rates.frameBytesMax)
     this.#tally.add('frames')
     const { lossRate, duplicateRate } = link.isFaulty ? this.#rates : calm
     if (this.#crossed !== undefined && this.#dice.chance(strayRate)) {
-      this.#tally.add('framesAstray')
+      this.#tally.add('strayFrames')
       this.#crossed.#carry(this.#crossed.#link(from, to), frame)
     }
     if (link.isCut) return this.#tally.add('framesCut')
@@ -216,10 +220,10 @@ export class Network {
       return
     }
     const place = this.#places.get(link.to)
-    if (place === undefined || !place.life.isAlive || !place.peers.has(link.from)) return
+    if (place === undefined || !place.simProcess.isAlive || !place.peers.has(link.from)) return
     this.#trace.number(this.#world.now)
     this.#trace.number(frame.length)
     const deliver = (): void => place.listener?.(link.from, frame)
-    this.#world.defer(deliver, place.life)
+    this.#world.defer(deliver, place.simProcess)
   }
 }

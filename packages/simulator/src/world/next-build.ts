@@ -10,7 +10,7 @@ import type { Tally } from './tally.ts'
 export const nextCommandVersion = 2
 
 /** Returns the command converted to version 1. */
-export function presentForm(command: Envelope): Envelope {
+export function toVersion1(command: Envelope): Envelope {
   return command.version === nextCommandVersion ? { ...command, version: 1 } : command
 }
 
@@ -19,7 +19,7 @@ export function upgradedMachine(machine: StateMachine<Verdict>): StateMachine<Ve
   // Convert each command only once, because the machine recognises prefetched commands by object identity.
   const known = new WeakMap<Envelope, Envelope>()
   const read = (command: Envelope): Envelope => {
-    const present = known.get(command) ?? presentForm(command)
+    const present = known.get(command) ?? toVersion1(command)
     known.set(command, present)
     return present
   }

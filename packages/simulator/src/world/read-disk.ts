@@ -7,7 +7,7 @@ import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } fro
 import type { Bytes } from '@synod/codec'
 import type { MachineRestoration } from '@synod/log'
 import type { Dice } from './dice.ts'
-import type { Life } from './life.ts'
+import type { SimProcess } from './sim-process.ts'
 import type { Tally } from './tally.ts'
 
 export interface ReadDiskRates {
@@ -97,16 +97,16 @@ export class ReadDisk {
   }
 
   /** Makes all flushes so far durable, unless the read side ignores syncs. */
-  async sync(life: Life): Promise<void> {
+  async sync(simProcess: SimProcess): Promise<void> {
     if (!this.#syncs) return
-    if (!life.calls()) return new Promise(() => {})
+    if (!simProcess.calls()) return new Promise(() => {})
     const flushed = this.#flushes.length
-    await life.sleep(this.flushMs())
+    await simProcess.sleep(this.flushMs())
     this.#synced = Math.max(this.#synced, flushed)
   }
 
-  open(life: Life): ReadSide {
-    return slowReadSide(this, life)
+  open(simProcess: SimProcess): ReadSide {
+    return slowReadSide(this, simProcess)
   }
 
   /** Returns a read side with the content that survived the last crash. */
@@ -164,7 +164,7 @@ export class ReadDisk {
 }
 
 /** The read side as one process of the node sees it. */
-function slowReadSide(disk: ReadDisk, life: Life): ReadSide {
+function slowReadSide(disk: ReadDisk, simProcess: SimProcess): ReadSide {
   let inner = memoryReadSide()
   const own: Partial<ReadSide> = {
     async open(settings) {
@@ -172,22 +172,22 @@ function slowReadSide(disk: ReadDisk, life: Life): ReadSide {
       return inner.open(settings)
     },
     async flush(batch) {
-      if (!life.calls()) return new Promise(() => {})
-      await life.sleep(disk.flushMs())
+      if (!simProcess.calls()) return new Promise(() => {})
+      await simProcess.sleep(disk.flushMs())
       const failure = disk.takeFailure()
       if (failure !== 'before') await disk.apply(inner, batch)
       if (failure === undefined) return
       disk.onFailed()
       throw new ReadSideError('unavailable', 'a flush failed: planted by the simulator')
     },
-    sync: () => disk.sync(life),
+    sync: () => disk.sync(simProcess),
     takeSnapshot: (onPage) => inner.takeSnapshot(onPage),
     slotsIn: (page) => inner.slotsIn(page),
     async restore(name, header, settings) {
       const restoration = await disk.restore(name, header, settings)
       const add = async (page: Bytes): Promise<void> => {
-        if (!life.calls()) return new Promise(() => {})
-        await life.sleep(disk.flushMs())
+        if (!simProcess.calls()) return new Promise(() => {})
+        await simProcess.sleep(disk.flushMs())
         await restoration.add(page)
       }
       return { ...restoration, add }
@@ -201,9 +201,9 @@ function slowReadSide(disk: ReadDisk, life: Life): ReadSide {
     (ask: Ask): Ask =>
     async (...question) => {
       const ms = disk.readMs()
-      if (ms > 0) await life.sleep(ms / 2)
+      if (ms > 0) await simProcess.sleep(ms / 2)
       const answer = await ask.apply(inner, question)
-      if (ms > 0) await life.sleep(ms / 2)
+      if (ms > 0) await simProcess.sleep(ms / 2)
       return answer
     }
   return new Proxy(inner, { get: (_, name) => Reflect.get(own, name) ?? slowly(Reflect.get(inner, name) as Ask) })

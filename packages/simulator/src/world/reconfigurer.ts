@@ -9,7 +9,7 @@ import type { Change } from '@synod/log'
 import { cores } from '../cores/index.ts'
 import type { Dice } from './dice.ts'
 import type { SimNode } from './sim-node.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { NodeEnvironment } from './node-environment.ts'
 
 export function changeText(change: Change): string {
   if (change.kind === 'switch') return `${change.protocol} ${change.protocolOptions}`
@@ -17,7 +17,7 @@ export function changeText(change: Change): string {
   return change.kind === 'raiseFormats' ? change.kind : `${change.kind} ${change.node}`
 }
 
-export interface ReconfigurerOptions extends Pick<Surroundings, 'world' | 'network' | 'plan' | 'trace' | 'tally' | 'onViolation'> {
+export interface ReconfigurerOptions extends Pick<NodeEnvironment, 'world' | 'network' | 'plan' | 'trace' | 'tally' | 'onViolation'> {
   readonly dice: Dice
   readonly nodes: readonly SimNode[]
 }
@@ -30,7 +30,7 @@ export class Reconfigurer {
   readonly removalsRequested = new Set<NodeId>()
   readonly #options: ReconfigurerOptions
   #isOver = false
-  readonly #patience = new Set<AbortController>()
+  readonly #timeouts = new Set<AbortController>()
 
   constructor(options: ReconfigurerOptions) {
     this.#options = options
@@ -54,7 +54,7 @@ export class Reconfigurer {
 
   /** Stops waiting for the changes that were requested. */
   giveUp(): void {
-    for (const patience of this.#patience) patience.abort()
+    for (const patience of this.#timeouts) patience.abort()
   }
 
   /**
@@ -65,14 +65,14 @@ export class Reconfigurer {
     const { world, trace, tally, onViolation } = this.#options
     if (serving === undefined) return false
     const patience = new AbortController()
-    this.#patience.add(patience)
+    this.#timeouts.add(patience)
     world.after(forMs, () => patience.abort())
     const text = changeText(change)
     trace.add(world.now, 'world', 'change', `${text}, asked at ${id}`)
     tally.add(`change: ${change.kind}`)
     if (change.kind === 'remove') this.removalsRequested.add(change.node)
     try {
-      const died = new Promise<undefined>((resolve) => void serving.life.onDeath(() => resolve(undefined)))
+      const died = new Promise<undefined>((resolve) => void serving.simProcess.onDeath(() => resolve(undefined)))
       const configuration = await Promise.race([died, serving.log.reconfigure(change, { signal: patience.signal })])
       if (configuration === undefined) return false
       trace.add(world.now, 'world', 'changed', `${text}: epoch ${configuration.epoch}`)
@@ -83,7 +83,7 @@ export class Reconfigurer {
       if (!expected.includes(code ?? '')) onViolation({ kind: 'node', message: `a change at ${id} failed: ${String(error)}` })
       return false
     } finally {
-      this.#patience.delete(patience)
+      this.#timeouts.delete(patience)
     }
   }
 

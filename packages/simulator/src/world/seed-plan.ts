@@ -14,7 +14,7 @@ import type { Dice } from './dice.ts'
 import type { DiskRates } from './disk.ts'
 import type { NetworkRates } from './network.ts'
 import type { ReadDiskRates } from './read-disk.ts'
-import { drawVerdictBounds, type VerdictBounds } from './verdict-bounds.ts'
+import { drawWindowLimits, type WindowLimits } from './window-limits.ts'
 
 /** How often each fault happens, per second. The rates are per node, unless a comment says “per cluster”. */
 export interface FaultRates {
@@ -62,10 +62,10 @@ export interface SeedPlan {
   readonly faults: FaultRates
   readonly downMsMean: number
   readonly pauseMsMean: number
-  readonly partMsMean: number
+  readonly partitionMsMean: number
   readonly protocolOptions: CoreOptions
   readonly logLimits: Partial<VirtualLogLimits>
-  readonly machineLimits: Partial<EventMachineLimits> & VerdictBounds['machine']
+  readonly machineLimits: Partial<EventMachineLimits> & WindowLimits['machine']
   readonly eventLimits: Partial<EventLimits>
   readonly workload: WorkloadPlan
   /** How many changes to the protocol or the members are requested per second. */
@@ -79,21 +79,21 @@ export interface SeedPlan {
   /** True if a node has a chance of being upgraded to the next version each time it starts. */
   readonly upgrades: boolean
   /** True if another cluster with the same id is on the same network. */
-  readonly hasStrangers: boolean
+  readonly hasForeignCluster: boolean
   /** The settings for wall clocks and for reclaiming space. Used if this seed has clients that change retention. */
   readonly retention: RetentionRates
 }
 
 interface RetentionRates {
   /**
-   * Each node's wall clock has a fixed offset of up to this much, in either direction. Drift, `wildMs` and jumps add
+   * Each node's wall clock has a fixed offset of up to this much, in either direction. Drift, `outlierMs` and jumps add
    * further errors. A node reads its wall clock when it sends a tick.
    */
   readonly clockMsMax: number
   /** The additional error of the first node's wall clock. 0 if it has none. */
-  readonly wildMs: number
-  /** True if the `wildMs` error is drawn again each time the clock is read. */
-  readonly isWildAnew: boolean
+  readonly outlierMs: number
+  /** True if the `outlierMs` error is drawn again each time the clock is read. */
+  readonly redrawsOutlier: boolean
   /**
    * The size of the first jump of the wall clocks, or 0 if they never jump. Later jumps are multiples of this size
    * (`wall-clock.ts`).
@@ -116,7 +116,7 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
   // Faults that were added to the simulator later use a separate random generator. This leaves the other draws
   // unchanged, so the seeds in regression tests keep their meaning.
   const apart = dice.named('faults')
-  const bounds = drawVerdictBounds(dice.named('verdict bounds'))
+  const bounds = drawWindowLimits(dice.named('verdict bounds'))
   const changeRate = drawChangeRate(dice.named('changes'))
   // A few seeds have entries so large that a disk or a link may take seconds to handle one.
   const large = dice.named('large')
@@ -177,7 +177,7 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
     },
     downMsMean: isHarsh ? dice.scaled(20, 500) : dice.scaled(50, 5_000),
     pauseMsMean: dice.scaled(20, 4_000),
-    partMsMean: dice.scaled(200, 6_000),
+    partitionMsMean: dice.scaled(200, 6_000),
     protocolOptions: coreOf(mode).drawOptions(dice),
     logLimits: drawLogLimits(dice),
     machineLimits: { ...drawMachineLimits(dice), ...bounds.machine },
@@ -185,7 +185,7 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
     workload: { ...drawWorkload(dice, bounds.forgets), largeRate: bytesPerSecond > 0 ? 0.03 : 0 },
     changeRate,
     upgrades: changeRate > 0 && dice.named('upgrades').chance(0.4),
-    hasStrangers: dice.named('strangers').chance(0.05),
+    hasForeignCluster: dice.named('strangers').chance(0.05),
     restoresCopy: changeRate > 0 && dice.named('copy').chance(0.25),
     losesMajority: changeRate > 0 && dice.named('disaster').chance(0.25),
     changesAfter: changeRate === 0 ? 0 : dice.named('operator').whole(0, 3),
@@ -210,11 +210,11 @@ function drawRareRate(dice: Dice, probability: number): number {
 }
 
 function drawRetention(dice: Dice): RetentionRates {
-  const wildMs = dice.scaled(10_000, 1e12) * (dice.chance(0.5) ? 1 : -1)
+  const outlierMs = dice.scaled(10_000, 1e12) * (dice.chance(0.5) ? 1 : -1)
   return {
     clockMsMax: dice.scaled(10, 10_000),
-    wildMs: dice.chance(0.6) ? wildMs : 0,
-    isWildAnew: dice.chance(0.5),
+    outlierMs: dice.chance(0.6) ? outlierMs : 0,
+    redrawsOutlier: dice.chance(0.5),
     pieceBytes: Math.round(dice.scaled(300, 20_000)),
     reclaimPassMs: dice.scaled(100, 5_000),
     reclaimDeadShareMin: dice.scaled(0.05, 0.8),

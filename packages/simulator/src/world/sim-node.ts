@@ -1,7 +1,7 @@
 /**
- * A simulated node. It has a disk, and runs one life (a process) after another. Each life consists of the same parts as
+ * A simulated node. It has a disk, and runs one process after another. Each process consists of the same parts as
  * a real process, but the disk, the network and the clock are simulated. Anything that would end a real process, such
- * as a failed store or a broken invariant, also ends a life.
+ * as a failed store or a broken invariant, also ends the process.
  */
 import { createEventMachine, openEventStore, type EventMachine, type EventStore, type ReadSideError, type Verdict } from '@synod/events'
 import { openVirtualLog, type Genesis, type LogError, type OrderedLog, type StateMachine, type StoreError } from '@synod/log'
@@ -10,15 +10,15 @@ import { verdictText } from '../checkers/log-model.ts'
 import { loadLoglet } from '../cores/load-loglet.ts'
 import type { Dice } from './dice.ts'
 import { Disk, type DiskCopy } from './disk.ts'
-import { Life, type Clock } from './life.ts'
+import { SimProcess, type Clock } from './sim-process.ts'
 import { upgradedMachine, useNewCommands } from './next-build.ts'
 import { ReadDisk } from './read-disk.ts'
-import { startRetaining, stopRetaining, type Retaining } from './retaining.ts'
-import type { Surroundings } from './surroundings.ts'
-import { beginning, drawWall } from './wall-clock.ts'
+import { startRetentionJobs, stopRetentionJobs, type RetentionJobs } from './retention-jobs.ts'
+import type { NodeEnvironment } from './node-environment.ts'
+import { wallStartMs, drawWall } from './wall-clock.ts'
 
-export interface Serving extends Retaining {
-  readonly life: Life
+export interface Serving extends RetentionJobs {
+  readonly simProcess: SimProcess
   readonly log: OrderedLog<Verdict>
   /** Undefined if the store was wiped. */
   readonly events?: EventStore
@@ -33,13 +33,13 @@ export class SimNode {
   readonly id: NodeId
   readonly disk: Disk
   readonly readDisk: ReadDisk
-  readonly #around: Surroundings
+  readonly #environment: NodeEnvironment
   readonly #dice: Dice
   readonly #clock: Clock
   readonly #wall: () => number
   readonly #members: readonly NodeId[]
   #lives = 0
-  #life: Life | undefined
+  #simProcess: SimProcess | undefined
   #serving: Serving | undefined
   #isWiped = false
   #isSetBack = false
@@ -53,22 +53,22 @@ export class SimNode {
   /** True if the node is to be restarted automatically, shortly after it ends. */
   isKeptUp = false
 
-  constructor(id: NodeId, members: readonly NodeId[], around: Surroundings, dice: Dice) {
-    const { world, plan, tally } = around
+  constructor(id: NodeId, members: readonly NodeId[], environment: NodeEnvironment, dice: Dice) {
+    const { world, plan, tally } = environment
     this.id = id
-    this.#around = around
+    this.#environment = environment
     this.#dice = dice
     this.#members = members
     this.#clock = { offsetMs: dice.between(0, 1e6), rate: 1 + dice.between(-plan.driftMax, plan.driftMax) }
     const hasRetention = plan.workload.retentionClients > 0
     this.disk = new Disk(world, dice.named('disk'), plan.disk, tally, hasRetention ? plan.retention.pieceBytes : undefined)
-    this.disk.onReclaim = (slots) => around.archive.add(id, slots)
+    this.disk.onReclaim = (slots) => environment.archive.add(id, slots)
     this.readDisk = new ReadDisk(dice.named('read side'), plan.readDisk, tally, hasRetention)
-    this.#wall = drawWall(around, { rate: this.#clock.rate, at: members.indexOf(id), dice: dice.named('wall clock') })
+    this.#wall = drawWall(environment, { rate: this.#clock.rate, at: members.indexOf(id), dice: dice.named('wall clock') })
   }
 
-  get life(): Life | undefined {
-    return this.#life
+  get simProcess(): SimProcess | undefined {
+    return this.#simProcess
   }
 
   get serving(): Serving | undefined {
@@ -76,7 +76,7 @@ export class SimNode {
   }
 
   get isUp(): boolean {
-    return this.#life !== undefined
+    return this.#simProcess !== undefined
   }
 
   /** True if the node has lost its disk, and has not been made a voter again since. */
@@ -91,7 +91,7 @@ export class SimNode {
 
   /** True if the node has a vote, and still has the disk (the same incarnation) that the vote was given to. */
   get hasVote(): boolean {
-    const { voters } = this.#around.latest.configuration
+    const { voters } = this.#environment.latest.configuration
     return voters.some(({ node, incarnation }) => node === this.id && incarnation === this.disk.incarnation)
   }
 
@@ -100,25 +100,25 @@ export class SimNode {
   }
 
   start(): void {
-    if (this.#life !== undefined) return
-    const { world } = this.#around
-    const life = new Life(world, `${this.id}/${++this.#lives}`, this.#clock)
-    this.#life = life
-    if (this.#around.plan.upgrades && this.#dice.named(`upgrade ${this.#lives}`).chance(0.2)) this.#isUpgraded = true
+    if (this.#simProcess !== undefined) return
+    const { world } = this.#environment
+    const simProcess = new SimProcess(world, `${this.id}/${++this.#lives}`, this.#clock)
+    this.#simProcess = simProcess
+    if (this.#environment.plan.upgrades && this.#dice.named(`upgrade ${this.#lives}`).chance(0.2)) this.#isUpgraded = true
     this.#isStopping = false
     this.#isRestarting = false
-    this.#tell('start', life.name)
+    this.#tell('start', simProcess.name)
     world.defer(() => {
-      this.#open(life).catch((error: unknown) => this.#onFailure(life, error))
-    }, life)
+      this.#open(simProcess).catch((error: unknown) => this.#onFailure(simProcess, error))
+    }, simProcess)
   }
 
   /** Ends the process as if kill -9 and a power failure happened at the same time. */
   crash(why: string): void {
-    const life = this.#life
-    if (life === undefined) return
+    const simProcess = this.#simProcess
+    if (simProcess === undefined) return
     this.#tell('crash', why)
-    this.#end(life)
+    this.#end(simProcess)
   }
 
   /** Upgrades the node at its next start. Returns false if it was upgraded before. */
@@ -147,15 +147,15 @@ export class SimNode {
   }
 
   pause(): void {
-    if (this.#life === undefined || this.#life.isPaused) return
+    if (this.#simProcess === undefined || this.#simProcess.isPaused) return
     this.#tell('pause', '')
-    this.#life.pause()
+    this.#simProcess.pause()
   }
 
   resume(): void {
-    if (this.#life?.isPaused !== true) return
+    if (this.#simProcess?.isPaused !== true) return
     this.#tell('resume', '')
-    this.#life.resume()
+    this.#simProcess.resume()
   }
 
   /** Stops the node like a TERM signal: everything is closed, and then the process ends. */
@@ -164,28 +164,28 @@ export class SimNode {
     if (serving === undefined || this.#isStopping) return
     this.#isStopping = true
     this.#tell('stop', '')
-    const { life, log, events } = serving
+    const { simProcess, log, events } = serving
     const close = async (): Promise<void> => {
       if (this.#dice.chance(0.5)) await log.stepDown()
-      await stopRetaining(serving)
+      await stopRetentionJobs(serving)
       await events?.close()
       await log.close()
     }
-    this.#around.world.defer(() => {
+    this.#environment.world.defer(() => {
       close().then(
-        () => this.#end(life),
-        (error: unknown) => this.#onFailure(life, error),
+        () => this.#end(simProcess),
+        (error: unknown) => this.#onFailure(simProcess, error),
       )
-    }, life)
-    this.#demandEnd(life, stopMsMax, `did not close within ${stopMsMax} ms`)
+    }, simProcess)
+    this.#requireExit(simProcess, stopMsMax, `did not close within ${stopMsMax} ms`)
   }
 
   /** Makes the next sync or flush fail. The node must then stop. */
   fail(what: 'sync' | 'flush'): void {
-    const life = this.#life
-    if (life === undefined || this.#serving?.events === undefined) return
+    const simProcess = this.#simProcess
+    if (simProcess === undefined || this.#serving?.events === undefined) return
     this.#tell('fail', what)
-    const onFailed = (): void => this.#demandEnd(life, failMsMax, `continued for ${failMsMax} ms after a ${what} had failed`)
+    const onFailed = (): void => this.#requireExit(simProcess, failMsMax, `continued for ${failMsMax} ms after a ${what} had failed`)
     if (what === 'flush') {
       this.readDisk.failsNext = true
       this.readDisk.onFailed = onFailed
@@ -196,53 +196,56 @@ export class SimNode {
   }
 
   /** Called for an uncaught exception, which would end a real process. */
-  onCrash(life: Life, error: unknown): void {
-    this.#onFailure(life, error)
+  onCrash(simProcess: SimProcess, error: unknown): void {
+    this.#onFailure(simProcess, error)
   }
 
-  #demandEnd(life: Life, forMs: number, otherwise: string): void {
-    this.#around.world.after(forMs, () => {
-      if (!life.isAlive) return
-      if (life.isPaused) this.#demandEnd(life, forMs, otherwise)
-      else this.#around.onViolation({ kind: 'node', message: `${life.name} ${otherwise}` })
+  #requireExit(simProcess: SimProcess, forMs: number, otherwise: string): void {
+    this.#environment.world.after(forMs, () => {
+      if (!simProcess.isAlive) return
+      if (simProcess.isPaused) this.#requireExit(simProcess, forMs, otherwise)
+      else this.#environment.onViolation({ kind: 'node', message: `${simProcess.name} ${otherwise}` })
     })
   }
 
-  async #open(life: Life): Promise<void> {
-    const { plan, network, world } = this.#around
+  async #open(simProcess: SimProcess): Promise<void> {
+    const { plan, network, world } = this.#environment
     const { readDisk } = this
-    const onFailure = (error: Error): void => this.#onFailure(life, error)
+    const onFailure = (error: Error): void => this.#onFailure(simProcess, error)
     const machine = createEventMachine({
-      readSide: readDisk.open(life),
+      readSide: readDisk.open(simProcess),
       limits: plan.machineLimits,
-      scheduler: life,
+      scheduler: simProcess,
       onFailure,
-      ...(plan.workload.subjectClients > 0 && { keys: this.disk.keys.open(life), drawBytes: drawBytes(this.#dice.named(life.name)) }),
+      ...(plan.workload.subjectClients > 0 && {
+        keys: this.disk.keys.open(simProcess),
+        drawBytes: drawBytes(this.#dice.named(simProcess.name)),
+      }),
     })
     const log: { opened?: OrderedLog<Verdict> } = {}
     const isUpgraded = (this.#runsNextVersion = this.#isUpgraded)
-    const observed = this.#observed(machine, life, () => log.opened)
+    const observed = this.#observed(machine, simProcess, () => log.opened)
     const nonce = this.#dice.whole(0, 2 ** 48 - 1)
     log.opened = await openVirtualLog({
       self: this.id,
-      cluster: this.#around.configuration.cluster,
+      cluster: this.#environment.configuration.cluster,
       peers: this.#members,
       addresses: new Map(network.addresses),
-      store: this.disk.open(life),
-      transport: network.open(this.id, life),
+      store: this.disk.open(simProcess),
+      transport: network.open(this.id, simProcess),
       machine: isUpgraded ? upgradedMachine(observed) : observed,
-      scheduler: life,
+      scheduler: simProcess,
       nonce,
       limits: plan.logLimits,
-      loadLoglet: (name, options) => Promise.resolve(loadLoglet(name, options, this.#around)),
+      loadLoglet: (name, options) => Promise.resolve(loadLoglet(name, options, this.#environment)),
       onFailure,
     })
-    if (!life.isAlive) return
+    if (!simProcess.isAlive) return
     const { opened } = log
-    if (isUpgraded) useNewCommands(opened, this.#around.tally)
+    if (isUpgraded) useNewCommands(opened, this.#environment.tally)
     if (opened.status().state === 'wiped') {
       if (!this.#isWiped) throw new Error('the store reports that it was wiped, but it was not')
-      this.#serving = { life, log: opened }
+      this.#serving = { simProcess, log: opened }
       return
     }
     let drawn = 0
@@ -250,10 +253,10 @@ export class SimNode {
       log: opened,
       machine,
       limits: plan.eventLimits,
-      now: () => beginning + world.now,
+      now: () => wallStartMs + world.now,
       drawId: () => drawnId(this.#members.indexOf(this.id), this.#lives, ++drawn),
     })
-    const { latest } = this.#around
+    const { latest } = this.#environment
     let role = ''
     opened.onStatus(() => {
       const configuration = opened.configuration()
@@ -261,36 +264,36 @@ export class SimNode {
         Object.assign(latest, { configuration, former: latest.configuration })
       const { role: now, leader, state } = opened.status()
       const text = `${now}${leader === undefined ? '' : ` of ${leader}`} ${state}`
-      if (text !== role && life.isAlive) this.#tell('role', text)
+      if (text !== role && simProcess.isAlive) this.#tell('role', text)
       role = text
     })
-    const options = { self: this.id, nonce, life, log: opened, machine, wall: this.#wall }
-    this.#serving = { life, log: opened, events, ...startRetaining(this.#around, options) }
-    this.#around.onOpened(this)
+    const options = { self: this.id, nonce, simProcess, log: opened, machine, wall: this.#wall }
+    this.#serving = { simProcess, log: opened, events, ...startRetentionJobs(this.#environment, options) }
+    this.#environment.onOpened(this)
   }
 
   /** Wraps the machine, to compare its answers with those of the other nodes. */
-  #observed(machine: EventMachine, life: Life, log: () => OrderedLog<Verdict> | undefined): StateMachine<Verdict> {
-    const { agreement, recorder, trace, world } = this.#around
+  #observed(machine: EventMachine, simProcess: SimProcess, log: () => OrderedLog<Verdict> | undefined): StateMachine<Verdict> {
+    const { agreement, recorder, trace, world } = this.#environment
     return {
       connect: (peers) => machine.connect(peers),
       open: () => machine.open(),
       prefetch: (commands) => machine.prefetch(commands),
       apply: (command, at) => {
         const verdict = machine.apply(command, at)
-        if (life.isAlive) agreement.onAnswer(this.id, at.slot, at.index, verdictText(verdict))
+        if (simProcess.isAlive) agreement.onAnswer(this.id, at.slot, at.index, verdictText(verdict))
         return verdict
       },
       slotApplied: (slot, hash) => {
         machine.slotApplied(slot, hash)
-        if (!life.isAlive) return
+        if (!simProcess.isAlive) return
         const shown = log()?.status().hash
         if (shown === undefined) return
         agreement.onApplied(this.id, slot, shown, world.stamped, world.now)
         recorder.onApplied(this.id, slot)
         trace.add(world.now, this.id, 'apply', `${slot} ${shown.slice(0, 12)}`)
         const violation = agreement.violations[0]
-        if (violation !== undefined) this.#around.onViolation(violation)
+        if (violation !== undefined) this.#environment.onViolation(violation)
       },
       flushed: () => machine.flushed(),
       flushedHash: () => machine.flushedHash(),
@@ -301,8 +304,8 @@ export class SimNode {
     }
   }
 
-  #onFailure(life: Life, error: unknown): void {
-    if (!life.isAlive) return
+  #onFailure(simProcess: SimProcess, error: unknown): void {
+    if (!simProcess.isAlive) return
     const message = error instanceof Error ? error.message : String(error)
     if ((error as LogError).code === 'restart') this.#isRestarting = true
     // A node exits if it needs a damaged slot in order to start, and no peer provides that slot in time.
@@ -314,36 +317,36 @@ export class SimNode {
     // This error is expected if the disk was set back while the node was installing a snapshot. The next start resumes
     // the installation.
     const isContinued = (error as ReadSideError).code === 'incomplete' && this.disk.isInstalling
-    const isPlanted = this.#isRestarting || isForDamage || isOutdated || isContinued || isOfSimulator(error)
+    const isPlanted = this.#isRestarting || isForDamage || isOutdated || isContinued || isInjected(error)
     this.#tell('failed', message)
     if (!isPlanted) {
       const stack = error instanceof Error ? error.stack : ''
-      this.#around.onViolation({ kind: 'node', message: `${life.name} stopped on its own: ${message}\n${stack}` })
+      this.#environment.onViolation({ kind: 'node', message: `${simProcess.name} stopped on its own: ${message}\n${stack}` })
     }
-    this.#end(life)
+    this.#end(simProcess)
   }
 
-  #end(life: Life): void {
-    if (this.#life !== life) return
-    this.#life = undefined
+  #end(simProcess: SimProcess): void {
+    if (this.#simProcess !== simProcess) return
+    this.#simProcess = undefined
     this.#serving = undefined
-    life.die()
+    simProcess.die()
     this.disk.crash()
     this.readDisk.crash()
     if (this.#isRestarting) this.start()
-    else if (this.isKeptUp) this.#around.world.after(100, () => this.start())
-    else this.#around.onDown(this)
+    else if (this.isKeptUp) this.#environment.world.after(100, () => this.start())
+    else this.#environment.onDown(this)
   }
 
   #tell(event: string, detail: string): void {
-    const { trace, world } = this.#around
+    const { trace, world } = this.#environment
     trace.add(world.now, this.id, event, detail)
   }
 }
 
-function isOfSimulator(error: unknown): boolean {
+function isInjected(error: unknown): boolean {
   if (!(error instanceof Error)) return false
-  return error.message.includes('planted by the simulator') || isOfSimulator(error.cause)
+  return error.message.includes('planted by the simulator') || isInjected(error.cause)
 }
 
 function drawBytes(dice: Dice): (length: number) => Uint8Array {
@@ -351,11 +354,11 @@ function drawBytes(dice: Dice): (length: number) => Uint8Array {
 }
 
 /** Returns an id that is unique in the run and that no client uses. */
-function drawnId(node: number, life: number, count: number): Uint8Array {
+function drawnId(node: number, simProcess: number, count: number): Uint8Array {
   const id = new Uint8Array(16)
   const view = new DataView(id.buffer)
   view.setUint32(0, 0xffff_0000 + node)
-  view.setUint32(4, life)
+  view.setUint32(4, simProcess)
   view.setUint32(8, 0x4000_0000)
   view.setUint32(12, count)
   return id

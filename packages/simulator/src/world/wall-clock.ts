@@ -4,10 +4,10 @@
  * right time, like the clocks of machines that share an NTP server.
  */
 import type { Dice } from './dice.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { NodeEnvironment } from './node-environment.ts'
 
 /** Milliseconds since 1970 at the start of a run. */
-export const beginning = 1_700_000_000_000
+export const wallStartMs = 1_700_000_000_000
 
 /** How long a clock stays wrong after a jump, as a fraction of the time between two jumps. */
 const jumpShare = 0.2
@@ -20,17 +20,17 @@ export interface WallOptions {
   readonly dice: Dice
 }
 
-export function drawWall({ world, plan }: Pick<Surroundings, 'world' | 'plan'>, { rate, at, dice }: WallOptions): () => number {
-  const { clockMsMax, wildMs, isWildAnew, jumpMs, jumpEveryMs } = plan.retention
+export function drawWall({ world, plan }: Pick<NodeEnvironment, 'world' | 'plan'>, { rate, at, dice }: WallOptions): () => number {
+  const { clockMsMax, outlierMs, redrawsOutlier, jumpMs, jumpEveryMs } = plan.retention
   const offset = dice.between(-clockMsMax, clockMsMax)
-  const isWild = at === 0 && wildMs !== 0
+  const isWild = at === 0 && outlierMs !== 0
   const jumps = at === 0 || at < plan.nodes - 1
   return () => {
-    const right = beginning + world.now * rate + offset
+    const right = wallStartMs + world.now * rate + offset
     const jump = Math.ceil(world.now / jumpEveryMs)
     // Each jump is larger than the one before. A node may have accepted the wrong time during an earlier jump, and a
     // second jump of the same size would then have no effect on that node.
     if (jumps && jump * jumpEveryMs - world.now < jumpEveryMs * jumpShare) return right + jump * jumpMs
-    return isWild ? right + wildMs * (isWildAnew ? dice.between(-1, 1) : 1) : right
+    return isWild ? right + outlierMs * (redrawsOutlier ? dice.between(-1, 1) : 1) : right
   }
 }

@@ -4,17 +4,17 @@
  * event loop. This works because a `nextTick` that is scheduled from a microtask waits until the microtask queue is
  * empty. A simulated turn takes about a microsecond, which is much less than with `setImmediate`.
  *
- * Tasks that belong to a life (a process of a node) run only while that process is alive. While the process is paused,
+ * Tasks that belong to a process of a node run only while that process is alive. While the process is paused,
  * its tasks are queued in order.
  */
 import { TimerHeap } from '@synod/scheduler/virtual'
-import type { Life } from './life.ts'
+import type { SimProcess } from './sim-process.ts'
 
 interface Timer {
   readonly time: number
   /** Orders timers that are due at the same time. */
   readonly order: number
-  readonly life: Life | undefined
+  readonly simProcess: SimProcess | undefined
   run: (() => void) | undefined
 }
 
@@ -22,7 +22,7 @@ interface Timer {
  * After this many simulated turns, the world yields to the real event loop, so that progress messages and signals are
  * handled.
  */
-const turnsWithoutBreath = 20_000
+const turnsPerYield = 20_000
 
 /** Used to queue microtasks: `resolved.then` is much faster than Node's `queueMicrotask`. */
 const resolved = Promise.resolve()
@@ -33,14 +33,14 @@ export class World {
   #stamp = 0
   #turns = 0
   readonly #timers = new TimerHeap<Timer>()
-  #deferred: { readonly life: Life | undefined; readonly run: () => void }[] = []
+  #deferred: { readonly simProcess: SimProcess | undefined; readonly run: () => void }[] = []
   #deferredAt = 0
   readonly #requests = new Set<AbortController>()
   /**
-   * Called when a task throws an uncaught error, which would end a real process. `life` is the simulated process that
-   * the task belongs to, if any.
+   * Called when a task throws an uncaught error, which would end a real process. `simProcess` is the simulated process
+   * that the task belongs to, if any.
    */
-  onCrash: (life: Life | undefined, error: unknown) => void = (_, error) => {
+  onCrash: (simProcess: SimProcess | undefined, error: unknown) => void = (_, error) => {
     throw error
   }
 
@@ -63,21 +63,21 @@ export class World {
     return ++this.#stamp
   }
 
-  at(time: number, run: () => void, life?: Life): () => void {
-    const timer: Timer = { time: Math.max(time, this.#now), order: this.#order++, life, run }
+  at(time: number, run: () => void, simProcess?: SimProcess): () => void {
+    const timer: Timer = { time: Math.max(time, this.#now), order: this.#order++, simProcess, run }
     this.#timers.push(timer)
     return () => {
       timer.run = undefined
     }
   }
 
-  after(ms: number, run: () => void, life?: Life): () => void {
-    return this.at(this.#now + ms, run, life)
+  after(ms: number, run: () => void, simProcess?: SimProcess): () => void {
+    return this.at(this.#now + ms, run, simProcess)
   }
 
   /** Runs the task at the current virtual time, after the tasks that were deferred before it. */
-  defer(run: () => void, life?: Life): void {
-    this.#deferred.push({ life, run })
+  defer(run: () => void, simProcess?: SimProcess): void {
+    this.#deferred.push({ simProcess, run })
   }
 
   /**
@@ -120,7 +120,7 @@ export class World {
         } catch (error) {
           return reject(error instanceof Error ? error : new Error(String(error)))
         }
-        if (++breath % turnsWithoutBreath === 0) setImmediate(turn)
+        if (++breath % turnsPerYield === 0) setImmediate(turn)
         else void resolved.then(whenSettled)
       }
       const whenSettled = (): void => process.nextTick(turn)
@@ -135,7 +135,7 @@ export class World {
         this.#deferred = []
         this.#deferredAt = 0
       }
-      this.#run(deferred.run, deferred.life)
+      this.#run(deferred.run, deferred.simProcess)
       return true
     }
     for (;;) {
@@ -147,18 +147,18 @@ export class World {
       this.#timers.pop()
       if (timer.run === undefined) continue
       this.#now = timer.time
-      this.#run(timer.run, timer.life)
+      this.#run(timer.run, timer.simProcess)
       return true
     }
   }
 
-  #run(run: () => void, life: Life | undefined): void {
-    if (life !== undefined && !life.takes(run)) return
+  #run(run: () => void, simProcess: SimProcess | undefined): void {
+    if (simProcess !== undefined && !simProcess.runsNowOrDefers(run)) return
     this.#turns++
     try {
       run()
     } catch (error) {
-      this.onCrash(life, error)
+      this.onCrash(simProcess, error)
     }
   }
 }

@@ -7,7 +7,7 @@ import {
   type AppendOperation,
   type HistoryOperation,
   type SeenEvent,
-  type SubscriptionSeen,
+  type SeenMessage,
 } from '@synod/simulator/checkers'
 import { describe, expect, test } from 'vitest'
 import { cleanHistory, type CleanHistory } from './small-history.ts'
@@ -158,10 +158,10 @@ describe('each kind of violation is found', () => {
 
 describe('subscriptions', () => {
   const witness = new Witness(clean.events)
-  const all = clean.events.map((event, at): SubscriptionSeen => ({ kind: 'event', event: { ...event, position: at + 1 } }))
+  const all = clean.events.map((event, at): SeenMessage => ({ kind: 'event', event: { ...event, position: at + 1 } }))
   const ofStream = all.filter((message) => message.kind === 'event' && message.event.stream === 's1')
   const end = clean.events.length
-  const check = (messages: readonly SubscriptionSeen[], more: { stream?: string; afterPosition?: number } = {}): number =>
+  const check = (messages: readonly SeenMessage[], more: { stream?: string; afterPosition?: number } = {}): number =>
     checkSubscription({ subscriber: 'u', from: 0, messages, ...more }, witness).length
 
   test('complete and ordered deliveries are correct, of all events or one stream, resumed or not', () => {
@@ -171,7 +171,7 @@ describe('subscriptions', () => {
     expect(check(all.slice(0, 20))).toBe(0)
   })
 
-  test.each<[string, readonly SubscriptionSeen[]]>([
+  test.each<[string, readonly SeenMessage[]]>([
     ['skipped', all.toSpliced(7, 1)],
     ['duplicated', all.toSpliced(7, 0, ...all.slice(7, 8))],
     ['reordered', [...all.slice(0, 3), ...all.slice(4, 5), ...all.slice(3, 4)]],
@@ -190,6 +190,6 @@ describe('subscriptions', () => {
   })
 })
 
-function inAnotherStream(message: SubscriptionSeen): SubscriptionSeen {
+function inAnotherStream(message: SeenMessage): SeenMessage {
   return message.kind === 'event' ? { ...message, event: { ...message.event, stream: 'elsewhere' } } : message
 }

@@ -1,6 +1,6 @@
 /** Tests which events a reader may omit if some are hidden. Also plants one violation of each rule about retention. */
 import {
-  checkComebacks,
+  checkStaysHidden,
   checkGroup,
   checkHistory,
   checkRetention,
@@ -14,7 +14,7 @@ import {
   type SeenEvent,
   type StreamChange,
   type StreamRead,
-  type SubscriptionSeen,
+  type SeenMessage,
   Witness,
   type WitnessEvent,
 } from '@synod/simulator/checkers'
@@ -92,16 +92,16 @@ describe('reads', () => {
 
   test('must not show an event again that the same process has omitted, although another process may', () => {
     const [without, again] = [all(61, [1, 3, 5, 6], { consistency: 'local' }), all(63, [1, 2, 3, 4, 5, 6], { consistency: 'local' })]
-    expect(checkComebacks([without, again], witness).map(({ kind }) => kind)).toEqual(['comeback'])
+    expect(checkStaysHidden([without, again], witness).map(({ kind }) => kind)).toEqual(['comeback'])
     expect(
-      checkComebacks(
+      checkStaysHidden(
         [again, without].map((read, index) => ({ ...read, call: index * 2, returned: index * 2 + 1 })),
         witness,
       ),
     ).toEqual([])
-    expect(checkComebacks([without, { ...again, session: 'n1/2' }], witness)).toEqual([])
-    expect(checkComebacks([{ ...without, returned: 64 }, again], witness)).toEqual([])
-    expect(checkComebacks([ofGone(61, [6]), again], witness)).toHaveLength(1)
+    expect(checkStaysHidden([without, { ...again, session: 'n1/2' }], witness)).toEqual([])
+    expect(checkStaysHidden([{ ...without, returned: 64 }, again], witness)).toEqual([])
+    expect(checkStaysHidden([ofGone(61, [6]), again], witness)).toHaveLength(1)
   })
 })
 
@@ -170,8 +170,8 @@ describe('queries, subscriptions, groups', () => {
   }
   const checkQuery = (asked: QueryOperation): number =>
     checkHistory({ operations: appends, queries: [asked], subscriptions: [] }, events).length
-  const follow = (positions: number[], ...more: SubscriptionSeen[]): number => {
-    const messages: SubscriptionSeen[] = [...at(...positions).map((event) => ({ kind: 'event', event }) as const), ...more]
+  const follow = (positions: number[], ...more: SeenMessage[]): number => {
+    const messages: SeenMessage[] = [...at(...positions).map((event) => ({ kind: 'event', event }) as const), ...more]
     return checkHistory({ operations: appends, subscriptions: [{ subscriber: 'u', from: 0, messages }] }, events).length
   }
 

@@ -1,14 +1,6 @@
 /** What all clients saw during a run, in the format that the simulator's checkers expect. */
 import { closeSync, openSync, writeSync } from 'node:fs'
-import type {
-  AllRead,
-  AppendOperation,
-  BoundaryAppend,
-  GroupHistory,
-  SeenEvent,
-  StreamRead,
-  SubscriptionSeen,
-} from '@synod/simulator/checkers'
+import type { AllRead, AppendOperation, BoundaryAppend, GroupHistory, SeenEvent, StreamRead, SeenMessage } from '@synod/simulator/checkers'
 import type { Client, RecordedEvent } from '@synod/client'
 
 /** An event in a chaos run. Its data identifies the append that it belongs to. */
@@ -29,7 +21,7 @@ export class History {
    */
   readonly hidden = new Map<string, { readonly since: number; readonly isCertain: boolean }>()
   readonly reads: (AllRead | StreamRead)[] = []
-  readonly followed: SubscriptionSeen[] = []
+  readonly followed: SeenMessage[] = []
   readonly group: GroupHistory = {
     deliveries: [],
     begun: new Set(),

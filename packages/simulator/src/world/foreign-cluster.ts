@@ -14,14 +14,14 @@ import type { Dice } from './dice.ts'
 import { Network } from './network.ts'
 import { SimNode } from './sim-node.ts'
 import { Streams } from './streams.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { NodeEnvironment } from './node-environment.ts'
 import { Tally } from './tally.ts'
 import { Trace } from './trace.ts'
 
 const appendMsMean = 500
 
-export function beginStrangeCluster(around: Surroundings, dice: Dice): readonly SimNode[] {
-  const { world, plan, network, configuration: ours, onViolation } = around
+export function startForeignCluster(environment: NodeEnvironment, dice: Dice): readonly SimNode[] {
+  const { world, plan, network, configuration: ours, onViolation } = environment
   const members = ours.voters.map(({ node }) => node)
   const voters = ours.voters.map(({ node, incarnation }) => ({ node, incarnation: `ee${incarnation.slice(2)}` }))
   const configuration: Configuration = { ...ours, voters }
@@ -29,8 +29,8 @@ export function beginStrangeCluster(around: Surroundings, dice: Dice): readonly 
   const theirs = new Network(world, dice.named('network'), members, plan.network, trace, tally)
   network.crossWith(theirs)
   const nodes: SimNode[] = []
-  const strange: Surroundings = {
-    ...around,
+  const strange: NodeEnvironment = {
+    ...environment,
     plan: { ...plan, workload: { ...plan.workload, ...noBoundaries } },
     network: theirs,
     trace,
@@ -56,7 +56,10 @@ export function beginStrangeCluster(around: Surroundings, dice: Dice): readonly 
     const { serving } = dice.pick(nodes)
     const events = [simEvent(`strange.${++appended}`, 0, 0, undefined)]
     if (serving?.events !== undefined)
-      world.defer(() => void serving.events?.append({ writes: [toWrite({ stream: 's1', events })] }).catch(() => undefined), serving.life)
+      world.defer(
+        () => void serving.events?.append({ writes: [toWrite({ stream: 's1', events })] }).catch(() => undefined),
+        serving.simProcess,
+      )
     world.after(dice.exponential(appendMsMean), append)
   }
   append()

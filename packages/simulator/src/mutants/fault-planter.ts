@@ -3,7 +3,7 @@ import type { Change } from './planted-fault.ts'
 import { changedText } from './switches.ts'
 
 /** Plants faults in the source texts of modules as they are loaded. */
-export class Planting {
+export class FaultPlanter {
   readonly #changes: readonly Change[]
   readonly #missing: Set<string>
 

@@ -1,15 +1,15 @@
 /**
  * Checks the pages that reads returned, for runs where retention may hide events. A page may omit an event if some node
  * had hidden it by the time the read returned. The page must show all other events. So if an empty forward page should
- * have shown event 7, for example, the log had not reached position 7 at the time of the read. `comebacks.ts` and
+ * have shown event 7, for example, the log had not reached position 7 at the time of the read. `stays-hidden.ts` and
  * `retention.ts` contain the other checks of hidden events.
  */
-import type { AllRead, HistoryOperation, PageAsked, StreamRead } from './history.ts'
+import type { AllRead, HistoryOperation, PageArguments, StreamRead } from './history.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
 
 /** Returns the same operations, together with what their pages reveal about the end of the log or stream. */
-export function revealAmongHidden(
+export function withRevealedEnds(
   operations: readonly HistoryOperation[],
   witness: Witness,
 ): { readonly operations: readonly HistoryOperation[]; readonly violations: readonly Violation[] } {
@@ -27,7 +27,7 @@ export function revealAmongHidden(
 
 type End = { readonly atLeast: number; readonly below: number }
 
-function endOf(read: AllRead | StreamRead, page: PageAsked, witness: Witness): End | string {
+function endOf(read: AllRead | StreamRead, page: PageArguments, witness: Witness): End | string {
   const { events = [], returned } = read
   if (read.kind === 'readAll') {
     const positions = events.map(({ position }) => position)
@@ -45,7 +45,7 @@ function endOf(read: AllRead | StreamRead, page: PageAsked, witness: Witness): E
  */
 function endOfPage(
   numbers: readonly number[],
-  { direction, from, limit }: PageAsked,
+  { direction, from, limit }: PageArguments,
   first: number,
   nextKept: (from: number) => number,
 ): End | string {

@@ -12,7 +12,7 @@ import type { Trace } from './trace.ts'
 import type { World } from './world.ts'
 
 /** Everything outside a node that the node uses or reports to. */
-export interface Surroundings {
+export interface NodeEnvironment {
   readonly world: World
   readonly plan: SeedPlan
   readonly network: Network

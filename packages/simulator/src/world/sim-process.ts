@@ -15,7 +15,7 @@ export interface Clock {
 /** Prevents a timer from firing early because of rounding. */
 const roundingMs = 1e-6
 
-export class Life implements Scheduler {
+export class SimProcess implements Scheduler {
   readonly world: World
   /** The name of this process. For example, `n1/3` is the third process of node n1. */
   readonly name: string
@@ -61,7 +61,7 @@ export class Life implements Scheduler {
    * Returns true if the callback `run` may run now. If the process is paused, returns false and queues `run` until the
    * process resumes.
    */
-  takes(run: () => void): boolean {
+  runsNowOrDefers(run: () => void): boolean {
     if (!this.#isAlive) return false
     if (this.#waiting === undefined) return true
     this.#waiting.push(run)
@@ -98,7 +98,7 @@ export class Life implements Scheduler {
   }
 
   /** Cancels `dieAfterCalls` and `dieAfterWrite`. */
-  spare(): void {
+  cancelDeath(): void {
     this.#callsLeft = Infinity
     this.#callsAfterWrite = undefined
   }

@@ -1,14 +1,14 @@
 /**
- * Finds the steps that other nodes can notice, meaning those that send or decide something new. All other steps are
- * "unnoticed", for example receiving the first of several promises. An unnoticed step can just as well be taken later,
- * because messages can be delivered at any time. So the search postpones an unnoticed step until the same node needs
+ * Finds the steps that other nodes can observe, meaning those that send or decide something new. All other steps are
+ * "silent", for example receiving the first of several promises. A silent step can just as well be taken later,
+ * because messages can be delivered at any time. So the search postpones a silent step until the same node needs
  * it for a step that others notice. The search still reaches every possible message and decision.
  */
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { NodeTable } from './node-table.ts'
 import { freshOf, sorted } from './sent-messages.ts'
 
-/** A step that other nodes can notice, combined with the unnoticed steps that lead up to it. */
+/** A step that other nodes can observe, combined with the silent steps that lead up to it. */
 export interface NodeStep {
   readonly to: number
   /** The items (messages, decisions and events) of this step that are not yet in the node's view. */
@@ -21,11 +21,11 @@ export interface NodeStep {
 /**
  * A state that the node can reach without sending or deciding anything new. Other nodes cannot notice such a change.
  */
-interface Quiet {
+interface SilentState {
   readonly number: number
   readonly depth: number
   /** The last step of each shortest path to this state. */
-  readonly before: { readonly from: Quiet; readonly input: number }[]
+  readonly before: { readonly from: SilentState; readonly input: number }[]
 }
 
 /**
@@ -41,17 +41,17 @@ type InputsOf = (number: number, view: string) => readonly number[]
 export function singleSteps(nodes: NodeTable, number: number, view: string, inputsOf: InputsOf): NodeStep[] {
   return inputsOf(number, view).flatMap((input) => {
     const step = nodes.transition(number, input)
-    return step.isBeyond || (freshOf(step.items, view) === '' && isIdle(nodes, input, step.to)) ? [] : [{ ...step, inputs: [input] }]
+    return step.isOutOfBounds || (freshOf(step.items, view) === '' && isIdle(nodes, input, step.to)) ? [] : [{ ...step, inputs: [input] }]
   })
 }
 
-export function noticedSteps(nodes: NodeTable, first: number, view: string, inputsOf: InputsOf): NodeStep[] {
-  const quiet = new Map<number, Quiet>([[first, { number: first, depth: 0, before: [] }]])
+export function observableSteps(nodes: NodeTable, first: number, view: string, inputsOf: InputsOf): NodeStep[] {
+  const quiet = new Map<number, SilentState>([[first, { number: first, depth: 0, before: [] }]])
   const steps = new Map<string, NodeStep>()
   for (const state of quiet.values()) {
     for (const input of inputsOf(state.number, view)) {
-      const { to, items, events, isBeyond, broken } = nodes.transition(state.number, input)
-      if (isBeyond) continue
+      const { to, items, events, isOutOfBounds, broken } = nodes.transition(state.number, input)
+      if (isOutOfBounds) continue
       if (broken !== undefined) return [{ to, items, events, inputs: [...pathTo(state), input], broken }]
       const fresh = freshOf(items, view)
       if (fresh === '') {
@@ -62,20 +62,20 @@ export function noticedSteps(nodes: NodeTable, first: number, view: string, inpu
         continue
       }
       const key = `${to} ${fresh}`
-      if (steps.has(key) || state.before.some(({ from, input: last }) => isSameLater(from.number, last, input, to, fresh))) continue
+      if (steps.has(key) || state.before.some(({ from, input: last }) => commutes(from.number, last, input, to, fresh))) continue
       steps.set(key, { to, items: fresh, events, inputs: [...pathTo(state), input], broken })
     }
   }
   return [...steps.values()]
 
   /**
-   * True if the unnoticed input `last` can be postponed until after `input`. This requires that `input` has the same
-   * effect in either order. Also, `last` must still be possible after `input`, and must still go unnoticed.
+   * True if the silent input `last` can be postponed until after `input`. This requires that `input` has the same
+   * effect in either order. Also, `last` must still be possible after `input`, and must still be silent.
    */
-  function isSameLater(from: number, last: number, input: number, to: number, fresh: string): boolean {
+  function commutes(from: number, last: number, input: number, to: number, fresh: string): boolean {
     if (!inputsOf(from, view).includes(input)) return false
     const earlier = nodes.transition(from, input)
-    if (earlier.isBeyond || earlier.broken !== undefined || freshOf(earlier.items, view) !== fresh) return false
+    if (earlier.isOutOfBounds || earlier.broken !== undefined || freshOf(earlier.items, view) !== fresh) return false
     const seen = sorted(view + fresh)
     if (!inputsOf(earlier.to, seen).includes(last)) return false
     const later = nodes.transition(earlier.to, last)
@@ -91,7 +91,7 @@ function isIdle(nodes: NodeTable, input: number, to: number): boolean {
   return nodes.inputAt(input).kind === 'wait' && !nodes.at(to).hasWrites
 }
 
-function pathTo({ before }: Quiet): number[] {
+function pathTo({ before }: SilentState): number[] {
   const [last] = before
   return last === undefined ? [] : [...pathTo(last.from), last.input]
 }

@@ -2,32 +2,32 @@
 import { startReclaiming, startTicking, type EventMachine, type Reclaiming, type Ticking, type Verdict } from '@synod/events'
 import type { OrderedLog } from '@synod/log'
 import type { NodeId } from '@synod/codec'
-import type { Life } from './life.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { SimProcess } from './sim-process.ts'
+import type { NodeEnvironment } from './node-environment.ts'
 
 /** The maximum share of its time that a node may spend reclaiming space. */
 const workShareMax = 0.5
 
-export interface Retaining {
+export interface RetentionJobs {
   readonly ticking?: Ticking
   readonly reclaiming?: Reclaiming
 }
 
-export interface RetainingOptions {
+export interface RetentionJobsOptions {
   readonly self: NodeId
   readonly nonce: number
-  readonly life: Life
+  readonly simProcess: SimProcess
   readonly log: OrderedLog<Verdict>
   readonly machine: EventMachine
   readonly wall: () => number
 }
 
 /** Makes a node send ticks and reclaim disk space. Does nothing if this seed has no clients that change retention. */
-export function startRetaining({ plan, onViolation }: Surroundings, options: RetainingOptions): Retaining {
+export function startRetentionJobs({ plan, onViolation }: NodeEnvironment, options: RetentionJobsOptions): RetentionJobs {
   if (plan.workload.retentionClients === 0) return {}
-  const { self, nonce, life, log, machine, wall } = options
+  const { self, nonce, simProcess, log, machine, wall } = options
   const { reclaimPassMs, reclaimDeadShareMin } = plan.retention
-  const warn = (message: string): void => onViolation({ kind: 'node', message: `${life.name} warned: ${message}` })
+  const warn = (message: string): void => onViolation({ kind: 'node', message: `${simProcess.name} warned: ${message}` })
   return {
     ticking: startTicking({
       log,
@@ -36,13 +36,13 @@ export function startRetaining({ plan, onViolation }: Surroundings, options: Ret
       nonce,
       voters: () => (log.configuration()?.voters ?? []).map(({ node }) => node),
       now: wall,
-      scheduler: life,
+      scheduler: simProcess,
     }),
-    reclaiming: startReclaiming({ log, machine, passMs: reclaimPassMs, reclaimDeadShareMin, workShareMax, scheduler: life, warn }),
+    reclaiming: startReclaiming({ log, machine, passMs: reclaimPassMs, reclaimDeadShareMin, workShareMax, scheduler: simProcess, warn }),
   }
 }
 
-export async function stopRetaining({ ticking, reclaiming }: Retaining): Promise<void> {
+export async function stopRetentionJobs({ ticking, reclaiming }: RetentionJobs): Promise<void> {
   ticking?.stop()
   await reclaiming?.stop()
 }

@@ -7,7 +7,7 @@ import type { AllRead, HistoryOperation, StreamRead } from './history.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
 
-interface Look {
+interface Observation {
   readonly read: AllRead | StreamRead
   /** The highest revision that the read omitted, or -1. */
   readonly leftOut: number
@@ -15,25 +15,25 @@ interface Look {
   readonly shown: number
 }
 
-export function checkComebacks(operations: readonly HistoryOperation[], witness: Witness): Violation[] {
-  if (!witness.hidesSome) return []
-  const looks = new Map<string, Look[]>()
+export function checkStaysHidden(operations: readonly HistoryOperation[], witness: Witness): Violation[] {
+  if (!witness.hasHiddenEvents) return []
+  const observations = new Map<string, Observation[]>()
   for (const operation of operations) {
     if (operation.kind === 'append' || operation.page === undefined || operation.session === undefined) continue
-    for (const [stream, look] of looksOf(operation, witness)) {
+    for (const [stream, observation] of observationsOf(operation, witness)) {
       const key = `${stream} at ${operation.session}`
-      let of = looks.get(key)
-      if (of === undefined) looks.set(key, (of = []))
-      of.push(look)
+      let of = observations.get(key)
+      if (of === undefined) observations.set(key, (of = []))
+      of.push(observation)
     }
   }
-  return [...looks].flatMap(([key, of]) => checkLife(key, of))
+  return [...observations].flatMap(([key, of]) => checkObservations(key, of))
 }
 
-function checkLife(key: string, looks: readonly Look[]): Violation[] {
-  const returned = looks.toSorted((left, right) => left.read.returned - right.read.returned)
+function checkObservations(key: string, observations: readonly Observation[]): Violation[] {
+  const returned = observations.toSorted((left, right) => left.read.returned - right.read.returned)
   let [next, leftOut] = [0, -1]
-  for (const { read, shown } of looks.toSorted((left, right) => left.read.call - right.read.call)) {
+  for (const { read, shown } of observations.toSorted((left, right) => left.read.call - right.read.call)) {
     for (let before = returned[next]; before !== undefined && before.read.returned < read.call; before = returned[++next])
       leftOut = Math.max(leftOut, before.leftOut)
     if (shown <= leftOut) {
@@ -50,12 +50,12 @@ function checkLife(key: string, looks: readonly Look[]): Violation[] {
 }
 
 /** For each stream, returns the highest revision that the read omitted and the lowest that it showed. */
-function looksOf({ events = [], page, ...read }: AllRead | StreamRead, witness: Witness): Map<string, Look> {
-  const looks = new Map<string, Look>()
+function observationsOf({ events = [], page, ...read }: AllRead | StreamRead, witness: Witness): Map<string, Observation> {
+  const observations = new Map<string, Observation>()
   const add = (stream: string, leftOut: number, shown: number): void => {
-    const known = looks.get(stream)
-    const look = { leftOut: Math.max(leftOut, known?.leftOut ?? -1), shown: Math.min(shown, known?.shown ?? Infinity) }
-    looks.set(stream, { read, ...look })
+    const known = observations.get(stream)
+    const observation = { leftOut: Math.max(leftOut, known?.leftOut ?? -1), shown: Math.min(shown, known?.shown ?? Infinity) }
+    observations.set(stream, { read, ...observation })
   }
   for (const { stream, revision } of events) add(stream, -1, revision)
   const ascending = page?.direction === 'backward' ? events.toReversed() : events
@@ -63,7 +63,7 @@ function looksOf({ events = [], page, ...read }: AllRead | StreamRead, witness: 
     const [first] = ascending
     if (first !== undefined && page?.direction === 'forward' && first.revision > (page.from ?? 0))
       add(read.stream, first.revision - 1, Infinity)
-    return looks
+    return observations
   }
   ascending.forEach(({ position }, at) => {
     const before = ascending[at - 1]?.position ?? (page?.direction === 'forward' ? Math.max(0, (page.from ?? 1) - 1) : position)
@@ -72,5 +72,5 @@ function looksOf({ events = [], page, ...read }: AllRead | StreamRead, witness: 
       if (left !== undefined) add(left.stream, left.revision, Infinity)
     }
   })
-  return looks
+  return observations
 }

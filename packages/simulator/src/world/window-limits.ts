@@ -10,15 +10,15 @@ import type { EventMachineLimits } from '@synod/events'
 import type { Forgotten } from '../workload/workload-plan.ts'
 import type { Dice } from './dice.ts'
 
-export interface VerdictBounds {
+export interface WindowLimits {
   readonly forgets: Forgotten
   readonly machine: Pick<EventMachineLimits, 'idWindow' | 'keysMax' | 'conditionWindow'>
 }
 
 /** Limits that are too high for any seed to reach. */
-const wide: VerdictBounds['machine'] = { idWindow: 1_000_000, keysMax: 100_000, conditionWindow: 65_536 }
+const wide: WindowLimits['machine'] = { idWindow: 1_000_000, keysMax: 100_000, conditionWindow: 65_536 }
 
-export function drawVerdictBounds(dice: Dice): VerdictBounds {
+export function drawWindowLimits(dice: Dice): WindowLimits {
   const forgets = dice.chance(0.2) ? dice.pick(['ids', 'keys'] as const) : 'nothing'
   const few = Math.round(dice.scaled(1, 300))
   return {
