@@ -68,7 +68,7 @@ export function exit(code: number): never {
  * Wraps a command's action. The wrapper ends the process with the exit code that the action returns, and reports the
  * usage errors that commander cannot detect.
  */
-export function usageGuarded<A extends readonly unknown[]>(action: (...given: A) => Promise<number>): (...given: A) => Promise<void> {
+export function withUsageErrors<A extends readonly unknown[]>(action: (...given: A) => Promise<number>): (...given: A) => Promise<void> {
   return async (...given) => {
     try {
       exit(await action(...given))

@@ -69,13 +69,13 @@ export async function findNode(
     urls.map(async (url) => {
       const node = await askNode(url, AbortSignal.any([signal, enough.signal]), ask)
       found.push(node)
-      if (!waitsForAll && ofLikeliestCluster(found).some(isIdeal)) enough.abort()
+      if (!waitsForAll && inLikeliestCluster(found).some(isIdeal)) enough.abort()
       if (preferred === undefined) patience ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
     }),
   )
   clearTimeout(patience)
   signal.throwIfAborted()
-  const [best] = ofLikeliestCluster(found).toSorted((one, other) => rank(other) - rank(one))
+  const [best] = inLikeliestCluster(found).toSorted((one, other) => rank(other) - rank(one))
   const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
   const refused = errors.find((error) => error instanceof CommandError)
   // A refusal says more than the answer of a node without a log.
@@ -107,7 +107,7 @@ export function clusterFinder(signal: AbortSignal, ask: Ask): (urls: readonly st
  * Returns the nodes of one cluster. An address may be outdated, or a node may have a wrong cluster id, so several
  * clusters may answer. The one with the most nodes that have a log is chosen. If there is a tie, the first one is.
  */
-function ofLikeliestCluster(found: readonly FoundNode[]): readonly FoundNode[] {
+function inLikeliestCluster(found: readonly FoundNode[]): readonly FoundNode[] {
   const withLog = (nodes: readonly FoundNode[]): number => nodes.filter(({ state }) => statesWithLog.includes(state)).length
   const clusters = [...Map.groupBy(found, ({ answer }) => answer.cluster).values()]
   return clusters.toSorted((one, other) => withLog(other) - withLog(one))[0] ?? []

@@ -76,16 +76,16 @@ export async function requestOperation(
       // Only changes of the members or the protocol wait for a quorum. Their commands have `--wait` to limit that.
       if (able.length === 0 && wanted.path === '/cluster/limits') {
         const outcome = isChangeSent ? '. The change may still be applied: check with "synod limits"' : ''
-        report(`${noNodeServes(nodes)}. Still trying`)
-        throw new NoNodeError(noNodeServes(nodes) + outcome)
+        report(`${notServingMessage(nodes)}. Still trying`)
+        throw new NoNodeError(notServingMessage(nodes) + outcome)
       }
-      const operable = await operableFromHere(able, cluster, { token, signal: over })
+      const operable = await reachableOperatingNodes(able, cluster, { token, signal: over })
       if (able.length === 0 || operable.length > 0) heardAt = performance.now()
       const others = operable.filter(({ id }) => id !== wanted.node)
       const asked = others[round % Math.max(1, others.length)] ?? operable[0]
-      if (able.length === 0) report(whyNoNodeCanBeAsked(wanted, nodes))
+      if (able.length === 0) report(noNodeMessage(wanted, nodes))
       else if (asked === undefined) {
-        if (performance.now() - heardAt > operatingMilliseconds) throw operatedElsewhere(able)
+        if (performance.now() - heardAt > operatingMilliseconds) throw wrongListenerError(able)
       } else if (wanted.at !== undefined && best.answer.id !== wanted.at) {
         // `requireKnownSurvivors` needs that node's own view of the cluster.
         const { url } = able[0]!
@@ -132,7 +132,7 @@ function requireKnownSurvivors({ at, without = [] }: OperatingRequest, found: re
   )
 }
 
-export function operatedElsewhere(nodes: readonly ClusterNode[]): CommandError {
+export function wrongListenerError(nodes: readonly ClusterNode[]): CommandError {
   const places = nodes.map(({ id, operating }) => `${id} at ${operating}`).join(', ')
   return new CommandError(
     'operated_elsewhere',
@@ -151,7 +151,7 @@ export interface OperableNode {
  * another machine may report a loopback address. From here, that address leads to a different node, or to no node at
  * all.
  */
-export async function operableFromHere(
+export async function reachableOperatingNodes(
   nodes: readonly ClusterNode[],
   cluster: string,
   { token, signal }: Pick<CommandRun, 'token' | 'signal'>,
@@ -164,13 +164,13 @@ export async function operableFromHere(
   return (await Promise.all(looked)).flat()
 }
 
-function whyNoNodeCanBeAsked({ at }: OperatingRequest, nodes: readonly ClusterNode[]): string {
-  if (at === undefined) return noNodeServes(nodes)
+function noNodeMessage({ at }: OperatingRequest, nodes: readonly ClusterNode[]): string {
+  if (at === undefined) return notServingMessage(nodes)
   if (nodes.some(({ id }) => id === at)) return `${at} does not answer: ${statesOf(nodes)}. Start it, or ask another member`
   return `there is no member ${at}: ${statesOf(nodes)}. Correct the name, or give its URL with --nodes`
 }
 
-export function noNodeServes(nodes: readonly ClusterNode[]): string {
+export function notServingMessage(nodes: readonly ClusterNode[]): string {
   return `no node is serving: ${statesOf(nodes)}. Start the nodes that are down. If a majority is lost for good, see docs/reconfiguration.md`
 }
 

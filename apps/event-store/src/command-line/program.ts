@@ -13,7 +13,17 @@ import type { AuditOptions } from './cluster/audit.ts'
 import { addCertificates } from './access/certificate-commands.ts'
 import { addChanges, addLimits } from './cluster/change-commands.ts'
 import { UsageError } from './command-errors.ts'
-import { clusterOptions, configOption, countMax, examples, exit, isOrAre, timeoutOption, tokenFile, usageGuarded } from './command-parts.ts'
+import {
+  clusterOptions,
+  configOption,
+  countMax,
+  examples,
+  exit,
+  isOrAre,
+  timeoutOption,
+  tokenFile,
+  withUsageErrors,
+} from './command-parts.ts'
 import type { CompareOptions } from './cluster/compare.ts'
 import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
 import { filterOptions } from './read/filter-options.ts'
@@ -112,7 +122,7 @@ function addAppend(program: Command): void {
         'synod read course-1 --json | synod append --nodes http://10.0.0.1:2113',
       ),
     )
-    .action(usageGuarded(append))
+    .action(withUsageErrors(append))
 }
 
 function addAppendWrites(program: Command): void {
@@ -132,7 +142,7 @@ function addAppendWrites(program: Command): void {
       ),
     )
     .action(
-      usageGuarded(async (file: string, options: ClusterOptions) => {
+      withUsageErrors(async (file: string, options: ClusterOptions) => {
         if (file === '-' && process.stdin.isTTY) throw new UsageError('nothing to append: name a file, or pipe in a document')
         const { appendWrites } = await import('./append/append-writes.ts')
         return appendWrites(file, options)
@@ -187,7 +197,7 @@ function addRead(program: Command): void {
       ),
     )
     .action(
-      usageGuarded(async (stream: string | undefined, options: ReadCommandOptions) => {
+      withUsageErrors(async (stream: string | undefined, options: ReadCommandOptions) => {
         const { read } = await import('./read/read.ts')
         return read(stream, options)
       }),
@@ -215,7 +225,7 @@ function addSubscribe(program: Command): void {
       ),
     )
     .action(
-      usageGuarded(async (stream: string | undefined, options: SubscribeCommandOptions) => {
+      withUsageErrors(async (stream: string | undefined, options: SubscribeCommandOptions) => {
         const { subscribe } = await import('./read/subscribe.ts')
         return subscribe(stream, options)
       }),
@@ -251,7 +261,7 @@ function addAudit(program: Command): void {
     .option('--limit <count>', 'maximum number of changes to print', integer(1, countMax), 20)
     .addHelpText('after', examples('synod audit', 'synod audit order-7', 'synod audit --limit 1000 --json'))
     .action(
-      usageGuarded(async (stream: string | undefined, options: AuditOptions) =>
+      withUsageErrors(async (stream: string | undefined, options: AuditOptions) =>
         (await import('./cluster/audit.ts')).audit(stream, options),
       ),
     )
@@ -304,7 +314,7 @@ function addCompare(program: Command): void {
     .option('--json', 'print JSON lines for programs, including errors (docs/command-line.md)')
     .addHelpText('after', examples('synod compare http://10.0.0.1:2113 http://10.0.0.2:2113'))
     .action(
-      usageGuarded(async (one: string, other: string, options: CompareOptions) =>
+      withUsageErrors(async (one: string, other: string, options: CompareOptions) =>
         (await import('./cluster/compare.ts')).compare(one, other, options),
       ),
     )

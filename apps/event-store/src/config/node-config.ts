@@ -4,7 +4,7 @@
  */
 import { timerMsMax } from '@synod/scheduler'
 import { z } from 'zod'
-import { idPattern } from './drawn-id.ts'
+import { idPattern } from './random-id.ts'
 
 export const packageName = z.string().min(1).max(214)
 const missingId = 'is missing: run "synod init --new" on one node to create it, and copy it to the others'
@@ -60,7 +60,7 @@ const limits = z.strictObject({
   subscriberStallMillisecondsMax: timerMilliseconds.default(30_000),
   /**
    * An append or a read that is not answered after this time gets 503 `unavailable`. An append gets more time if it is
-   * large or waits behind other requests (append-patience.ts).
+   * large or waits behind other requests (append-deadline-extender.ts).
    */
   answerMillisecondsMax: z.int().min(100).max(3_900).default(3_500),
   /**

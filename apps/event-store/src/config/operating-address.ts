@@ -5,12 +5,12 @@ import type { NodeConfig } from './node-config.ts'
  * The distance between a node's client port and its operating port. Nodes on one machine use up to 15 consecutive
  * client ports, so this distance keeps their operating ports clear of their client ports.
  */
-const portsApart = 100
+const operatingPortOffset = 100
 const portMax = 65_535
 
 /** The default of `operating.port`. */
 export function operatingPort(httpPort: number): number {
-  return httpPort + portsApart > portMax ? httpPort - portsApart : httpPort + portsApart
+  return httpPort + operatingPortOffset > portMax ? httpPort - operatingPortOffset : httpPort + operatingPortOffset
 }
 
 /**
@@ -20,11 +20,11 @@ export function operatingPort(httpPort: number): number {
 export function operatingUrl({ id, peers, operating, http }: Pick<NodeConfig, 'id' | 'peers' | 'operating' | 'http'>): string {
   const { host, port = operatingPort(http.port) } = operating
   const isEverywhere = host === '0.0.0.0' || host === '::'
-  const name = isEverywhere ? (URL.parse(peers[id]?.url ?? '')?.hostname ?? host) : inUrl(host)
+  const name = isEverywhere ? (URL.parse(peers[id]?.url ?? '')?.hostname ?? host) : hostForUrl(host)
   return `http${http.tls === true && !isLoopback(host) ? 's' : ''}://${name}:${port}`
 }
 
 /** Puts an IPv6 address in brackets, so that a port can follow it. */
-export function inUrl(host: string): string {
+export function hostForUrl(host: string): string {
   return host.includes(':') ? `[${host}]` : host
 }

@@ -6,7 +6,7 @@ import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'
 
 /** A connection that is missing although both nodes are running. */
-interface Missing {
+interface MissingLink {
   readonly node: ObservedNode
   readonly peer: ObservedNode
   readonly link: Checkup['links'][number]
@@ -17,7 +17,7 @@ const closedStates = new Set(['starting', 'stopping', 'stopped', 'wiped', 'forei
 
 export function linkFindings({ cluster, nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const missing = nodes.flatMap((node) =>
-    (node.checkup?.links ?? []).flatMap((link): Missing[] => {
+    (node.checkup?.links ?? []).flatMap((link): MissingLink[] => {
       const peer = nodes.find(({ id }) => id === link.peer)
       const isThere = peer?.checkup !== undefined && !closedStates.has(peer.state)
       return link.isUp || !isThere ? [] : [{ node, peer, link }]
@@ -42,12 +42,12 @@ export function linkFindings({ cluster, nodes }: ObservedCluster, site: Site): r
  * True if the connection in the opposite direction is missing too, and is reported instead of this one. A node only
  * accepts connections from nodes that it can reach, so one cause often breaks both directions.
  */
-function isExplained({ node, peer, link }: Missing, all: readonly Missing[]): boolean {
+function isExplained({ node, peer, link }: MissingLink, all: readonly MissingLink[]): boolean {
   const back = all.find((one) => one.node === peer && one.peer === node)
   return back !== undefined && back.link.why === undefined && (link.why !== undefined || peer.id < node.id)
 }
 
-function isKnown({ peer, link }: Missing): boolean {
+function isKnown({ peer, link }: MissingLink): boolean {
   return link.addresses.includes(peer.checkup?.address ?? '')
 }
 
@@ -65,7 +65,7 @@ function stranger({ id, url, stranger: found }: ObservedNode, cluster: string, s
   ]
 }
 
-function wrongAddress(peer: ObservedNode, missing: readonly Missing[], site: Site): Finding {
+function wrongAddress(peer: ObservedNode, missing: readonly MissingLink[], site: Site): Finding {
   const { id, url, checkup } = peer
   const address = checkup?.address ?? ''
   const seekers = missing.map(({ node }) => node.id)
@@ -84,7 +84,7 @@ function wrongAddress(peer: ObservedNode, missing: readonly Missing[], site: Sit
   }
 }
 
-function notConnected({ node, peer, link }: Missing, site: Site): Finding {
+function notConnected({ node, peer, link }: MissingLink, site: Site): Finding {
   const about = peer.state === 'serving' ? node.id : peer.id
   const what = `${node.id} is not connected to ${peer.id}, although both are running.`
   // The transport knows the cause, and its message says what to do.

@@ -32,7 +32,7 @@ const answerMilliseconds = 4_000
  * outdated.
  */
 export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, send: Ask = fetch): Promise<ObservedCluster> {
-  const ask: AskFor = (url, shape) => askFor(url, shape, signal, send)
+  const ask: FetchJson = (url, shape) => fetchJson(url, shape, signal, send)
   const views = await Promise.all(first.nodes.map(({ url }) => ask(`${url}/cluster`, clusterShape)))
   const known = [first, ...views.filter((view) => view?.cluster === first.cluster)].filter((view) => view !== undefined)
   // Prefer the answer of a serving node, and then the latest epoch. A node that was removed, or that was cut off during
@@ -49,7 +49,7 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
   return { ...best, nodes, groups: groups?.groups }
 }
 
-async function observeNode(node: ClusterNode, cluster: string, ask: AskFor): Promise<ObservedNode> {
+async function observeNode(node: ClusterNode, cluster: string, ask: FetchJson): Promise<ObservedNode> {
   const part = await ask(`${node.url}/node`, nodeShape)
   if (part === undefined) return node
   if (part.id !== node.id || part.cluster !== cluster) return { ...node, stranger: { id: part.id, cluster: part.cluster } }
@@ -65,9 +65,9 @@ async function observeNode(node: ClusterNode, cluster: string, ask: AskFor): Pro
  * Fetches a URL and parses the answer. Returns undefined if no valid answer arrives in time. Throws a CommandError if
  * the caller has no right to ask.
  */
-type AskFor = <T>(url: string, shape: z.ZodType<T>) => Promise<T | undefined>
+type FetchJson = <T>(url: string, shape: z.ZodType<T>) => Promise<T | undefined>
 
-async function askFor<T>(url: string, shape: z.ZodType<T>, signal: AbortSignal, send: Ask): Promise<T | undefined> {
+async function fetchJson<T>(url: string, shape: z.ZodType<T>, signal: AbortSignal, send: Ask): Promise<T | undefined> {
   try {
     const response = await send(url, { signal: AbortSignal.any([signal, AbortSignal.timeout(answerMilliseconds)]) })
     return response.ok ? shape.parse(await response.json()) : undefined

@@ -77,7 +77,7 @@ function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site:
       meaning: `${needed} A wrong connection string or volume does not change any store.`,
       steps: [{ what: `First fix the foreignStore problem on ${namesOf(foreign)}. ${askAgain}`, commands: [] }],
     }
-  const harmless = lost.flatMap(harmlessSteps)
+  const harmless = lost.flatMap(safeSteps)
   if (down.length === 0 && nodes.length - lost.length < quorum)
     return {
       ...common,
@@ -125,13 +125,13 @@ function endBrokenEpoch(
   const node = nodes.find(hasBrokenEpoch)!
   const meaning = `The nodes do not continue on their own. ${node.id} says: ${node.why}.`
   if (down.length > 0) return { meaning, steps: [...site.start(...down.map(({ id }) => id)), { what: askAgain, commands: [] }] }
-  if (lost.length > 0) return { meaning, steps: [...lost.flatMap(harmlessSteps), ...withoutLost(nodes, lost, site)] }
+  if (lost.length > 0) return { meaning, steps: [...lost.flatMap(safeSteps), ...withoutLost(nodes, lost, site)] }
   const force = site.synodAtNodes(`members force ${node.id}`, nodes)
   return { meaning, steps: [site.on(node.id, 'end the epoch by force. First read docs/reconfiguration.md#a-majority-is-lost:', force)] }
 }
 
 /** Returns the steps that may bring a node back without discarding anything. */
-function harmlessSteps({ id, state, why }: ObservedNode): readonly Step[] {
+function safeSteps({ id, state, why }: ObservedNode): readonly Step[] {
   if (state === 'wiped')
     return [{ what: `If the store of ${id} still exists, connect the node to it, and restart the node. ${askAgain}`, commands: [] }]
   if (state !== 'learning') return []

@@ -102,7 +102,7 @@ export class Site {
   }
 
   /** The steps that delete everything that a node has stored, and let it catch up from the other nodes. */
-  learnAgain(node: ObservedNode): readonly Step[] {
+  wipeAndCatchUp(node: ObservedNode): readonly Step[] {
     return [...this.empty(node), this.change('let the node catch up from the others and get its vote back:', `members replace ${node.id}`)]
   }
 

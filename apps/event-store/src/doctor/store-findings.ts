@@ -39,7 +39,7 @@ const explained: Readonly<Record<string, Explained>> = {
       'A disk lost writes that it had confirmed, or an old copy was restored without the node noticing. Until the node is replaced, the others cannot afford to lose a node.',
     steps: (node, site, other) => [
       ...(other === undefined ? [] : [{ what: 'Find the first event that differs:', commands: [site.compare(node, other)] }]),
-      ...site.learnAgain(node),
+      ...site.wipeAndCatchUp(node),
     ],
   },
   recovering: {
@@ -70,7 +70,7 @@ const brokenEpoch: Explained = {
   // The other nodes may not have noticed the loss yet. If they stop too, ending the epoch needs this node's store.
   steps: (node, site) => [
     { what: 'Run the doctor again in a minute. Take the next steps only if the other nodes are still serving.', commands: [] },
-    ...site.learnAgain(node),
+    ...site.wipeAndCatchUp(node),
   ],
 }
 

@@ -8,13 +8,17 @@ import type { Member } from './node-view.ts'
 /** How long to wait for a node's answer. On a busy machine, opening a TLS connection takes most of a second. */
 const answerMilliseconds = 1500
 
-interface Asking {
+interface AskOptions {
   readonly signal?: AbortSignal
   readonly token?: string | undefined
 }
 
 /** Returns undefined if no node answers at this URL within `millisecondsMax`. */
-export async function describeNode(url: string, millisecondsMax: number, { signal, token }: Asking = {}): Promise<NodeAnswer | undefined> {
+export async function describeNode(
+  url: string,
+  millisecondsMax: number,
+  { signal, token }: AskOptions = {},
+): Promise<NodeAnswer | undefined> {
   const late = AbortSignal.timeout(millisecondsMax)
   try {
     const response = await fetch(`${url}/node`, {
@@ -28,7 +32,7 @@ export async function describeNode(url: string, millisecondsMax: number, { signa
 }
 
 /** Returns undefined if the member is down, cut off or too slow, or if another node answers at its address. */
-export async function askNode({ id, url }: Member, cluster: string, asking?: Asking): Promise<NodeAnswer | undefined> {
+export async function askNode({ id, url }: Member, cluster: string, asking?: AskOptions): Promise<NodeAnswer | undefined> {
   const part = await describeNode(url, answerMilliseconds, asking)
   return part?.id === id && part.cluster === cluster ? part : undefined
 }

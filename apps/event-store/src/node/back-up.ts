@@ -23,7 +23,7 @@ export interface MeasuredBackup {
   readonly seconds: number
 }
 
-export interface BackedUp extends MeasuredBackup {
+export interface BackupResult extends MeasuredBackup {
   /** How many old backups were deleted. */
   readonly deleted: number
 }
@@ -32,7 +32,7 @@ export interface BackedUp extends MeasuredBackup {
  * Adds a backup to a folder, and deletes old ones. Rejects with a ServerError `data_folder_in_use` if another process is
  * backing up to the same folder. Other errors are the same as for `takeBackup`.
  */
-export async function backUp({ path, keep, ...options }: BackUpOptions): Promise<BackedUp> {
+export async function backUp({ path, keep, ...options }: BackUpOptions): Promise<BackupResult> {
   // The folder is private, because a backup contains all events and the keys for personal data. Its parent folders
   // get the usual permissions, because other users may share them.
   mkdirSync(dirname(path), { recursive: true })

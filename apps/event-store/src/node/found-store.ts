@@ -6,7 +6,7 @@
 import { hostProtocol, type ProtocolFactory } from '@synod/consensus'
 import { votersMax, type Genesis, type LogletFactory, type LogStore, type LogStoreFactory, type LogStoreOptions } from '@synod/log'
 import { ConfigError } from '../config/config-error.ts'
-import { isMadeUp } from '../config/drawn-id.ts'
+import { isPlaceholderId } from '../config/random-id.ts'
 import { loadPackage } from '../config/load-package.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 
@@ -37,7 +37,7 @@ export async function genesisOf(config: NodeConfig, configFile: string): Promise
     .toSorted((a, b) => (a.node < b.node ? -1 : 1))
   if (voters.length > votersMax)
     throw new ConfigError('config_invalid', `${configFile}: peers: a cluster has at most ${votersMax} members, not ${voters.length}`)
-  refuseMadeUp(
+  refusePlaceholderIds(
     voters.map(({ incarnation }) => incarnation),
     configFile,
   )
@@ -53,8 +53,8 @@ export async function genesisOf(config: NodeConfig, configFile: string): Promise
   }
 }
 
-function refuseMadeUp(ids: readonly string[], configFile: string): void {
-  const typed = ids.find(isMadeUp)
+function refusePlaceholderIds(ids: readonly string[], configFile: string): void {
+  const typed = ids.find(isPlaceholderId)
   if (typed === undefined) return
   throw new ConfigError(
     'config_invalid',
@@ -68,7 +68,7 @@ function refuseMadeUp(ids: readonly string[], configFile: string): void {
  * @throws ConfigError
  */
 export async function foundingProtocol({ cluster, consensus }: NodeConfig, configFile: string): Promise<Founding> {
-  refuseMadeUp([cluster], configFile)
+  refusePlaceholderIds([cluster], configFile)
   const protocolOptions = JSON.stringify(consensus.options)
   await loadLoglet(consensus.package, protocolOptions, configFile)
   return { protocol: consensus.package, protocolOptions }

@@ -19,7 +19,7 @@ import type { Member, NodeStatus, NodeView } from './node-view.ts'
 import { readAudit, type AuditPage, type AuditQuery } from './read-audit.ts'
 
 /** The pause before retrying a cluster change that has not finished. */
-const againMilliseconds = 50
+const retryMilliseconds = 50
 
 const servingMilliseconds = 2_000
 const catchUpMilliseconds = 5_000
@@ -27,7 +27,15 @@ const catchUpMilliseconds = 5_000
  * States that may last a long time. In these states, a request to change the cluster fails immediately instead of
  * waiting for the state to change.
  */
-const unable: ReadonlySet<NodeStatus['state']> = new Set(['learning', 'recovering', 'diverged', 'wiped', 'foreign', 'stopping', 'stopped'])
+const stuckStates: ReadonlySet<NodeStatus['state']> = new Set([
+  'learning',
+  'recovering',
+  'diverged',
+  'wiped',
+  'foreign',
+  'stopping',
+  'stopped',
+])
 
 /** The HTTP layer's view of a node. It exists for the whole lifetime of the node's process. */
 export class NodeLife implements NodeView {
@@ -167,11 +175,11 @@ export class NodeLife implements NodeView {
       const left = node.log.configuration()
       if (change.kind === 'remove' && change.node === this.id && left?.voters.every((voter) => voter.node !== this.id) === true)
         return this.#described(left)
-      // Give up if this node's state is listed in `unable`. In those states, it cannot find out whether the other nodes
-      // have made the change.
+      // Give up if this node's state is listed in `stuckStates`. In those states, it cannot find out whether the other
+      // nodes have made the change.
       const { state, why } = this.#state()
-      if (unable.has(state)) throw new LogError('unavailable', `${this.id} is ${state}: ${why}. Ask another node`)
-      await sleep(againMilliseconds)
+      if (stuckStates.has(state)) throw new LogError('unavailable', `${this.id} is ${state}: ${why}. Ask another node`)
+      await sleep(retryMilliseconds)
     }
   }
 
@@ -199,10 +207,10 @@ export class NodeLife implements NodeView {
 
   /** Returns the node once it is serving. Waits briefly if it is catching up or looking for a leader. */
   async #servingNode(signal: AbortSignal): Promise<Pick<ComposedNode, 'log'>> {
-    for (const deadline = performance.now() + servingMilliseconds; ; await sleep(againMilliseconds)) {
+    for (const deadline = performance.now() + servingMilliseconds; ; await sleep(retryMilliseconds)) {
       const { state, why } = this.#state()
       if (state === 'serving' && this.#node !== undefined) return this.#node
-      if (unable.has(state) || performance.now() > deadline || signal.aborted)
+      if (stuckStates.has(state) || performance.now() > deadline || signal.aborted)
         throw new LogError('unavailable', `${this.id} is ${state}: ${why}`)
     }
   }

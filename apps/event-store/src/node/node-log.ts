@@ -6,7 +6,7 @@
 import type { Formats } from '@synod/log'
 import { WarningThrottle } from '@synod/transport'
 import type { Asked } from './access/audit.ts'
-import type { BackedUp } from './back-up.ts'
+import type { BackupResult } from './back-up.ts'
 import { destination, pino, stdTimeFunctions, type DestinationStream, type Logger } from 'pino'
 
 type Level = 'info' | 'warn' | 'error' | 'fatal'
@@ -55,7 +55,7 @@ export const nodeEventLevels = {
   denied: event<Asked & { readonly why: string; readonly untold: number }>('warn'),
   deniedOthers: event<{ readonly requests: number }>('warn'),
   operated: event<Asked>('info'),
-  backupTaken: event<BackedUp>('info'),
+  backupTaken: event<BackupResult>('info'),
   backupFailed: event<{ readonly why: string }>('error'),
   stopping: event<{ readonly why: string }>('info'),
   steppingDown: event('info'),

@@ -74,7 +74,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
       log: log.counters(),
       store: store.counters(),
       transport: transport.counters(),
-      peers: withoutDeparted(transport.peerCounters?.() ?? new Map(), log.configuration()),
+      peers: withoutRemovedPeers(transport.peerCounters?.() ?? new Map(), log.configuration()),
       machine: machine.counters(),
       events: { ...events?.counters(), ...ticking?.counters(), ...reclaiming?.counters() },
     }),
@@ -94,7 +94,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
  * Leaves out the peers that are neither members nor connected. The transport keeps dialling a node that was removed
  * from the cluster, but nobody should be alerted because that node is down.
  */
-function withoutDeparted(peers: NodeCounters['peers'], configuration: Configuration | undefined): NodeCounters['peers'] {
+function withoutRemovedPeers(peers: NodeCounters['peers'], configuration: Configuration | undefined): NodeCounters['peers'] {
   if (configuration === undefined) return peers
   return new Map([...peers].filter(([peer, { linked }]) => linked === 1 || configuration.voters.some(({ node }) => node === peer)))
 }

@@ -14,10 +14,10 @@ import { NodePasses } from './access/node-passes.ts'
 import { composeNode } from './compose-node.ts'
 import { ConfigError } from '../config/config-error.ts'
 import { isLoopback } from '../config/is-loopback.ts'
-import { explainOpenDoors, openDoors } from '../config/open-doors.ts'
+import { explainUnprotected, unprotectedListeners } from '../config/unprotected-listeners.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { openCertificates } from '../config/open-certificates.ts'
-import { inUrl, operatingPort } from '../config/operating-address.ts'
+import { hostForUrl, operatingPort } from '../config/operating-address.ts'
 import { readNodeConfig } from '../config/read-node-config.ts'
 import { trustAuthority } from '../config/trust-authority.ts'
 import { exitCodes } from '../exit-codes.ts'
@@ -75,7 +75,7 @@ interface Stack {
 /** Runs until the node ends. Returns the exit code of the process. */
 export async function runNode(options: RunNodeOptions): Promise<number> {
   const log = new NodeLog(openLogger())
-  const ending = new Ending(log)
+  const ending = new ExitReason(log)
   let config: NodeConfig
   let lock: { release(): void } | undefined
   try {
@@ -111,7 +111,7 @@ async function open(
   life: NodeLife,
   stack: Stack,
   log: NodeLog,
-  ending: Ending,
+  ending: ExitReason,
 ): Promise<void> {
   let keepsHistory = keepHistory
   const { id, cluster, http, limits } = config
@@ -122,9 +122,9 @@ async function open(
     { config: configFile, cluster, nodes, version, runtime: process.version },
     `starting node ${id}, one of ${nodes}, with Synod ${version}`,
   )
-  const doors = openDoors(config)
-  if (doors.length > 0 && !config.insecure) throw new ConfigError('config_invalid', explainOpenDoors(doors, configFile))
-  for (const { host, what, missing } of doors)
+  const listeners = unprotectedListeners(config)
+  if (listeners.length > 0 && !config.insecure) throw new ConfigError('config_invalid', explainUnprotected(listeners, configFile))
+  for (const { host, what, missing } of listeners)
     log.event('exposed', { host, what }, `${what} at ${host} can be reached from other machines, without ${missing.join(' and ')}`)
   const metrics = new NodeMetrics(life, { process: true })
   // Suppress the HTTP server's `info` lines, because the node logs its own named events instead.
@@ -133,7 +133,7 @@ async function open(
   if (http.tls === true && certificates === undefined)
     throw new ConfigError('config_invalid', `${configFile}: http.tls: the node has no certificate for clients: turn on tls, too`)
   const ofHttp = http.tls === true ? certificates : undefined
-  if (ofHttp !== undefined) keepTrusting(ofHttp)
+  if (ofHttp !== undefined) keepAuthorityTrusted(ofHttp)
   life.passes = certificates && new NodePasses(id, certificates)
   stack.access = openAccessOf(config, configFile, life.passes, (message) => log.event('accessWarning', {}, message))
   const shared = { access: stack.access, audit: new Audit(log), node: life, limits, logger, metrics }
@@ -144,7 +144,7 @@ async function open(
   log.event(
     'listening',
     { host: http.host, port: stack.http.port, operating: life.operating },
-    `listening for HTTP at ${inUrl(http.host)}:${stack.http.port}, and for operators at ${life.operating}`,
+    `listening for HTTP at ${hostForUrl(http.host)}:${stack.http.port}, and for operators at ${life.operating}`,
   )
   const watch = new StatusWatch({ id, status: () => life.status(), log, onLeaderChange: () => metrics.leaderChanged() })
   const slow = new SlowCommits(log)
@@ -212,7 +212,7 @@ function warnOfEvenSize(nodes: number | undefined, log: NodeLog): void {
  * Makes this process trust the cluster's certificate authority, because the nodes ask each other for their state over
  * HTTPS. The trust is refreshed periodically, because the authority may be replaced while the node runs.
  */
-function keepTrusting(certificates: CertificateFiles): void {
+function keepAuthorityTrusted(certificates: CertificateFiles): void {
   const trust = (): void => trustAuthority(certificates.current().ca)
   trust()
   setInterval(trust, trustMilliseconds).unref()
@@ -235,7 +235,7 @@ function openAccessOf(
 }
 
 /** Records why this process ends. Only the first reason counts. */
-class Ending {
+class ExitReason {
   /** Resolves with a short, human-readable reason when the process should end. */
   readonly requested: Promise<string>
   failure: Error | undefined

@@ -14,7 +14,7 @@ const minute = 60_000
 /** How long the node waits before taking a backup, both after startup and after a failed backup. */
 const pauseMilliseconds = 5 * minute
 /** How often the node checks the folder for backups that it did not take itself. */
-const lookMilliseconds = minute
+const scanMilliseconds = minute
 
 /** Takes backups of this node at regular intervals. */
 export class ScheduledBackups {
@@ -59,18 +59,18 @@ export class ScheduledBackups {
   async #run(firstPauseMilliseconds: number): Promise<void> {
     const { signal } = this.#ending
     for (let earliest = performance.now() + firstPauseMilliseconds; !signal.aborted;) {
-      await this.#look()
+      await this.#findNewest()
       const due = (this.#lastAt ?? 0) + this.#options.everyMinutes * minute
       const wait = Math.max(due - Date.now(), earliest - performance.now())
       // Ignore the rejection, which only means that the signal has aborted. The next line checks the signal.
-      await sleep(Math.max(0, Math.min(wait, lookMilliseconds)), undefined, { signal, ref: false }).catch(() => undefined)
-      if (wait > lookMilliseconds || signal.aborted) continue
+      await sleep(Math.max(0, Math.min(wait, scanMilliseconds)), undefined, { signal, ref: false }).catch(() => undefined)
+      if (wait > scanMilliseconds || signal.aborted) continue
       earliest = performance.now() + ((await this.#take()) ? 0 : pauseMilliseconds)
     }
   }
 
   /** Finds the newest backup, which may have been taken by `synod backup` rather than by this node. */
-  async #look(): Promise<void> {
+  async #findNewest(): Promise<void> {
     // Ignore errors and renamed backups here. Both are reported when the next backup is taken.
     const backups = await new BackupFolder(this.#path).backups({ skipsRenamed: true }).catch(() => [])
     // Ignore backups that are dated in the future because the clock was wrong. They would otherwise delay all further
@@ -97,9 +97,10 @@ export class ScheduledBackups {
       return true
     } catch (error) {
       if (signal.aborted) return false
-      // This attempt may have added a backup, and then failed to delete the old ones. `#look` clears `#failure` when it
-      // first sees a new backup. So call it now, before `#failure` is set, or its next call would hide this failure.
-      await this.#look()
+      // This attempt may have added a backup, and then failed to delete the old ones. `#findNewest` clears `#failure`
+      // when it first sees a new backup. So call it now, before `#failure` is set, or its next call would hide this
+      // failure.
+      await this.#findNewest()
       this.#failure = (error as Error).message
       this.#log.event('backupFailed', { why: this.#failure }, `the backup failed: ${this.#failure}`)
       return false

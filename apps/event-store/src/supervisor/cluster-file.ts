@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { isMissing, writeWhole } from '@synod/durable-files'
 import { z } from 'zod'
 import { counted } from '../counted.ts'
-import { drawId } from '../config/drawn-id.ts'
+import { randomId } from '../config/random-id.ts'
 import { StartError } from './start-error.ts'
 
 const clusterSchema = z.strictObject({
@@ -68,8 +68,8 @@ export function openClusterFile(data: string, wanted: WantedCluster): ClusterFil
   }
   const { package: protocol = paxosPackage, mode = 'multi', options } = wanted.consensus
   const protocolOptions = options ?? (protocol === paxosPackage ? { mode } : {})
-  const nodes = Array.from({ length: wanted.nodes ?? nodesDefault }, (_, index) => ({ id: `n${index + 1}`, incarnation: drawId() }))
-  return { version: 1, state: 'founding', cluster: drawId(), protocol, protocolOptions, allowed: [], nodes }
+  const nodes = Array.from({ length: wanted.nodes ?? nodesDefault }, (_, index) => ({ id: `n${index + 1}`, incarnation: randomId() }))
+  return { version: 1, state: 'founding', cluster: randomId(), protocol, protocolOptions, allowed: [], nodes }
 }
 
 /** Writes the file, and resolves when it is durable. */

@@ -11,7 +11,7 @@ import { readNatsUrl, SupervisedNats } from './supervised-nats.ts'
 
 export const jetstreamPackage = '@synod/consensus-jetstream'
 
-const replicasUsual = 3
+const replicasDefault = 3
 const leftoverMillisecondsMax = 5000
 
 /**
@@ -20,7 +20,7 @@ const leftoverMillisecondsMax = 5000
  */
 export function sequencerOptions({ NATS_URL }: NodeJS.ProcessEnv): { readonly replicas: number } {
   const servers = NATS_URL ? readNatsUrl(NATS_URL).servers.length : 1
-  return { replicas: servers >= replicasUsual ? replicasUsual : 1 }
+  return { replicas: servers >= replicasDefault ? replicasDefault : 1 }
 }
 
 /**

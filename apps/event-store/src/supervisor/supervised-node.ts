@@ -204,7 +204,7 @@ export class SupervisedNode {
     if (existsSync(logFile) && statSync(logFile).size > logBytesMax) renameSync(logFile, `${logFile}.1`)
     const log = openSync(logFile, 'a', 0o600)
     // Environment variables that configure a single node must not be passed on to all nodes.
-    const isForAll = (name: string): boolean => sameForAll.has(name) || configVariables[name] === undefined
+    const isForAll = (name: string): boolean => sharedVariables.has(name) || configVariables[name] === undefined
     const environment = Object.fromEntries(Object.entries(process.env).filter(([name]) => isForAll(name)))
     const kept = this.#options.keepsHistory === true && this.#child === undefined ? ['--keep-history'] : []
     const child = spawn(
@@ -224,7 +224,7 @@ export class SupervisedNode {
  * Environment variables that are the same for every node, and are therefore passed on to all of them. The transport's
  * options come from the environment because they may hold a secret.
  */
-const sameForAll = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
+const sharedVariables = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
 
 /**
  * Gives Postgres a lower CPU priority than the nodes. Appends do not wait for Postgres: they are answered once they are

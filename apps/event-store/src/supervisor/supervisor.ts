@@ -16,17 +16,17 @@ import type { ClusterAnswer } from '../node/http/json/cluster-json.ts'
 import { checkPackages, initStore } from '../node/found-store.ts'
 import { ownConsensus, type NodeConfig } from '../config/node-config.ts'
 import { isLoopback } from '../config/is-loopback.ts'
-import { inUrl, operatingPort } from '../config/operating-address.ts'
+import { hostForUrl, operatingPort } from '../config/operating-address.ts'
 import { readNodeConfig } from '../config/read-node-config.ts'
 import { openClusterFile, refuseOtherConsensus, writeClusterFile, type ClusterFile, type WantedCluster } from './cluster-file.ts'
-import { createOwnAccess, createOwnCertificates, reachableHosts, type OwnAccess, type OwnCertificates } from './own-locks.ts'
+import { createOwnAccess, createOwnCertificates, reachableHosts, type OwnAccess, type OwnCertificates } from './own-credentials.ts'
 import { operatingHost, reserveNodePorts } from './ports.ts'
 import { jetstreamPackage, sequencerOptions, sequencerUrl, startSequencer } from './sequencer-nats.ts'
 import { StartError } from './start-error.ts'
 import type { SupervisedNats } from './supervised-nats.ts'
 import { SupervisedNode } from './supervised-node.ts'
-import { tellIfSlow } from './tell-if-slow.ts'
-import { openTransportPlaces, type TransportPlaces } from './transport-places.ts'
+import { reportIfSlow } from './report-if-slow.ts'
+import { setUpTransport, type TransportSetup } from './transport-setup.ts'
 import { waitUntilReady } from './wait-until-ready.ts'
 
 /** How long to keep asking nodes that are ready, but too busy to describe their cluster. */
@@ -61,7 +61,7 @@ export class Supervisor {
   #lock: { release(): void } | undefined
   #ports: readonly PortReservation[] = []
   #nodes: readonly SupervisedNode[] = []
-  #places: TransportPlaces | undefined
+  #places: TransportSetup | undefined
   #certificates: OwnCertificates | undefined
   /** Undefined if only this machine can reach the nodes, or if the transport uses no certificates. */
   #access: OwnAccess | undefined
@@ -140,9 +140,9 @@ export class Supervisor {
     report(`data in ${data}`)
     const environment = this.#environment
     const { signal } = this.#stopping
-    const places = await openTransportPlaces({ transport, file, data, host: inUrl(host), restarts, report, signal, environment })
+    const places = await setUpTransport({ transport, file, data, host: hostForUrl(host), restarts, report, signal, environment })
     this.#places = places
-    await this.#createLocks(file, places)
+    await this.#createCredentials(file, places)
     await this.#runSequencer(file)
     await writeClusterFile(data, file)
     for (const id of ids) await makeFolder(join(data, id), 0o755)
@@ -168,7 +168,7 @@ export class Supervisor {
    * If other machines can reach the cluster, makes the nodes require certificates from each other, and tokens from
    * clients.
    */
-  async #createLocks(file: ClusterFile, { isReachable, usesCertificates }: TransportPlaces): Promise<void> {
+  async #createCredentials(file: ClusterFile, { isReachable, usesCertificates }: TransportSetup): Promise<void> {
     const { data, host, port, hosts = [], transport, report } = this.#options
     const isOpen = !isLoopback(host)
     const reachable = reachableHosts(host)
@@ -179,10 +179,10 @@ export class Supervisor {
         `warning: ${host} can be reached from other machines, and anybody can read and change everything, because ${transport} uses no certificates`,
       )
     const scheme = this.#access === undefined ? 'http' : 'https'
-    this.#urls = file.nodes.map((_, index) => `${scheme}://${inUrl(reachable[0] ?? host)}:${port + index}`)
+    this.#urls = file.nodes.map((_, index) => `${scheme}://${hostForUrl(reachable[0] ?? host)}:${port + index}`)
   }
 
-  #node(file: ClusterFile, places: TransportPlaces, id: string, index: number): SupervisedNode {
+  #node(file: ClusterFile, places: TransportSetup, id: string, index: number): SupervisedNode {
     const { data, report, restarts, keepHistory = [] } = this.#options
     return new SupervisedNode({
       id,
@@ -207,7 +207,7 @@ export class Supervisor {
     if (this.#environment.NATS_URL) return options
     const { data } = this.#options
     const file: ClusterFile = { ...openClusterFile(data, { nodes: undefined, consensus: {} }), jetstream: true }
-    await this.#inTurn(() => writeClusterFile(data, file))
+    await this.#serialize(() => writeClusterFile(data, file))
     await this.#runSequencer(file)
     return options
   }
@@ -216,14 +216,14 @@ export class Supervisor {
   #runSequencer(file: ClusterFile): Promise<void> {
     const { data, port, restarts, report } = this.#options
     const { signal } = this.#stopping
-    return this.#inTurn(async () => {
+    return this.#serialize(async () => {
       if (signal.aborted) return
       this.#sequencer ??= await startSequencer({ file, port, data, restarts, report, signal, environment: this.#environment })
     })
   }
 
   /** Runs the steps of setting up JetStream one at a time, because several nodes may ask for it at once. */
-  #inTurn(step: () => Promise<void>): Promise<void> {
+  #serialize(step: () => Promise<void>): Promise<void> {
     const running = this.#sequencing.then(step)
     this.#sequencing = running.catch(() => undefined) // the caller gets the error
     return running
@@ -233,7 +233,7 @@ export class Supervisor {
    * Founds the stores, while no node is running. This step can be repeated if it is interrupted, because writing the
    * same genesis record again changes nothing.
    */
-  async #initStores(file: ClusterFile, places: TransportPlaces, databases: readonly PostgresServer[]): Promise<ClusterFile> {
+  async #initStores(file: ClusterFile, places: TransportSetup, databases: readonly PostgresServer[]): Promise<ClusterFile> {
     this.#options.report(`founding cluster ${file.cluster}`)
     await Promise.all(
       databases.map((postgres, index) => {
@@ -246,7 +246,7 @@ export class Supervisor {
     return founded
   }
 
-  #writeConfig(file: ClusterFile, places: TransportPlaces, id: string, index: number, postgres: PostgresServer): string {
+  #writeConfig(file: ClusterFile, places: TransportSetup, id: string, index: number, postgres: PostgresServer): string {
     const { host, port, transport, data, origins = [], hosts = [] } = this.#options
     const peers = file.nodes.map((node, at) => [
       node.id,
@@ -344,11 +344,11 @@ export class Supervisor {
     // Ignore startup errors here, because the caller of `start` reports them.
     await this.#starting?.catch(() => undefined)
     const { report } = this.#options
-    await Promise.all(this.#nodes.map((node) => tellIfSlow(node.id, node.stopProcess(), report)))
+    await Promise.all(this.#nodes.map((node) => reportIfSlow(node.id, node.stopProcess(), report)))
     await this.#sequencing
     await Promise.all([
-      ...this.#nodes.map((node) => tellIfSlow(`the Postgres of ${node.id}`, node.stopDatabase(databases), report)),
-      tellIfSlow('NATS', Promise.all([this.#places?.stop(), this.#sequencer?.stop()]), report),
+      ...this.#nodes.map((node) => reportIfSlow(`the Postgres of ${node.id}`, node.stopDatabase(databases), report)),
+      reportIfSlow('NATS', Promise.all([this.#places?.stop(), this.#sequencer?.stop()]), report),
     ])
     for (const port of this.#ports) port.release()
     this.#lock?.release()

@@ -37,7 +37,7 @@ const answerMillisecondsMax = 1_000
  */
 const learningMilliseconds = 3_000
 /** States that a node does not leave on its own. */
-const unable: ReadonlySet<string> = new Set(['wiped', 'foreign', 'diverged'])
+const stuckStates: ReadonlySet<string> = new Set(['wiped', 'foreign', 'diverged'])
 
 /**
  * Resolves when at least one node is serving, and every other node is either serving or unable to serve. Also resolves
@@ -68,7 +68,7 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
       if (state === 'serving') {
         ready.add(node)
         tellOnce(node.id, `${node.id} is ready`)
-      } else if (unable.has(state)) {
+      } else if (stuckStates.has(state)) {
         out.push(node.id)
         tellOnce(node.id, `${node.id} takes no part. It is ${state}: ${why}`)
       } else if (node.over !== undefined) out.push(node.id)

@@ -9,7 +9,7 @@ import { stopSignals } from '../stop-signals.ts'
 import type { ClusterMessage } from './start-cluster.ts'
 
 // Ignore send errors. If the test's process is gone, nobody needs the message, and this process is about to exit too.
-const tell = (message: ClusterMessage): void => void process.send?.(message, undefined, undefined, () => {})
+const notifyParent = (message: ClusterMessage): void => void process.send?.(message, undefined, undefined, () => {})
 
 // Copying a new database takes much less time than creating one. See `templateOf` in packages/local-servers.
 process.env['SYNOD_POSTGRES_TEMPLATES'] ??= join(homedir(), '.cache', 'synod', 'postgres-templates')
@@ -25,7 +25,7 @@ process.once('disconnect', remove)
 for (const signal of stopSignals) process.on(signal, signal === 'SIGINT' ? () => {} : remove)
 try {
   await cluster.start()
-  tell({ urls: cluster.urls })
+  notifyParent({ urls: cluster.urls })
 } catch (error) {
-  tell({ failure: [...printed, (error as Error).message].join('\n') })
+  notifyParent({ failure: [...printed, (error as Error).message].join('\n') })
 }

@@ -13,7 +13,7 @@ import { memoryKeyStore } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import { memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
-import { drawId } from '../config/drawn-id.ts'
+import { randomId } from '../config/random-id.ts'
 import { nodeConfigSchema } from '../config/node-config.ts'
 import { ConnectionServer } from '../node/connection/connection-server.ts'
 import { BytesInFlight } from '../node/http/bytes-in-flight.ts'
@@ -37,10 +37,10 @@ export async function startMemoryNode(): Promise<MemoryNode> {
   await once(server.listen(0, host), 'listening')
   const { port } = server.address() as AddressInfo
   const url = `http://${host}:${port}`
-  const incarnation = drawId()
+  const incarnation = randomId()
   const config = nodeConfigSchema.parse({
     id,
-    cluster: drawId(),
+    cluster: randomId(),
     peers: { [id]: { address: id, url, incarnation } },
     http: { port },
     transport: { package: '@synod/transport/memory' },

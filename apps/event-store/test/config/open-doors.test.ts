@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { nodeConfigSchema, type NodeConfig } from 'synod'
-import { explainOpenDoors, openDoors } from '../../src/config/open-doors.ts'
+import { explainUnprotected, unprotectedListeners } from '../../src/config/unprotected-listeners.ts'
 import { runSynod } from '../command-line/run-synod.ts'
 
 function configWith(more: object, address = '127.0.0.1:7001', transport = '@synod/transport-tcp'): NodeConfig {
@@ -42,11 +42,14 @@ describe('the doors that others can open', () => {
     ],
     ['a NATS server of others', configWith({}, nats, '@synod/transport-nats'), ['the port between nodes']],
   ] as const)('%s', (_, config, expected) => {
-    expect(openDoors(config).map(({ what }) => what)).toEqual(expected)
+    expect(unprotectedListeners(config).map(({ what }) => what)).toEqual(expected)
   })
 
   test('are explained with the commands and settings that lock them', () => {
-    const text = explainOpenDoors(openDoors(configWith({ http: { port: 1, host: '0.0.0.0' } }, '10.0.0.1:7001')), '/etc/synod/node.json')
+    const text = explainUnprotected(
+      unprotectedListeners(configWith({ http: { port: 1, host: '0.0.0.0' } }, '10.0.0.1:7001')),
+      '/etc/synod/node.json',
+    )
     expect(text).toContain('HTTP at 0.0.0.0, the port between nodes at 10.0.0.1')
     expect(text).toContain('synod certificates node --config /etc/synod/node.json\n')
     expect(text).toContain('"access", "tls": true in "http", "tls": { "mode": "require" } (docs/security.md)')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { unprovenHosts } from '../../src/config/unproven-hosts.ts'
+import { unauthenticatedHosts } from '../../src/config/unauthenticated-hosts.ts'
 
 test.each([
   ['off', ['10.0.0.1']],
@@ -7,5 +7,7 @@ test.each([
   ['require', []],
 ] as const)('with tls.mode %s, the operator is warned of %j', (mode, hosts) => {
   const peers = { n1: { address: '10.0.0.1:7001', url: 'http://10.0.0.1:2113' } }
-  expect(unprovenHosts({ id: 'n1', peers, tls: { mode }, transport: { package: '@synod/transport-tcp', options: {} } })).toEqual(hosts)
+  expect(unauthenticatedHosts({ id: 'n1', peers, tls: { mode }, transport: { package: '@synod/transport-tcp', options: {} } })).toEqual(
+    hosts,
+  )
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { appendPatience } from '../../src/node/http/routes/append-patience.ts'
+import { appendDeadlineExtender } from '../../src/node/http/routes/append-deadline-extender.ts'
 import type { NodeView } from '../../src/node/node-view.ts'
 
 test.each([
@@ -10,8 +10,8 @@ test.each([
 ])('an append behind 32 MiB waits only for a working node: the node %s', (_, appliedAfter, expected) => {
   let times = 0
   const node = { status: () => ({ state: 'serving', appliedSlot: appliedAfter(times) }) } as NodeView
-  const waitsAgain = appendPatience(node, { bytes: 32 * 1024 * 1024 }, 100)
+  const extendsDeadline = appendDeadlineExtender(node, { bytes: 32 * 1024 * 1024 }, 100)
   do times++
-  while (waitsAgain())
+  while (extendsDeadline())
   expect(times).toBe(expected)
 })

@@ -11,16 +11,16 @@ import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { lockAccessFile } from '../../src/command-line/access/access-document.ts'
 import { Credentials } from '../../src/command-line/credentials.ts'
 import { CheckpointFile } from '../../src/command-line/read/checkpoint-file.ts'
-import { drawId } from '../../src/config/drawn-id.ts'
+import { randomId } from '../../src/config/random-id.ts'
 import { openCertificates } from '../../src/config/open-certificates.ts'
 import { readNodeConfig } from '../../src/config/read-node-config.ts'
 import { AccessFile } from '../../src/node/access/access-file.ts'
 import { openClusterFile, writeClusterFile } from '../../src/supervisor/cluster-file.ts'
 import { describeFailure } from '../../src/supervisor/describe-failure.ts'
-import { createOwnAccess } from '../../src/supervisor/own-locks.ts'
+import { createOwnAccess } from '../../src/supervisor/own-credentials.ts'
 import { runSynodHere } from '../command-line/run-synod-here.ts'
 
-const cluster = drawId()
+const cluster = randomId()
 const advice = /[:.] (choose|copy|correct|create|give|move|remove|replace|restore|use) /
 let folder: string
 

@@ -14,7 +14,7 @@ import { pino } from 'pino'
 import { nodeConfigSchema, NodeMetrics, openOperatingServer, readNodeConfig } from 'synod'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { openDoors } from '../../src/config/open-doors.ts'
+import { unprotectedListeners } from '../../src/config/unprotected-listeners.ts'
 import { operatingUrl } from '../../src/config/operating-address.ts'
 import { configVariables } from '../../src/config/read-node-config.ts'
 import { AccessFile } from '../../src/node/access/access-file.ts'
@@ -72,8 +72,8 @@ function accepted(config: string, environment: Variables): ReturnType<typeof rea
   const unknown = Object.keys(environment).filter((name) => !['PGPASSWORD', 'SYNOD_LOG'].includes(name) && !(name in configVariables))
   expect(unknown).toEqual([])
   const read = readNodeConfig(file, { environment })
-  // Unless `insecure` is set, a node refuses to start if `openDoors` finds anything.
-  if (!read.insecure) expect(openDoors(read)).toEqual([])
+  // Unless `insecure` is set, a node refuses to start if `unprotectedListeners` finds anything.
+  if (!read.insecure) expect(unprotectedListeners(read)).toEqual([])
   return read
 }
 

@@ -1,6 +1,6 @@
 import type { NetworkInterfaceInfo } from 'node:os'
 import { expect, test } from 'vitest'
-import { reachableHosts } from '../../src/supervisor/own-locks.ts'
+import { reachableHosts } from '../../src/supervisor/own-credentials.ts'
 
 function interfacesWith(...addresses: readonly string[]): Record<string, NetworkInterfaceInfo[]> {
   const describe = (address: string): NetworkInterfaceInfo =>

@@ -15,7 +15,7 @@ export type Entry = { tokens?: readonly string[] } & {
   -readonly [right in keyof z.input<typeof rightsShape>]: z.input<typeof rightsShape>[right]
 }
 
-export const usualName = 'access.json'
+export const defaultName = 'access.json'
 const lockWaitMillisecondsMax = 10_000
 
 /** Where the access file is and which nodes need it, according to a node's config. */
@@ -31,7 +31,7 @@ interface AccessFilePlace {
 export function findAccessFile(configFile: string): AccessFilePlace {
   const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
   const others = Object.keys(peers).filter((peer) => peer !== id)
-  const path = resolve(dirname(configFile), access ?? usualName)
+  const path = resolve(dirname(configFile), access ?? defaultName)
   // Resolve symlinks, so that the commands replace the link's target. If they replaced the link itself, the target
   // would keep its old content, and nodes that read the target would still accept a revoked token.
   return { path: existsSync(path) ? realpathSync(path) : path, isUsed: access !== undefined, others }

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { counted } from '../../counted.ts'
 import { everything } from '../../node/access/rights.ts'
 import { createToken, hashOfToken } from '../../node/access/token.ts'
-import { AccessDocument, findAccessFile, lockAccessFile, usualName, type Entry } from './access-document.ts'
+import { AccessDocument, findAccessFile, lockAccessFile, defaultName, type Entry } from './access-document.ts'
 import { InputError } from '../command-errors.ts'
 import { printable } from '../terminal/printable.ts'
 import { runLocalCommand } from '../run-command.ts'
@@ -32,7 +32,7 @@ export interface RevokeOptions extends AccessOptions {
 }
 
 export function grant(name: string, options: GrantOptions): Promise<number> {
-  return changing(options, (document) => {
+  return changeAccessFile(options, (document) => {
     // The nodes validate the access file with zod, which drops any key named `__proto__`.
     if (name === '__proto__') throw new InputError('the nodes would ignore the name __proto__: choose another name')
     const former = document.names.get(name)
@@ -52,11 +52,11 @@ export function grant(name: string, options: GrantOptions): Promise<number> {
 }
 
 export function issueToken(name: string, options: AccessOptions): Promise<number> {
-  return changing(options, (document) => addToken(entryOf(document, name)))
+  return changeAccessFile(options, (document) => addToken(entryOf(document, name)))
 }
 
 export function revoke(name: string, options: RevokeOptions): Promise<number> {
-  return changing(options, (document) => {
+  return changeAccessFile(options, (document) => {
     const entry = entryOf(document, name)
     if (options.oldTokens === true) entry.tokens = entry.tokens?.slice(-1) ?? []
     else document.names.delete(name)
@@ -76,7 +76,7 @@ export function list(options: AccessOptions): Promise<number> {
 }
 
 /** Changes the access file. If `change` returns a token, prints the token, and nothing else, on standard output. */
-function changing({ config }: AccessOptions, change: (document: AccessDocument) => string | undefined): Promise<number> {
+function changeAccessFile({ config }: AccessOptions, change: (document: AccessDocument) => string | undefined): Promise<number> {
   return runLocalCommand(async () => {
     const { path, isUsed, others } = findAccessFile(config)
     using _lock = await lockAccessFile(path)
@@ -93,7 +93,7 @@ function changing({ config }: AccessOptions, change: (document: AccessDocument) 
     process.stderr.write(
       isUsed
         ? `changed ${path}: ${copy}a running node notices it within a second\n`
-        : `changed ${path}: ${copy}to use it, add "access": ${JSON.stringify(usualName)} to ${resolve(config)}, and restart the nodes one by one\n`,
+        : `changed ${path}: ${copy}to use it, add "access": ${JSON.stringify(defaultName)} to ${resolve(config)}, and restart the nodes one by one\n`,
     )
   })
 }

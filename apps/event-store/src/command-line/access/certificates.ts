@@ -16,7 +16,7 @@ export interface CertificateOptions {
 }
 
 export function createAuthority({ config: configFile, days }: CertificateOptions): Promise<number> {
-  return printing(async function* () {
+  return printLines(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })
     const certificates = certificateFolder(config, configFile)
     await certificates.createAuthority(days)
@@ -27,7 +27,7 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
 
 /** Issues a certificate to each of the given nodes. If `nodes` is empty, every member in the config gets one. */
 export function issueToNodes(nodes: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
-  return printing(async function* () {
+  return printLines(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })
     const certificates = certificateFolder(config, configFile)
     const unknown = nodes.find((node) => !Object.hasOwn(config.peers, node))
@@ -45,7 +45,7 @@ export function issueToNodes(nodes: readonly string[], { config: configFile, day
 
 /** Issues a certificate to each client. Each client gets its own file, which contains its certificate and its key. */
 export function issueToClients(clients: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
-  return printing(async function* () {
+  return printLines(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })
     const certificates = certificateFolder(config, configFile)
     for (const client of clients) {
@@ -70,7 +70,7 @@ function hostsOf(url: string | undefined): readonly string[] {
   return [...new Set([...(host === undefined ? [] : [host]), 'localhost', '127.0.0.1'])]
 }
 
-function printing(work: () => AsyncIterable<string>): Promise<number> {
+function printLines(work: () => AsyncIterable<string>): Promise<number> {
   return runLocalCommand(async () => {
     for await (const line of work()) process.stdout.write(`${line}\n`)
   })

@@ -41,8 +41,8 @@ interface Lane {
 const linesHeldMax = 8192
 const bytesHeldMax = 32 * 1024 * 1024
 /** The maximum number of lines in one append. */
-const linesTogetherMax = 256
-const bytesTogetherMax = 1024 * 1024
+const batchLinesMax = 256
+const batchBytesMax = 1024 * 1024
 
 export class LineAppender {
   readonly #options: LineAppenderOptions
@@ -110,7 +110,7 @@ export class LineAppender {
 
   /** Appends the next lines of a lane. Never rejects. */
   async #run(lane: Lane): Promise<void> {
-    const lines = takeTogether(lane)
+    const lines = takeBatch(lane)
     if (!(await this.#append(lines))) {
       for (const line of lines) {
         if (this.#isStopped) break
@@ -164,10 +164,10 @@ export class LineAppender {
 }
 
 /** Takes as many lines from the front of the lane as can go into one append. */
-function takeTogether(lane: Lane): readonly EventLine[] {
+function takeBatch(lane: Lane): readonly EventLine[] {
   let [count, bytes] = [0, 0]
   for (const line of lane.waiting) {
-    const fits = count < linesTogetherMax && bytes + line.bytes <= bytesTogetherMax && line.expected === 'any'
+    const fits = count < batchLinesMax && bytes + line.bytes <= batchBytesMax && line.expected === 'any'
     if (count > 0 && !fits) break
     count++
     bytes += line.bytes

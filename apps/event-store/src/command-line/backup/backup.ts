@@ -4,12 +4,12 @@ import { ServerError } from '@synod/local-servers'
 import { BackupFolder, SnapshotError, type BackupProgress } from '@synod/log'
 import { counted } from '../../counted.ts'
 import { exitCodes } from '../../exit-codes.ts'
-import { answerMilliseconds, backUp, takeMeasured, type BackedUp } from '../../node/back-up.ts'
+import { answerMilliseconds, backUp, takeMeasured, type BackupResult } from '../../node/back-up.ts'
 import { BackupArchive, standardStream } from './backup-archive.ts'
 import { CommandError, NoNodeError, OutputClosedError, UsageError } from '../command-errors.ts'
 import { clusterFinder } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
-import { noNodeServes, operableFromHere, operatedElsewhere, type OperableNode } from '../operating-request.ts'
+import { notServingMessage, reachableOperatingNodes, wrongListenerError, type OperableNode } from '../operating-request.ts'
 import { printable } from '../terminal/printable.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
@@ -33,7 +33,7 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
     const nodes = await nodesToAsk(options, last, run)
     setPriority(constants.priority.PRIORITY_LOW) // the nodes on this machine come first
     const archive = isStream ? new BackupArchive(process.stdout) : undefined
-    const { id, file, position, bytes, seconds, deleted } = await fromFirstAble(nodes, run, async (node) => {
+    const { id, file, position, bytes, seconds, deleted } = await backUpFromAnyNode(nodes, run, async (node) => {
       const bar = new ProgressBar('{bar} {percentage} %  {mebibytes} MiB fetched', { mebibytes: 0 })
       const taking = {
         node: node.id,
@@ -54,11 +54,11 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
 }
 
 /** Takes the backup from the first node that is able to send it. `nodes` must not be empty. */
-async function fromFirstAble(
+async function backUpFromAnyNode(
   nodes: readonly OperableNode[],
   { note }: CommandRun,
-  take: (node: OperableNode) => Promise<BackedUp>,
-): Promise<BackedUp & { readonly id: string }> {
+  take: (node: OperableNode) => Promise<BackupResult>,
+): Promise<BackupResult & { readonly id: string }> {
   for (let at = 0; ; at++) {
     const node = nodes[at]!
     note(`taking a backup from ${node.id}`)
@@ -72,7 +72,7 @@ async function fromFirstAble(
   }
 }
 
-async function backUpToArchive(archive: BackupArchive, options: Omit<Parameters<typeof takeMeasured>[0], 'folder'>): Promise<BackedUp> {
+async function backUpToArchive(archive: BackupArchive, options: Omit<Parameters<typeof takeMeasured>[0], 'folder'>): Promise<BackupResult> {
   const taken = await takeMeasured({ ...options, folder: archive })
   await archive.close()
   return { ...taken, deleted: 0 }
@@ -92,11 +92,11 @@ export async function nodesToAsk(
   const { cluster, serving, leader } = await keepTrying(timeout, run, async () => {
     const { answer } = (await findInCluster(urls, { waitsForAll: true })).best
     const serving = answer.nodes.filter(({ state }) => state === 'serving')
-    if (serving.length === 0) throw new NoNodeError(noNodeServes(answer.nodes))
+    if (serving.length === 0) throw new NoNodeError(notServingMessage(answer.nodes))
     return { ...answer, serving }
   })
-  const operable = await operableFromHere(serving, cluster, run)
-  if (operable.length === 0) throw operatedElsewhere(serving)
+  const operable = await reachableOperatingNodes(serving, cluster, run)
+  if (operable.length === 0) throw wrongListenerError(serving)
   const rank = ({ id }: OperableNode): number => (id === last ? 0 : id === leader ? 2 : 1)
   return operable.toSorted((one, other) => rank(one) - rank(other))
 }

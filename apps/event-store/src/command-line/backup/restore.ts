@@ -3,7 +3,7 @@ import { writeWhole } from '@synod/durable-files'
 import type { RestoreUntil } from '@synod/events'
 import type { Backup, BackupFolder, InstallProgress } from '@synod/log'
 import { ConfigError } from '../../config/config-error.ts'
-import { drawId, idPattern } from '../../config/drawn-id.ts'
+import { randomId, idPattern } from '../../config/random-id.ts'
 import { exitCodes } from '../../exit-codes.ts'
 import { askNode } from '../../node/ask-node.ts'
 import { restoreStore } from '../../node/compose-node.ts'
@@ -72,13 +72,13 @@ async function restoreFrom(
  */
 function newClusterId(idFile: string, configFile: string): string {
   const config = readFileSync(configFile, 'utf8')
-  if (!existsSync(idFile)) return drawId()
+  if (!existsSync(idFile)) return randomId()
   const kept = statSync(idFile).isDirectory() ? '' : readFileSync(idFile, 'utf8')
   if (!idPattern.test(kept))
     throw new InputError(`${idFile} is damaged, so the interrupted restore cannot continue: remove it, and restore into an empty store`)
   // If the config file already contains the kept id, the earlier restore was completed. A new cluster must never reuse
   // that id.
-  return config.includes(kept) ? drawId() : kept
+  return config.includes(kept) ? randomId() : kept
 }
 
 function untilOf(position: bigint | undefined, time: Date | undefined): RestoreUntil | undefined {

@@ -16,7 +16,7 @@ async function verifyAll(folder: BackupFolder, path: string, isJson: boolean): P
   if (backups.length === 0) throw new InputError(`there is no backup in ${path}: take one with "synod backup ${path}"`)
   let isDamaged = false
   for (const backup of backups) {
-    const { position, damage } = await look(folder, backup)
+    const { position, damage } = await verifyOne(folder, backup)
     isDamaged ||= damage !== undefined
     const text = damage === undefined ? `is complete, up to position ${position}` : `is damaged: ${damage}`
     process.stdout.write(isJson ? `${JSON.stringify({ backup: backup.file, position, damage })}\n` : `${backup.file} ${text}\n`)
@@ -24,13 +24,13 @@ async function verifyAll(folder: BackupFolder, path: string, isJson: boolean): P
   return isDamaged ? exitCodes.failure : exitCodes.ok
 }
 
-interface Found {
+interface VerifyResult {
   /** The position of the last event. */
   readonly position?: number
   readonly damage?: string
 }
 
-async function look(folder: BackupFolder, backup: Backup): Promise<Found> {
+async function verifyOne(folder: BackupFolder, backup: Backup): Promise<VerifyResult> {
   const bar = new ProgressBar('{bar} {percentage} %')
   try {
     const manifest = await verifyBackup(folder, backup, (checked, of) => bar.update(checked, of))

@@ -15,19 +15,19 @@ interface DoctorOptions extends ClusterOptions {
   readonly config?: string
 }
 
-interface Looked {
+interface Diagnosis {
   readonly cluster: ObservedCluster
   readonly findings: readonly Finding[]
 }
 
-const looksMax = 5
+const checksMax = 5
 /** The pause between two checks. It is longer than the delay after which a node tries to reconnect to a peer. */
 const pauseMilliseconds = 1500
 
 /** The command `doctor`. Says what is wrong with a cluster, what that means, and which commands fix it. */
 export function doctor(options: DoctorOptions): Promise<number> {
   return runCommand(options, async (run) => {
-    const { cluster, findings } = await lookUntilSettled(options, run)
+    const { cluster, findings } = await checkUntilStable(options, run)
     const { output } = run
     const described = findings.map((finding) => ({ severity: findingSeverities[finding.name], ...finding }))
     const note = hiddenGroupsNote(cluster)
@@ -41,16 +41,16 @@ export function doctor(options: DoctorOptions): Promise<number> {
 
 /**
  * Checks the cluster repeatedly, because some problems, such as an election, go away on their own. Stops when a check
- * finds no problems, when two checks in a row find the same problems, or after `looksMax` checks.
+ * finds no problems, when two checks in a row find the same problems, or after `checksMax` checks.
  */
-async function lookUntilSettled({ nodes, timeout, config }: DoctorOptions, run: CommandRun): Promise<Looked> {
+async function checkUntilStable({ nodes, timeout, config }: DoctorOptions, run: CommandRun): Promise<Diagnosis> {
   const { ask, signal } = run
   for (let looks = 1, before: string | undefined; ; looks++) {
     const first = await keepTrying(timeout, run, () => describeCluster(nodes, signal, ask))
     const cluster = await observeCluster(first, signal, ask)
     const findings = diagnose(cluster, config && resolve(config))
     const found = findings.map(({ name, about }) => `${name} ${about}`).join('\n')
-    if (found === '' || found === before || looks === looksMax) return { cluster, findings }
+    if (found === '' || found === before || looks === checksMax) return { cluster, findings }
     before = found
     await sleep(pauseMilliseconds, undefined, { signal }).catch(() => signal.throwIfAborted())
   }

@@ -3,7 +3,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { writeWhole } from '@synod/durable-files'
 import { initStore } from '../../node/found-store.ts'
 import type { NodeConfig } from '../../config/node-config.ts'
-import { drawId } from '../../config/drawn-id.ts'
+import { randomId } from '../../config/random-id.ts'
 import { readNodeConfig } from '../../config/read-node-config.ts'
 import { InputError } from '../command-errors.ts'
 import { runLocalCommand } from '../run-command.ts'
@@ -34,7 +34,7 @@ export function found(
   { config: configFile, new: isNew = false }: InitOptions,
   command: () => string,
   write: Found,
-  drawCluster: () => string = drawId,
+  drawCluster: () => string = randomId,
 ): Promise<number> {
   return runLocalCommand(async () => {
     const { id, cluster, peers } = await (isNew

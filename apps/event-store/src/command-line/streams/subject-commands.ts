@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { clusterOptions, examples, usageGuarded } from '../command-parts.ts'
+import { clusterOptions, examples, withUsageErrors } from '../command-parts.ts'
 import type { ClusterOptions } from '../run-command.ts'
 
 /** The commands for personal data (docs/personal-data.md). */
@@ -13,7 +13,7 @@ export function addSubjects(program: Command): void {
     .argument('<subject>', 'subject of the events, as given when they were appended')
     .addHelpText('after', examples('synod subjects forget customer-7'))
     .action(
-      usageGuarded(async (subject: string, options: ClusterOptions) =>
+      withUsageErrors(async (subject: string, options: ClusterOptions) =>
         (await import('./forget-subject.ts')).forgetSubject(subject, options),
       ),
     )

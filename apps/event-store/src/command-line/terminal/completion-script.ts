@@ -18,7 +18,7 @@ interface CommandWords {
   /** The words that may follow the command: its subcommands, or the values that its arguments allow. */
   readonly words: readonly string[]
   /** Whether the command has subcommands. */
-  readonly hasInside: boolean
+  readonly hasSubcommands: boolean
   /** Whether the command takes a path as an argument. */
   readonly takesFile: boolean
 }
@@ -52,7 +52,7 @@ function wordsOf(parent: Command, before: readonly string[]): CommandWords[] {
       description: command.description(),
       options: help.visibleOptions(command).flatMap(toOptionWords),
       words: [...namesOf(inside), ...command.registeredArguments.flatMap((argument: Argument) => argument.argChoices ?? [])],
-      hasInside: inside.length > 0,
+      hasSubcommands: inside.length > 0,
       takesFile: command.registeredArguments.some((argument) => ['file', 'folder'].includes(argument.name())),
     }
     return [words, ...inside]
@@ -87,7 +87,7 @@ function bash(name: string, commands: readonly CommandWords[]): string {
     (command) =>
       `    '${command.path.join(' ')}') ${command.takesFile ? paths : ''}words='${[...command.options.map(({ flag }) => flag), ...command.words].join(' ')}' ;;`,
   )
-  const outer = commands.filter(({ hasInside }) => hasInside).map(({ path }) => path.join(' '))
+  const outer = commands.filter(({ hasSubcommands }) => hasSubcommands).map(({ path }) => path.join(' '))
   return `# bash completion of ${name}: eval "$(${name} completion bash)"
 _${name}() {
   local current="\${COMP_WORDS[COMP_CWORD]}" previous="\${COMP_WORDS[COMP_CWORD-1]}" command='' words='' word
@@ -131,7 +131,7 @@ function zsh(name: string, commands: readonly CommandWords[]): string {
   }
   const outer = commands.filter(({ path }) => path.length === 1)
   const cases = outer.map((command) => {
-    if (!command.hasInside) return caseOf(command)
+    if (!command.hasSubcommands) return caseOf(command)
     const inside = commands.filter(({ path }) => path.length === 2 && path[0] === command.path[0])
     return `    ${command.path[0]})
   commands=(
@@ -173,13 +173,13 @@ function fish(name: string, commands: readonly CommandWords[]): string {
   const quoted = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`
   const after = (words: readonly string[]): string => `-n "__${name}_after '${words.join(' ')}'"`
   const lines = commands.flatMap((command) => {
-    const { path, words, hasInside, takesFile } = command
+    const { path, words, hasSubcommands, takesFile } = command
     const inside = after([...path, '*'])
     const options = command.options.map(({ flag, description, takes }) => {
       const value = takes === 'nothing' ? '' : takes === 'file' ? ' -r -F' : takes === 'anything' ? ' -x' : ` -x -a '${takes.join(' ')}'`
       return `complete -c ${name} ${inside} -l ${flag.slice(2)}${value} -d ${quoted(description)}`
     })
-    const offered = words.length === 0 || hasInside ? [] : [`complete -c ${name} ${inside} -a '${words.join(' ')}'`]
+    const offered = words.length === 0 || hasSubcommands ? [] : [`complete -c ${name} ${inside} -a '${words.join(' ')}'`]
     const files = takesFile ? [`complete -c ${name} ${inside} -F`] : []
     const itself = `complete -c ${name} ${after([...path.slice(0, -1), ''])} -a ${path.at(-1)} -d ${quoted(command.description)}`
     return [itself, ...options, ...offered, ...files]

@@ -65,7 +65,7 @@ interface Contents {
 }
 
 /** A caller, and the text of the entry that gives the caller its rights. */
-interface Known {
+interface KnownCaller {
   readonly caller: Caller
   readonly text: string
 }
@@ -87,7 +87,7 @@ export class AccessFile implements Access {
   readonly #throttle: WarningThrottle
   readonly #reading: NodeJS.Timeout
   #text: string
-  #names: ReadonlyMap<string, Known> = new Map()
+  #names: ReadonlyMap<string, KnownCaller> = new Map()
   /** The callers, keyed by the SHA-256 of their tokens. */
   #callers: ReadonlyMap<string, Caller> = new Map()
   #provider: IdentityProvider | undefined
@@ -178,7 +178,7 @@ export class AccessFile implements Access {
    */
   #take({ names: entries, jwt }: Contents): void {
     const provider = jwt && openProvider(jwt, this.#with.path)
-    const names = new Map<string, Known>()
+    const names = new Map<string, KnownCaller>()
     const callers = new Map<string, Caller>()
     for (const [name, entry] of entries) {
       const text = JSON.stringify(entry)

@@ -1,7 +1,7 @@
 /** A caller represents the sender of a request, together with that sender's rights. */
 import { EventStoreError, type ReadOptions, type RecordedEvent } from '@synod/events'
 import { busy, HttpError } from '../http/http-error.ts'
-import { Allowance } from './allowance.ts'
+import { TokenBucket } from './token-bucket.ts'
 import { covers, type Rights } from './rights.ts'
 
 export interface CallerOptions {
@@ -35,8 +35,8 @@ const actions: Readonly<Record<NamedRight | 'monitor' | 'operate', string>> = {
 export class Caller {
   readonly name: string
   readonly rights: Rights | undefined
-  readonly #requests: Allowance
-  readonly #bytes: Allowance
+  readonly #requests: TokenBucket
+  readonly #bytes: TokenBucket
   readonly #controller = new AbortController()
   /**
    * Aborted when the caller's rights or credentials change, or expire. Every operation that was started with the old
@@ -48,8 +48,8 @@ export class Caller {
   constructor({ name, rights, requestsPerSecond = Infinity, bytesPerSecond = Infinity }: CallerOptions, of?: Caller) {
     this.name = name
     this.rights = rights
-    this.#requests = of === undefined ? new Allowance(requestsPerSecond) : of.#requests
-    this.#bytes = of === undefined ? new Allowance(bytesPerSecond) : of.#bytes
+    this.#requests = of === undefined ? new TokenBucket(requestsPerSecond) : of.#requests
+    this.#bytes = of === undefined ? new TokenBucket(bytesPerSecond) : of.#bytes
     const { signal } = this.#controller
     this.ended = of === undefined ? signal : AbortSignal.any([of.ended, signal])
   }
@@ -97,7 +97,7 @@ export class Caller {
    */
   charge(events: readonly RecordedEvent[]): void {
     if (!this.#bytes.isLimited) return
-    for (const { record } of events) this.#bytes.owe(record.length)
+    for (const { record } of events) this.#bytes.borrow(record.length)
   }
 
   /** Limits a page to one second's worth of bytes, so that the next page is not refused for long. */

@@ -31,7 +31,7 @@ export const providerShape = z.strictObject({
 export type ProviderSettings = z.infer<typeof providerShape>
 
 /** The content of a valid token. */
-export interface Proven {
+export interface TokenClaims {
   /** The names in the token's claim, in the order in which the token lists them. */
   readonly names: readonly string[]
   /**
@@ -78,7 +78,7 @@ export class IdentityProvider {
   }
 
   /** @throws HttpError 401 `unauthenticated`, or 503 `unavailable` if the keys cannot be fetched */
-  async verify(token: string): Promise<Proven> {
+  async verify(token: string): Promise<TokenClaims> {
     const { errors, jwtVerify } = await import('jose')
     const { issuer, audience, claim } = this.#settings
     this.#keys ??= this.#openKeys()

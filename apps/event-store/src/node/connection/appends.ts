@@ -10,7 +10,7 @@ import type { ClientMessage, RequestNumber } from '@synod/client-protocol'
 import type { Appended, EventStore } from '@synod/events'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { busy, unavailable } from '../http/http-error.ts'
-import { appendPatience } from '../http/routes/append-patience.ts'
+import { appendDeadlineExtender } from '../http/routes/append-deadline-extender.ts'
 import { servingStore } from '../http/routes/serving.ts'
 import { checkJson } from './check-json.ts'
 import type { ConnectionParts } from './connection-parts.ts'
@@ -99,11 +99,11 @@ class FrameAppends {
   end(): void {
     if (this.#open.size === 0) return this.#release()
     this.#frames.add(this)
-    this.#wait(appendPatience(this.#parts.node, this.#parts.bytes, this.#frameBytes))
+    this.#wait(appendDeadlineExtender(this.#parts.node, this.#parts.bytes, this.#frameBytes))
   }
 
-  #wait(waitsAgain: () => boolean): void {
-    this.#deadline = this.#parts.answers.begin(() => (waitsAgain() ? this.#wait(waitsAgain) : this.#onDeadline()))
+  #wait(extendsDeadline: () => boolean): void {
+    this.#deadline = this.#parts.answers.begin(() => (extendsDeadline() ? this.#wait(extendsDeadline) : this.#onDeadline()))
   }
 
   abort(): void {

@@ -5,7 +5,7 @@
  */
 export class AwakeClock {
   readonly #stepMillisecondsMax: number
-  #lookedAt = performance.now()
+  #checkedAt = performance.now()
   #now = 0
 
   constructor(stepMillisecondsMax: number) {
@@ -18,7 +18,7 @@ export class AwakeClock {
 
   check(): void {
     const now = performance.now()
-    this.#now += Math.min(now - this.#lookedAt, this.#stepMillisecondsMax)
-    this.#lookedAt = now
+    this.#now += Math.min(now - this.#checkedAt, this.#stepMillisecondsMax)
+    this.#checkedAt = now
   }
 }

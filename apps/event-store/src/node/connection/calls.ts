@@ -8,7 +8,7 @@ import { z } from 'zod'
 import { encodeList } from '../http/json/event-json.ts'
 import { encodeParked, groupShape, parkedMax, withoutPartitions } from '../http/json/group-json.ts'
 import { invalidArgument, tooLarge } from '../http/http-error.ts'
-import { parseRequest, shapedAs } from '../http/json/json-body.ts'
+import { parseRequest, checkShape } from '../http/json/json-body.ts'
 import { expectedShape as expected, integerFrom, listOf } from '../http/json/json-shapes.ts'
 import { servingStore, storeFor, type NodeAccess } from '../http/routes/serving.ts'
 import { encodeStreamInfo, metadataShape, toStreamPageJson } from '../http/json/stream-json.ts'
@@ -88,7 +88,7 @@ const resultBytesMax = 12_582_912
 /** Runs a call and returns its result as JSON text. @throws HttpError, EventStoreError */
 export async function call(
   access: NodeAccess,
-  { method: named, argument }: Asked,
+  { method: named, argument }: CallRequest,
   jsonDepthMax: number,
   signal: AbortSignal,
 ): Promise<string> {
@@ -104,7 +104,7 @@ export async function call(
   return result
 }
 
-interface Asked {
+interface CallRequest {
   readonly method: string
   readonly argument: string
 }
@@ -114,7 +114,7 @@ function method<T>(shape: z.ZodType<T>, run: (access: NodeAccess, argument: T, s
     run: async (access, argument, jsonDepthMax, signal) =>
       run(
         access,
-        shapedAs(
+        checkShape(
           shape,
           parseRequest(Buffer.from(argument), jsonDepthMax, (what) => invalidArgument(`the argument ${what}`)),
           'argument',

@@ -190,7 +190,7 @@ export class ConnectionServer {
       onRefused: this.#options.onRefused,
       onEnd: (kind, why) => this.#onEnd(kind, why),
       onForbidden: (why) => this.#options.audit?.denied({ name: caller.name, address, what: 'a request on a client connection' }, why),
-      onUnforeseen: (error) => this.#warn('unforeseen', 'a request failed unexpectedly', { err: error }),
+      onUnexpectedError: (error) => this.#warn('unforeseen', 'a request failed unexpectedly', { err: error }),
     })
     this.#opened++
     this.#checkTopology()

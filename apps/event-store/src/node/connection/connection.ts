@@ -37,7 +37,7 @@ export interface ConnectionOptions {
   readonly onEnd: (kind: EndKind, why: string) => void
   readonly onRefused: (code: string) => void
   readonly onForbidden: (why: string) => void
-  readonly onUnforeseen: (error: unknown) => void
+  readonly onUnexpectedError: (error: unknown) => void
 }
 
 /**
@@ -239,7 +239,7 @@ export class Connection {
 
   #refuse(request: RequestNumber, error: unknown): void {
     const { message, isUnforeseen } = refusalOf(request, error)
-    if (isUnforeseen) this.#options.onUnforeseen(error)
+    if (isUnforeseen) this.#options.onUnexpectedError(error)
     this.#options.onRefused(message.code)
     if (message.code === 'forbidden') this.#options.onForbidden(message.message)
     this.#outbox.add(message)

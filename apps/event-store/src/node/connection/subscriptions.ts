@@ -1,6 +1,6 @@
 /**
  * Sends the messages of subscriptions and group consumers. Each batch of events waits until the client has given credit
- * and the connection has room (see credit-room.ts).
+ * and the connection has room (see credit-window.ts).
  */
 import type { ClientMessage, NodeMessage, RequestNumber, Start } from '@synod/client-protocol'
 import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
@@ -8,7 +8,7 @@ import { busy, unavailable } from '../http/http-error.ts'
 import { subscriptionEnded } from '../http/open-subscriptions.ts'
 import { requireLog, servingStore, subscribedStore } from '../http/routes/serving.ts'
 import type { ConnectionParts } from './connection-parts.ts'
-import { CreditRoom } from './credit-room.ts'
+import { CreditWindow } from './credit-window.ts'
 import { checkFilterSize } from './filter-size.ts'
 import type { OpenRequest } from './open-requests.ts'
 import { tooManyRequests } from './refusal.ts'
@@ -80,7 +80,7 @@ export class Subscriptions {
 
 /** A request whose answer consists of any number of messages. */
 abstract class Feed implements OpenRequest {
-  readonly room: CreditRoom
+  readonly room: CreditWindow
   readonly #parts: ConnectionParts
   readonly #request: RequestNumber
   readonly #controller: AbortController
@@ -92,7 +92,7 @@ abstract class Feed implements OpenRequest {
     this.#request = request
     this.#controller = controller
     this.#advice = advice
-    this.room = new CreditRoom(parts.outbox, creditBytes, controller.signal)
+    this.room = new CreditWindow(parts.outbox, creditBytes, controller.signal)
   }
 
   cancel(): void {

@@ -29,7 +29,7 @@ import { anyone, type Caller } from '../access/caller.ts'
 import type { NodeMetrics } from '../metrics/node-metrics.ts'
 import type { NodeView } from '../node-view.ts'
 import { HttpError, invalidArgument, unavailable } from './http-error.ts'
-import { shapedAs } from './json/json-body.ts'
+import { checkShape } from './json/json-body.ts'
 import { pieceBytes, piecesOf } from './pieces-of.ts'
 import { limitPipelinedRequests } from './pipelined-requests.ts'
 import { parseQuery } from './query.ts'
@@ -123,7 +123,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   const answers = new UnreadAnswers(limits)
   let closing = false
   const refusalOf = (request: IncomingMessage): HttpError | undefined =>
-    generalRefusal(request, closing) ??
+    commonRefusal(request, closing) ??
     /* @fault any-host-answered */ hostRefusal(request, hosts, node) ??
     originRefusal(request, origins, node)
   const serverOptions = {
@@ -168,7 +168,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   // A body is treated as JSON whatever its content type says. The route reads it, and limits its size.
   app.addContentTypeParser('*', (_request, _payload, done) => done(null))
   app.setValidatorCompiler<z.ZodObject>(({ schema, httpPart }) => (given: unknown) => ({
-    value: httpPart === 'querystring' ? parseQuery((given as { readonly text: string }).text, schema) : shapedAs(schema, given, ''),
+    value: httpPart === 'querystring' ? parseQuery((given as { readonly text: string }).text, schema) : checkShape(schema, given, ''),
   }))
   app.setErrorHandler((error, request, reply) => {
     const refusal = toHttpError(error)
@@ -242,7 +242,7 @@ function askedBy({ caller, ip, method, url }: FastifyRequest): Asked {
 }
 
 /** Makes the checks that apply to all routes. Returns the error to answer with, or undefined if the request passes. */
-function generalRefusal({ headers, httpVersion }: IncomingMessage, closing: boolean): HttpError | undefined {
+function commonRefusal({ headers, httpVersion }: IncomingMessage, closing: boolean): HttpError | undefined {
   if (closing) return unavailable('this node is stopping: ask another node')
   if (headers.host === undefined && httpVersion === '1.1') return invalidArgument('the Host header is missing: HTTP/1.1 requires it')
   return undefined

@@ -97,7 +97,7 @@ async function register(
   consoleRoutes(app, node)
   await app.register(async (operating: App) => {
     operating.addHook('onRoute', (route) => void (route.schema = { ...route.schema, isOperating: true }))
-    operating.addHook('onRequest', (_request, _reply, done) => done(operatedElsewhere(node)))
+    operating.addHook('onRequest', (_request, _reply, done) => done(wrongListenerError(node)))
     operatingRoutes(operating, node, limits, bodies, metrics)
   })
 }
@@ -106,7 +106,7 @@ async function register(
  * Returns the error for an operator's request that arrived at the client listener. The error says where to send the
  * request instead.
  */
-function operatedElsewhere({ id, operating }: NodeView): HttpError {
+function wrongListenerError({ id, operating }: NodeView): HttpError {
   return new HttpError(
     403,
     'operated_elsewhere',

@@ -1,21 +1,21 @@
 /** Metrics of everything that can accumulate in a node, and of the corresponding limits. */
-import type { Counting, Sample } from './metrics-source.ts'
+import type { CounterSource, Sample } from './metrics-source.ts'
 import { gauge, type SampledMetric } from './sampled-metric.ts'
 
 /**
  * Something that can accumulate up to a limit. `now` and `max` are the names of two counters in the source `from`: one
  * for the current amount, and one for the limit.
  */
-interface BoundedThing {
+interface BoundedResource {
   /** The value of the metric's `what` label. docs/metrics.md maps each value to a limit in docs/limits.md. */
   readonly what: string
   readonly unit: 'items' | 'bytes'
-  readonly from: Counting
+  readonly from: CounterSource
   readonly now: string
   readonly max: string
 }
 
-const boundedThings: readonly BoundedThing[] = [
+const boundedResources: readonly BoundedResource[] = [
   { what: 'pending_commands', unit: 'items', from: 'log', now: 'open', max: 'pendingCommandsMax' },
   { what: 'pending_commands', unit: 'bytes', from: 'log', now: 'openBytes', max: 'pendingBytesMax' },
   { what: 'waiting_reads', unit: 'items', from: 'log', now: 'readsWaiting', max: 'readsMax' },
@@ -38,7 +38,7 @@ export const heldMetrics: readonly SampledMetric[] = [
 ]
 
 function boundedMetrics(unit: 'items' | 'bytes', howMany: string, ofBound: string): SampledMetric[] {
-  const things = boundedThings.filter((thing) => thing.unit === unit)
+  const things = boundedResources.filter((thing) => thing.unit === unit)
   const read =
     (which: 'now' | 'max') =>
     ({ counters }: Sample) =>

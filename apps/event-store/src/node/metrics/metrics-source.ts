@@ -31,7 +31,7 @@ export interface ServerCounters {
 interface AllCounters extends NodeCounters, ServerCounters {}
 
 /** A part of the node that keeps counters. */
-export type Counting = Exclude<keyof AllCounters, 'peers' | 'groups'>
+export type CounterSource = Exclude<keyof AllCounters, 'peers' | 'groups'>
 
 /** All values for one scrape, taken together. */
 export interface Sample {

@@ -1,5 +1,5 @@
 /** A metric whose value is read at scrape time, so it costs nothing between scrapes. */
-import type { Counting, Sample } from './metrics-source.ts'
+import type { CounterSource, Sample } from './metrics-source.ts'
 
 export type Labels = Readonly<Record<string, string>>
 
@@ -14,7 +14,7 @@ export interface SampledMetric {
    * The counters that this metric exposes, as pairs of a part of the node and a counter's name. The catch-all metric
    * `synod_package_number` leaves these counters out.
    */
-  readonly shows: readonly (readonly [Counting, string])[]
+  readonly shows: readonly (readonly [CounterSource, string])[]
 }
 
 /** The factor that converts milliseconds to seconds. */
@@ -24,7 +24,7 @@ export function gauge(name: string, help: string, labels: readonly string[], rea
   return { name, help, type: 'gauge', labels, read, shows: [] }
 }
 
-export function counter(name: string, help: string, from: Counting, counted: string, scale = 1): SampledMetric {
+export function counter(name: string, help: string, from: CounterSource, counted: string, scale = 1): SampledMetric {
   const read: SampledMetric['read'] = ({ counters }) => {
     const value = counters[from][counted]
     return value === undefined ? [] : unlabelled(value * scale)
@@ -32,7 +32,7 @@ export function counter(name: string, help: string, from: Counting, counted: str
   return { name, help, type: 'counter', labels: [], read, shows: [[from, counted]] }
 }
 
-export function gaugeOf(name: string, help: string, from: Counting, counted: string, scale = 1): SampledMetric {
+export function gaugeOf(name: string, help: string, from: CounterSource, counted: string, scale = 1): SampledMetric {
   return { ...counter(name, help, from, counted, scale), type: 'gauge' }
 }
 

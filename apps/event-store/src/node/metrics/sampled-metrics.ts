@@ -7,7 +7,7 @@
 import { clusterMetrics } from './cluster-metrics.ts'
 import { heldMetrics } from './held-metrics.ts'
 import { logMetrics } from './log-metrics.ts'
-import type { Counting } from './metrics-source.ts'
+import type { CounterSource } from './metrics-source.ts'
 import { operationMetrics } from './operation-metrics.ts'
 import { gauge, type SampledMetric } from './sampled-metric.ts'
 import { storeMetrics } from './store-metrics.ts'
@@ -39,7 +39,7 @@ export const sampledMetrics: readonly SampledMetric[] = [
   ),
 ]
 
-function isShown(from: Counting, name: string): boolean {
+function isShown(from: CounterSource, name: string): boolean {
   if (from === 'log' && (name.startsWith('dropped_') || name.startsWith('core_'))) return true
   if (from === 'clients' && name.endsWith('Ended')) return true
   if (from === 'transport' && (name.startsWith('dropped') || /^(frames|bytes)(Sent|Received)$/.test(name))) return true

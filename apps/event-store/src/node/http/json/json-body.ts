@@ -48,7 +48,7 @@ export function parseBody(body: Bytes, jsonDepthMax: number, shape: string, skip
  * @throws HttpError 400, 413
  */
 export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodType<T>): T {
-  const value = shapedAs(schema, parseBody(body, jsonDepthMax, 'an object'), '')
+  const value = checkShape(schema, parseBody(body, jsonDepthMax, 'an object'), '')
   // The `custom` metadata of a stream may be any JSON object, so its keys are not checked.
   refuseRepeatedKeys(membersOfObject(body), ['custom'])
   return value
@@ -98,7 +98,7 @@ export function textsOf(
  * Checks a value against a schema. The error message contains the path of the invalid field, prefixed with `what`.
  * @throws HttpError 400
  */
-export function shapedAs<T>(schema: z.ZodType<T>, value: unknown, what: string): T {
+export function checkShape<T>(schema: z.ZodType<T>, value: unknown, what: string): T {
   const parsed = parseShape(schema, value)
   if (parsed.success) return parsed.data
   throw refuseShape(parsed.error.issues[0], what)

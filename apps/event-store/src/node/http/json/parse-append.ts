@@ -98,7 +98,7 @@ export function parseEvents(body: Bytes, jsonDepthMax: number): Bytes[] {
   return toRecords(shaped(eventsShape, parseBody(body, jsonDepthMax, eventsForm, payloadKeys)), body, undefined)
 }
 
-/** Like `shapedAs`, but an error gives the location of an invalid event in the form `write 1: event 0: type`. */
+/** Like `checkShape`, but an error gives the location of an invalid event in the form `write 1: event 0: type`. */
 function shaped<T>(shape: z.ZodType<T>, value: unknown): T {
   const parsed = parseShape(shape, value)
   if (parsed.success) return parsed.data

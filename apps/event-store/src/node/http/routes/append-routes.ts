@@ -8,7 +8,7 @@ import type { BytesInFlight } from '../bytes-in-flight.ts'
 import { invalidArgument } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
 import { positionShape, revisionShape } from '../json/json-shapes.ts'
-import { appendPatience } from './append-patience.ts'
+import { appendDeadlineExtender } from './append-deadline-extender.ts'
 import { expectedParameter, streamPath } from './parameters.ts'
 import { appendShape, eventsShape, parseAppend, parseEvents } from '../json/parse-append.ts'
 import type { BodyReader } from '../read-body.ts'
@@ -37,8 +37,8 @@ export function appendRoutes(app: App, node: NodeView, limits: HttpLimits, bodie
     const store = servingStore({ node, caller: request.caller })
     const appended = await bodies.withBody(request.raw, async (body) => {
       const asked = { ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }
-      const waitsAgain = appendPatience(node, inFlight, body.length)
-      return withDeadline(reply.raw, limits.answerMillisecondsMax, (signal) => store.append(asked, { signal }), { waitsAgain })
+      const extendsDeadline = appendDeadlineExtender(node, inFlight, body.length)
+      return withDeadline(reply.raw, limits.answerMillisecondsMax, (signal) => store.append(asked, { signal }), { extendsDeadline })
     })
     return reply.code(201).send(appended)
   }

@@ -11,7 +11,7 @@ export interface DeadlineOptions {
   /** If this signal fires, the deadline expires immediately. */
   readonly ending?: AbortSignal
   /** Called when the time is up. If it returns true, the timer restarts. */
-  readonly waitsAgain?: () => boolean
+  readonly extendsDeadline?: () => boolean
 }
 
 const lateRead = 'no answer in time: try again, or ask another node'
@@ -27,7 +27,7 @@ export async function withDeadline<T>(
   response: ServerResponse,
   milliseconds: number,
   run: (signal: AbortSignal) => Promise<T>,
-  { message, graceMilliseconds: grace = graceMilliseconds, ending, waitsAgain }: DeadlineOptions = {},
+  { message, graceMilliseconds: grace = graceMilliseconds, ending, extendsDeadline }: DeadlineOptions = {},
 ): Promise<T> {
   const controller = new AbortController()
   const onClose = (): void => controller.abort(unavailable('the client has gone'))
@@ -38,7 +38,7 @@ export async function withDeadline<T>(
     controller.abort(late)
     timers.push(setTimeout(() => tooLate.reject(late), grace))
   }
-  const wait = (): void => void timers.push(setTimeout(() => (waitsAgain?.() === true ? wait() : onDeadline()), milliseconds))
+  const wait = (): void => void timers.push(setTimeout(() => (extendsDeadline?.() === true ? wait() : onDeadline()), milliseconds))
   wait()
   ending?.addEventListener('abort', onDeadline)
   if (ending?.aborted === true) onDeadline()

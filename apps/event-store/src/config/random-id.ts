@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto'
 
-/** Matches the ids that `drawId` returns. */
+/** Matches the ids that `randomId` returns. */
 export const idPattern = /^[0-9a-f]{32}$/
 
 /** Generates a random id for a cluster, or for one incarnation of a store: 32 hexadecimal digits. */
-export function drawId(): string {
+export function randomId(): string {
   return randomBytes(16).toString('hex')
 }
 
@@ -13,7 +13,7 @@ export function drawId(): string {
  * made-up id is unsafe, because another cluster may have the same id. The chance that a random id has such a pattern is
  * 1 in 2^112.
  */
-export function isMadeUp(id: string): boolean {
+export function isPlaceholderId(id: string): boolean {
   const bytes = Buffer.from(id, 'hex')
   const step = (at: number): number => (bytes[at]! - bytes[at - 1]!) & 0xff
   return bytes.every((_, at) => at < 2 || step(at) === step(1))

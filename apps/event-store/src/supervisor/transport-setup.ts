@@ -10,7 +10,7 @@ import type { ClusterFile } from './cluster-file.ts'
 import { transportPort } from './ports.ts'
 import { readNatsUrl, requireNats, SupervisedNats } from './supervised-nats.ts'
 
-export interface TransportPlaces {
+export interface TransportSetup {
   readonly options: Readonly<Record<string, unknown>>
   /** Whether other machines may be able to reach the transport. If so, the nodes should authenticate each other. */
   readonly isReachable: boolean
@@ -21,7 +21,7 @@ export interface TransportPlaces {
   stop(): Promise<void>
 }
 
-export interface OpenPlacesOptions {
+export interface TransportSetupOptions {
   readonly transport: string
   readonly file: ClusterFile
   readonly data: string
@@ -40,7 +40,7 @@ const natsPackage = '@synod/transport-nats'
  * Prepares the transport. For NATS, starts a server or checks the one in `NATS_URL`.
  * @throws StartError, ServerError
  */
-export async function openTransportPlaces(options: OpenPlacesOptions): Promise<TransportPlaces> {
+export async function setUpTransport(options: TransportSetupOptions): Promise<TransportSetup> {
   const { transport, file, host, environment } = options
   if (transport !== natsPackage) {
     const usesCertificates = transport === '@synod/transport-tcp'
@@ -65,7 +65,7 @@ export async function openTransportPlaces(options: OpenPlacesOptions): Promise<T
       stop: () => Promise.resolve(),
     }
   }
-  const own = await startOwn(options)
+  const own = await startOwnNats(options)
   return {
     options: {},
     isReachable: false,
@@ -75,7 +75,7 @@ export async function openTransportPlaces(options: OpenPlacesOptions): Promise<T
   }
 }
 
-async function startOwn({ data, restarts, report, signal }: OpenPlacesOptions): Promise<{ nats: SupervisedNats; port: number }> {
+async function startOwnNats({ data, restarts, report, signal }: TransportSetupOptions): Promise<{ nats: SupervisedNats; port: number }> {
   report('starting NATS')
   const port = await freePort()
   const nats = new SupervisedNats({ folder: join(data, 'nats'), port, restarts, report, signal })

@@ -5,7 +5,7 @@
 const slowMilliseconds = 3_000
 
 /** Waits for something to stop. If that takes a long time, tells the user what is still stopping. */
-export async function tellIfSlow(what: string, stopped: Promise<unknown>, report: (message: string) => void): Promise<void> {
+export async function reportIfSlow(what: string, stopped: Promise<unknown>, report: (message: string) => void): Promise<void> {
   const timer = setTimeout(() => report(`still waiting for ${what} to stop`), slowMilliseconds)
   try {
     await stopped

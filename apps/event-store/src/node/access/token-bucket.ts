@@ -1,11 +1,11 @@
 /**
- * `owe` never runs up more debt than is paid back in this time. A subscription is not throttled, so a long replay could
- * otherwise lock its client out for hours.
+ * `borrow` never runs up more debt than is paid back in this time. A subscription is not throttled, so a long replay
+ * could otherwise lock its client out for hours.
  */
 const owedSecondsMax = 10
 
 /** A rate limit, implemented as a token bucket. It refills at a fixed rate and holds at most one second's worth. */
-export class Allowance {
+export class TokenBucket {
   readonly perSecond: number
   #left: number
   #at = performance.now()
@@ -20,7 +20,7 @@ export class Allowance {
   }
 
   /**
-   * Takes `amount` from the allowance, or returns false if nothing is left. If some allowance is left but not enough,
+   * Takes `amount` from the bucket, or returns false if nothing is left. If some tokens are left but not enough,
    * the full amount is still taken. The balance is then negative, and later calls return false until it is positive
    * again.
    */
@@ -32,8 +32,8 @@ export class Allowance {
     return true
   }
 
-  /** Takes `amount` from the allowance, even if nothing is left. */
-  owe(amount: number): void {
+  /** Takes `amount` from the bucket, even if nothing is left. */
+  borrow(amount: number): void {
     if (!this.isLimited) return
     this.#refill()
     // `take` may already have left a larger debt, which is not forgiven.

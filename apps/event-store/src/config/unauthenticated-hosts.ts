@@ -5,7 +5,12 @@ import type { NodeConfig } from './node-config.ts'
  * hosts can pose as a member. With the NATS transport, the result is the hosts of the NATS servers. With any transport
  * other than TCP or NATS, the result is empty.
  */
-export function unprovenHosts({ id, peers, tls, transport }: Pick<NodeConfig, 'id' | 'peers' | 'tls' | 'transport'>): readonly string[] {
+export function unauthenticatedHosts({
+  id,
+  peers,
+  tls,
+  transport,
+}: Pick<NodeConfig, 'id' | 'peers' | 'tls' | 'transport'>): readonly string[] {
   const address = peers[id]?.address
   if (address === undefined || tls.mode === 'require') return []
   if (transport.package === '@synod/transport-tcp')

@@ -7,7 +7,7 @@ import type { BytesInFlight } from '../bytes-in-flight.ts'
  * even if it is serving. With the default period, this is long enough to write the largest slot at 1 MB/s, and still
  * leaves a client time to try another node.
  */
-const idleTimesMax = 4
+const idlePeriodsMax = 4
 
 /**
  * Decides how long an append that has just arrived may take, over HTTP and on client connections. Returns a function to
@@ -19,20 +19,24 @@ const idleTimesMax = 4
  * extra time for the appends ahead of it only while the node is making progress, because the clients of a stuck node
  * should try another node.
  */
-export function appendPatience(node: Pick<NodeView, 'status'>, inFlight: Pick<BytesInFlight, 'bytes'>, ownBytes: number): () => boolean {
-  const ownTimes = timesFor(ownBytes)
-  const allTimes = timesFor(inFlight.bytes)
+export function appendDeadlineExtender(
+  node: Pick<NodeView, 'status'>,
+  inFlight: Pick<BytesInFlight, 'bytes'>,
+  ownBytes: number,
+): () => boolean {
+  const ownTimes = periodsFor(ownBytes)
+  const allTimes = periodsFor(inFlight.bytes)
   let applied = allTimes > ownTimes ? node.status().appliedSlot : Infinity
   let times = 0
   let stuckAt = 0
   return () => {
     times++
     const { state, appliedSlot } = node.status()
-    if (appliedSlot > applied) [applied, stuckAt] = [appliedSlot, times + idleTimesMax]
+    if (appliedSlot > applied) [applied, stuckAt] = [appliedSlot, times + idlePeriodsMax]
     return times < ownTimes || (times < Math.min(allTimes, stuckAt) && state === 'serving')
   }
 }
 
-function timesFor(bytes: number): number {
+function periodsFor(bytes: number): number {
   return 1 + Math.floor(bytes / (2 * 1024 * 1024))
 }

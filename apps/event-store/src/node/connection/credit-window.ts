@@ -11,7 +11,7 @@ import type { Outbox } from './outbox.ts'
  */
 const batchBytesMax = 65_536
 
-export class CreditRoom {
+export class CreditWindow {
   readonly #outbox: Outbox
   readonly #signal: AbortSignal
   /**
