@@ -6,14 +6,16 @@ import type { Migrations } from '@synod/postgres-schema'
  * stored as bytes, so that any name can be stored, even one with a NUL character, and nothing depends on a collation.
  * The columns are ordered to avoid alignment padding. The column `slots.index` consists mostly of random ids, so
  * Postgres is told not to compress it (storage `external`). The table `restoration` has one row from the start of a
- * restoration until the restored read side is opened.
+ * restoration until the restored read side is opened. row-counts.ts explains the last columns of `mark`.
  */
 export const migrations: Migrations = {
   '0001_events': `
     create table mark (
       id boolean primary key default true check (id),
       boot bigint not null, slot bigint not null, position bigint not null, streams bigint not null,
-      settings text) with (fillfactor = 20);
+      settings text,
+      keys_base bigint, postings_base bigint, cells_base bigint, keys_added bigint not null default 0,
+      postings_added bigint not null default 0, cells_added bigint not null default 0, suspect text) with (fillfactor = 20);
     insert into mark (boot, slot, position, streams) values (0, 0, 0, 0);
     create table streams (number integer primary key, name bytea not null unique);
     create table runs (

@@ -32,7 +32,6 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import { ReadPool } from './read-pool.ts'
 import { bytes, damaged, requireListed, requireNamed, text, wrongRow, type Row } from './row.ts'
 import { RowChecker } from './row-checker.ts'
-import { counterColumns, countersOfNextBoot } from './row-counts.ts'
 import { Restoration } from './restoration.ts'
 import { eventsOfRun } from './runs.ts'
 import { dropPages, takeSnapshot } from './take-snapshot.ts'
@@ -78,7 +77,7 @@ class PostgresReadSide implements ReadSide {
       // would increase `boot` again, and that process would fail as `fenced`.
       const { rows } = await inTransaction(this.#reads.pool, (client) =>
         client.query(
-          `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1), ${countersOfNextBoot}
+          `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1)
             where settings is null or settings = $1 returning ${markColumns}, suspect`,
           [settings],
         ),
@@ -348,16 +347,19 @@ class PostgresReadSide implements ReadSide {
       this.#settings.schema,
       migrations,
       (code, message) => new ReadSideError(code, `the Postgres read side cannot start: ${message}`),
-      counterColumns,
     )
   }
 
-  /** Throws if a restoration was begun but not finished. Also deletes pages that earlier snapshots have left behind. */
+  /**
+   * Throws if a restoration was begun but not finished. After a finished one, counting begins again (row-counts.ts).
+   * Also deletes pages that earlier snapshots have left behind.
+   */
   async #refuseIncomplete(): Promise<void> {
     const { pool } = this.#reads
     const { schema } = this.#settings
     await dropPages(pool, schema)
-    await pool.query(`delete from "${schema}".restoration where is_finished`)
+    await pool.query(`with finished as (delete from "${schema}".restoration where is_finished returning name)
+      update "${schema}".mark set keys_base = null, postings_base = null, cells_base = null from finished`)
     const { rows } = await pool.query<{ name: string }>(`select name from "${schema}".restoration`)
     if (rows[0] !== undefined) throw incomplete(rows[0].name)
   }

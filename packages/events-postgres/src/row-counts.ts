@@ -4,33 +4,11 @@
  *
  * The mark already has the number of streams and events. For each of the other tables, the mark's row has two columns,
  * whose sum is the number of rows. Every flush updates `<table>_added`. `<table>_base` is null until the table has been
- * counted once (row-checker.ts). An older build and a restoration both change the tables without counting. They
- * increase `boot` but not `counted_boot`. The next `open` sees the mismatch and discards the bases.
+ * counted once (row-checker.ts). A restoration fills the tables without counting, so the next `open` sets the bases to
+ * null again. The column `suspect` names the table whose last count was wrong, if any.
  */
-import type { OptionalColumns } from '@synod/postgres-schema'
 import { damaged } from './row.ts'
 import type { TableName } from './tables.ts'
-
-const tablesWithCounter = ['keys', 'postings', 'cells'] as const
-
-export const counterColumns: OptionalColumns = {
-  table: 'mark',
-  columns: Object.fromEntries([
-    ['counted_boot', 'bigint'] as const,
-    // The table whose last count was wrong, if any.
-    ['suspect', 'text'] as const,
-    ...tablesWithCounter.map((table) => [`${table}_base`, 'bigint'] as const),
-    ...tablesWithCounter.map((table) => [`${table}_added`, 'bigint not null default 0'] as const),
-  ]),
-}
-
-/**
- * SQL assignments that `open` applies to the mark. A suspect table keeps its base, so that its loss is not forgotten.
- */
-export const countersOfNextBoot = [
-  'counted_boot = boot + 1',
-  ...tablesWithCounter.map((table) => `${table}_base = case when counted_boot = boot or suspect = '${table}' then ${table}_base end`),
-].join(', ')
 
 /**
  * Each table is counted in rows or in events. The number of events is the sum of the table's column `count`. `expected`

@@ -59,14 +59,12 @@ test('a read side that has lost all rows of a table takes no snapshot', async ()
   await expect(side.takeSnapshot(async () => {})).rejects.toMatchObject(damageIn('slots'))
 })
 
-test('known damage is not forgotten when an older build uses the read side, but a restoration ends it', async () => {
+test('a restoration ends known damage, and counting begins again afterwards', async () => {
   const { side, open, sql, connectionString } = await filled()
   const pages: Uint8Array[] = []
   const { header } = await side.takeSnapshot(async (page) => void pages.push(page))
   await side.flush(keyedFlush(4))
   await sql('delete from synod_events.cells')
-  await expect(open()).rejects.toMatchObject(damageIn('cells'))
-  await sql('update synod_events.mark set boot = boot + 1')
   await expect(open()).rejects.toMatchObject(damageIn('cells'))
   const restoring = postgresReadSide({ connectionString })
   onTestFinished(() => restoring.close())
@@ -75,6 +73,8 @@ test('known damage is not forgotten when an older build uses the read side, but 
   await restoration.finish()
   await restoration.close()
   expect(await (await open()).cells('', '', 10)).toHaveLength(2)
+  await sql('delete from synod_events.cells')
+  await expect(open()).rejects.toMatchObject(damageIn('cells'))
 })
 
 test('a read side that has lost its mark is damaged', async () => {
@@ -122,18 +122,6 @@ test('a large table is counted only after the start, unless it is known to be da
   await sql(`begin; insert into synod_events.cells select int4send(n), repeat('x', 500)::bytea from generate_series(1, 8300) n; rollback`)
   await open(1)
   await expect.poll(() => failures, patiently).toMatchObject([damageIn('cells')])
-  await expect(open()).rejects.toMatchObject(damageIn('cells'))
-})
-
-test.for([
-  ['created the read side', 'alter table synod_events.mark drop counted_boot, drop cells_base, drop cells_added'],
-  ['used the read side', 'update synod_events.mark set boot = boot + 1'],
-] as const)('counting begins again after an older build has %s', async ([, olderBuild]) => {
-  const { open, sql } = await filled()
-  await sql(`${olderBuild}; delete from synod_events.cells where key = 'odd'`)
-  await open()
-  await open()
-  await sql('delete from synod_events.cells')
   await expect(open()).rejects.toMatchObject(damageIn('cells'))
 })
 

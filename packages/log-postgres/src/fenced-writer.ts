@@ -110,7 +110,7 @@ export class FencedWriter {
     try {
       await this.#retried(async (client) => {
         await beginOwned(client, settings.schema, boot, 'update')
-        directory.load(await readCheckedPieces(client, settings.schema, boot))
+        directory.load(await readCheckedPieces(client, settings.schema))
         await client.query('rollback')
       })
     } catch (error) {

@@ -70,7 +70,7 @@ export class KeptWriter {
       },
     ]
     const former = [...(joined ? [joined] : []), ...free]
-    await replacePieces(client, schema, this.#boot, former, now)
+    await replacePieces(client, schema, former, now)
     await client.query(
       `insert into "${schema}".epochs as e (epoch, decided_through) values ($1::bigint, $2::bigint)
         on conflict (epoch) do update set decided_through = excluded.decided_through`,

@@ -3,7 +3,7 @@ import type { Epoch } from '@synod/log'
 import type { ClientBase } from 'pg'
 import { metaChecksum } from './checksum.ts'
 
-/** See lost-votes.ts and piece-count.ts. */
+/** See lost-votes.ts and piece-tables.ts. */
 const ownKeys = ['lost_votes', 'piece_count'] as const
 
 type OwnKey = (typeof ownKeys)[number]

@@ -140,7 +140,7 @@ export class PieceReclaimer {
     const { schema } = this.#settings
     const former = joined === undefined ? [piece] : [joined, piece]
     await beginOwned(client, schema, this.#boot, 'key share')
-    await replacePieces(client, schema, this.#boot, former, [now])
+    await replacePieces(client, schema, former, [now])
     // From here on, a new table must not be dropped, because the commit may take effect without being answered.
     this.#unused = this.#unused.filter((table) => table !== `kept_${kept}`)
     return { former, now }
@@ -250,7 +250,7 @@ export async function dropUnnamedTables(
         and (select boot from "${schema}".fence) = $2::bigint`,
     [schema, boot],
   )
-  // If there are tables of slots but no pieces, the pieces have been lost. This check works even without a saved count.
+  // If there are tables of slots but no pieces, the pieces have been lost. This check works even if their count is lost too.
   if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostRowsError(schema, 'pieces')
   const locked: string[] = []
   for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)

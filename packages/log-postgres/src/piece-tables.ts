@@ -1,17 +1,17 @@
 /** The tables of the pieces (piece-directory.ts), and the statements that change them. */
 import type { Bytes } from '@synod/codec'
 import { fencedError, StoreError, type Epoch, type Index, type StoredSlot } from '@synod/log'
-import { addColumns } from '@synod/postgres-schema'
-import type { ClientBase, Pool } from 'pg'
+import type { ClientBase } from 'pg'
 import { list, pack } from './array-parameters.ts'
 import { blockChecksums, slotChecksum } from './checksum.ts'
-import { readPieceCount, savePieceCount } from './piece-count.ts'
+import { readOwnValue, writeOwnValue } from './own-values.ts'
 import type { PieceRow } from './piece-directory.ts'
 import { lostRowsError } from './row-counts.ts'
 
 /**
  * Returns the SQL that creates a table of slots. Entries are stored uncompressed (storage `external`), which lets
  * Postgres read part of an entry without loading the rest. An entry is stored in its row if the row fits into a page.
+ * `block_checksums` allows null only because the upsert that changes just a header omits it (write-statement.ts).
  */
 export function createSlotsTable(schema: string, number: number): string {
   return `create table "${schema}".slots_${number} (
@@ -34,18 +34,9 @@ export function slotValues(epoch: Epoch, { index, header, entry }: StoredSlot): 
  */
 export function createKeptTable(schema: string, number: number): string {
   return `create table "${schema}".kept_${number} (
-    index bigint not null, start integer not null, bytes bytea not null, block_checksums bytea,
+    index bigint not null, start integer not null, bytes bytea not null, block_checksums bytea not null,
     primary key (index, start)) with (fillfactor = 100, toast_tuple_target = 8160);
     alter table "${schema}".kept_${number} alter column bytes set storage external`
-}
-
-/** Adds the column `block_checksums` to the tables that an older build has created. It stays null in existing rows. */
-export async function addBlockChecksums(pool: Pool, schema: string): Promise<void> {
-  const { rows } = await pool.query<{ name: string }>(
-    `select name from "${schema}".pieces, to_regclass('"${schema}".' || coalesce('slots_' || slots, 'kept_' || kept)) as name
-      where name is not null and not exists (select from pg_attribute where attrelid = name and attname = 'block_checksums')`,
-  )
-  for (const { name } of rows) await addColumns(pool, name, { block_checksums: 'bytea' })
 }
 
 const pieceColumns = 'epoch, from_index, slots, kept, kept_bytes'
@@ -74,11 +65,24 @@ export async function readPieces(client: ClientBase, schema: string): Promise<re
   return rows.map(pieceRow)
 }
 
-/** Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than `boot` has counted. */
-export async function readCheckedPieces(client: ClientBase, schema: string, boot: number): Promise<readonly PieceRow[]> {
+/**
+ * Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than the saved count. Without the
+ * count, a lost piece would seem to have been merged into the previous one, and its table would be dropped as unused.
+ * The count is not among the row counts in the fence row, because a reclaim would then block writes.
+ */
+export async function readCheckedPieces(client: ClientBase, schema: string): Promise<readonly PieceRow[]> {
   const pieces = await readPieces(client, schema)
-  if (pieces.length < (await readPieceCount(client, schema, boot))) throw lostRowsError(schema, 'pieces')
+  if (pieces.length < (await readPieceCount(client, schema))) throw lostRowsError(schema, 'pieces')
   return pieces
+}
+
+async function readPieceCount(client: ClientBase, schema: string): Promise<number> {
+  return Number((await readOwnValue(client, schema, 'piece_count')) ?? 0)
+}
+
+/** The caller must have locked the fence row. */
+export function savePieceCount(client: ClientBase, schema: string, count: number): Promise<void> {
+  return writeOwnValue(client, schema, 'piece_count', String(count))
 }
 
 /**
@@ -107,7 +111,6 @@ export function requireBoot(schema: string, boot: number, fence: { readonly boot
 export async function replacePieces(
   client: ClientBase,
   schema: string,
-  boot: number,
   former: readonly PieceRow[],
   now: readonly PieceRow[],
 ): Promise<void> {
@@ -128,8 +131,8 @@ export async function replacePieces(
     )
   }
   // Adjust the saved count instead of recounting the rows. If rows have been lost, a recount would hide that.
-  const before = await readPieceCount(client, schema, boot)
-  await savePieceCount(client, schema, boot, before - former.length + now.length)
+  const before = await readPieceCount(client, schema)
+  await savePieceCount(client, schema, before - former.length + now.length)
 }
 
 /** Inserts parts of entries into a table of kept parts (see `createKeptTable`). */
@@ -173,7 +176,7 @@ export async function addPiece(client: ClientBase, schema: string, boot: number,
   const number = await nextNumber(client, schema)
   await client.query(createSlotsTable(schema, number))
   const piece = { epoch, from, slots: number, keptBytes: 0 }
-  await replacePieces(client, schema, boot, [], [piece])
+  await replacePieces(client, schema, [], [piece])
   await client.query('commit')
   return piece
 }

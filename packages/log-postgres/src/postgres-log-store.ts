@@ -33,11 +33,10 @@ import { readUndecided } from './lost-votes.ts'
 import { PieceDirectory } from './piece-directory.ts'
 import { dropUnnamedTables, PieceReclaimer } from './piece-reclaimer.ts'
 import type { PieceFill } from './piece-filler.ts'
-import { addBlockChecksums } from './piece-tables.ts'
 import { storeErrorOf } from './postgres-failure.ts'
 import { checkOptions, type CheckedOptions, type PostgresLogStoreOptions, type StoreSettings } from './postgres-log-store-options.ts'
 import { RowCounter } from './row-counts.ts'
-import { migrations, optionalColumns } from './schema.ts'
+import { migrations } from './schema.ts'
 import { SlotRepairer } from './slot-repairer.ts'
 import { SlotReader } from './slot-reader.ts'
 import { foundStore, readFounding, readMeta, takeOver } from './store-records.ts'
@@ -266,10 +265,8 @@ class PostgresLogStore implements LogStore {
     }
   }
 
-  async #migrate(): Promise<void> {
-    const [{ pool }, { schema }] = [this.#reader, this.#settings]
-    await migrate(pool, schema, migrations, refusal, optionalColumns)
-    await firstUseOfSchema(pool, schema, refusal, () => addBlockChecksums(pool, schema))
+  #migrate(): Promise<void> {
+    return migrate(this.#reader.pool, this.#settings.schema, migrations, refusal)
   }
 
   async #readAll(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {

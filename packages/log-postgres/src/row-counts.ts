@@ -8,11 +8,6 @@ import type { Merged } from './operation-merge.ts'
 
 /** The contents of the column `fence.row_counts`, as JSON. */
 export interface RowCounts {
-  /**
-   * The boot that saved the counts. It lags behind `fence.boot` if an older build, which keeps no counts, has opened
-   * the store since.
-   */
-  readonly boot: number
   /** The number of rows in `meta`, not including the store's own values. */
   readonly meta: number
   readonly epochs: number
@@ -20,10 +15,9 @@ export interface RowCounts {
   readonly undecided: Readonly<Record<Epoch, number>>
 }
 
-/** Returns the saved counts. If the given boot did not save them, all counts are 0. */
-export function parseRowCounts(text: string | null, boot: number): RowCounts {
-  const saved = text === null ? undefined : (JSON.parse(text) as RowCounts)
-  return saved?.boot === boot ? saved : { boot, meta: 0, epochs: 0, undecided: {} }
+/** Parses the column `fence.row_counts`, which is null until the first write. */
+export function parseRowCounts(text: string | null): RowCounts {
+  return text === null ? { meta: 0, epochs: 0, undecided: {} } : (JSON.parse(text) as RowCounts)
 }
 
 export function lostRowsError(schema: string, table: string): StoreError {
@@ -35,14 +29,12 @@ export function lostRowsError(schema: string, table: string): StoreError {
 
 /** Tracks the rows in memory. Counting them in the database would hide any rows that were lost since `open`. */
 export class RowCounter {
-  readonly #boot: number
   /** The rows of `meta`, each as `<epoch>/<key>`. */
   readonly #meta = new Set<string>()
   readonly #decided = new Map<Epoch, Index>()
   readonly #undecided = new Map<Epoch, Set<Index>>()
 
-  constructor({ boot, epochs }: Recovered) {
-    this.#boot = boot
+  constructor({ epochs }: Recovered) {
     for (const { epoch, meta, decidedThrough, window } of epochs) {
       for (const key of meta.keys()) this.#meta.add(`${epoch}/${key}`)
       this.onDecided(epoch, decidedThrough)
@@ -71,7 +63,7 @@ export class RowCounter {
   /** Returns the value for the column `fence.row_counts`. */
   encode(): string {
     const undecided = Object.fromEntries(Array.from(this.#undecided, ([epoch, indexes]) => [epoch, indexes.size]))
-    return JSON.stringify({ boot: this.#boot, meta: this.#meta.size, epochs: this.#decided.size, undecided } satisfies RowCounts)
+    return JSON.stringify({ meta: this.#meta.size, epochs: this.#decided.size, undecided } satisfies RowCounts)
   }
 
   #onSlot(epoch: Epoch, index: Index): void {

@@ -1,4 +1,4 @@
-import type { Migrations, OptionalColumns } from '@synod/postgres-schema'
+import type { Migrations } from '@synod/postgres-schema'
 
 /**
  * The migrations create all tables except `slots_<number>` and `kept_<number>` (piece-tables.ts). Tables whose rows are
@@ -11,7 +11,7 @@ export const migrations: Migrations = {
   '0001_log': `
     create table fence (
       id boolean primary key default true check (id),
-      boot bigint not null, write_sequence bigint not null) with (fillfactor = 20);
+      boot bigint not null, write_sequence bigint not null, row_counts text) with (fillfactor = 20);
     insert into fence (boot, write_sequence) values (0, 0);
     create table genesis (
       id boolean primary key default true check (id),
@@ -26,6 +26,3 @@ export const migrations: Migrations = {
       primary key (epoch, from_index));
     create sequence piece_numbers`,
 }
-
-/** See row-counts.ts. */
-export const optionalColumns: OptionalColumns = { table: 'fence', columns: { row_counts: 'text' } }

@@ -61,7 +61,7 @@ interface KeptColumns {
   readonly index: string
   readonly start: number
   readonly bytes: Buffer
-  readonly checksums: Buffer | null
+  readonly checksums: Buffer
 }
 
 /**
@@ -219,8 +219,8 @@ export class SlotReader {
   }
 
   /**
-   * Reads the whole slots of these slices, and puts the slices into `parts`. This is needed if block checksums are missing
-   * or wrong. The slot may still be intact, because an older build writes entries without updating their block checksums.
+   * Reads the whole slots of these slices, and puts the slices into `parts`. This is needed if block checksums do not
+   * match. The damage may be in the checksums alone, and then the slot is still intact.
    */
   async #cutFromWholeSlots(piece: KnownPiece, places: readonly Place[], parts: (Bytes | undefined)[]): Promise<void> {
     const left = Map.groupBy(places, ({ slice }) => slice.index)
@@ -359,10 +359,10 @@ function requireAscending<S extends { readonly index: Index }>(epoch: Epoch, fro
   throw new StoreError('damaged', `Postgres returned slot ${wrong.index} of epoch ${epoch} in place of a slot that it has lost`)
 }
 
-/** Throws a StoreError `damaged` if the checksums are wrong. Parts that an older build has kept have no checksums. */
+/** Throws a StoreError `damaged` if the checksums are wrong. */
 function checkKeptBlocks(epoch: Epoch, index: Index, offset: number, blocks: Bytes, checksums: Buffer | null | undefined): void {
   // @fault kept-checksum-ignored
-  if (checksums?.equals(blockChecksums(epoch, index, offset, blocks)) === false)
+  if (checksums?.equals(blockChecksums(epoch, index, offset, blocks)) !== true)
     throw new StoreError('damaged', `a kept part of slot ${index} of epoch ${epoch} fails its checksum: repair it from a peer`)
 }
 

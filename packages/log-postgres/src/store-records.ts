@@ -15,9 +15,8 @@ import type { ClientBase, Pool } from 'pg'
 import { genesisChecksum, metaChecksum } from './checksum.ts'
 import type { Undecided } from './lost-votes.ts'
 import { isOwnValue, readOwnValue } from './own-values.ts'
-import { savePieceCount } from './piece-count.ts'
 import type { PieceDirectory } from './piece-directory.ts'
-import { readCheckedPieces } from './piece-tables.ts'
+import { readCheckedPieces, savePieceCount } from './piece-tables.ts'
 import { lostRowsError, parseRowCounts, type RowCounts } from './row-counts.ts'
 
 /**
@@ -67,8 +66,8 @@ export async function takeOver(
     const genesis = await readGenesis(client, schema)
     requireOwner(genesis, self, cluster)
     const boot = fence.boot + 1
-    await client.query(`update "${schema}".fence set boot = $1, row_counts = $2`, [boot, JSON.stringify({ ...fence.counts, boot })])
-    const pieces = await readCheckedPieces(client, schema, fence.boot)
+    await client.query(`update "${schema}".fence set boot = $1`, [boot])
+    const pieces = await readCheckedPieces(client, schema)
     directory.load(pieces)
     const epochs: RecoveredEpoch[] = []
     const decided = await readDecided(client, schema)
@@ -76,7 +75,7 @@ export async function takeOver(
     const metaByEpoch = new Map<Epoch, ReadonlyMap<string, Bytes>>()
     for (const epoch of await readEpochs(client, schema, directory, decided)) metaByEpoch.set(epoch, await readMeta(client, schema, epoch))
     if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < fence.counts.meta) throw lostRowsError(schema, 'meta')
-    await savePieceCount(client, schema, boot, pieces.length)
+    await savePieceCount(client, schema, pieces.length) // the count itself may have been lost
     for (const [epoch, meta] of metaByEpoch) {
       const decidedThrough = decided.get(epoch) ?? 0
       const window = await readSlots({ epoch, from: decidedThrough + 1, count: fence.counts.undecided[epoch] ?? 0 })
@@ -105,8 +104,7 @@ async function lockFence(
   )
   const [row] = rows
   if (row === undefined) throw lostRowsError(schema, 'fence')
-  const boot = Number(row.boot)
-  return { boot, sequence: Number(row.write_sequence), counts: parseRowCounts(row.row_counts, boot) }
+  return { boot: Number(row.boot), sequence: Number(row.write_sequence), counts: parseRowCounts(row.row_counts) }
 }
 
 /** Reads the genesis record. Returns undefined if there is none, or if the tables do not exist yet. */

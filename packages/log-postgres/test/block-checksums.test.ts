@@ -14,16 +14,12 @@ const flip = (column: string, at: number): string => `${column} = set_byte(${col
 async function filled() {
   const database = await testDatabase()
   onTestFinished(() => database[Symbol.asyncDispose]() as Promise<void>)
-  const open = async (): Promise<LogStore> => {
-    const store = postgresLogStore({ connectionString: database.connectionString, pieceBytes: 1 })
-    onTestFinished(() => store.close())
-    await store.open('n1')
-    return store
-  }
-  const store = await open()
+  const store = postgresLogStore({ connectionString: database.connectionString, pieceBytes: 1 })
+  onTestFinished(() => store.close())
+  await store.open('n1')
   await store.write([slot(1, textOf(1))])
   await store.write([slot(2, textOf(2)), slot(3, textOf(3)), decided(3)])
-  return { store, open, sql: (text: string) => run(database.connectionString, `set search_path to synod_log; ${text}`) }
+  return { store, sql: (text: string) => run(database.connectionString, `set search_path to synod_log; ${text}`) }
 }
 
 async function read(store: LogStore, index: number, offset: number, length: number): Promise<string | undefined> {
@@ -88,16 +84,4 @@ it('an intact slot stays readable if its block checksums are wrong', async () =>
   const { store, sql } = await filled()
   await sql(`update slots_1 set ${flip('block_checksums', 0)}`)
   expect(await read(store, 1, 8, 3)).toBe('1:1')
-})
-
-it('tables without block checksums stay usable, and their slots are checked as a whole', async () => {
-  const { store: former, open, sql } = await filled()
-  await keepFrom(former, 0)
-  await former.close()
-  for (const table of ['kept_4', 'slots_2', 'slots_3']) await sql(`alter table ${table} drop column block_checksums`)
-  const store = await open()
-  for (const index of [1, 2, 3]) expect(await read(store, index, 8, 3)).toBe(`${index}:1`)
-  expect(await Array.fromAsync(store.readKept(1, 1, 1))).toHaveLength(1)
-  await sql(`update slots_2 set ${flip('entry', 8)}`)
-  await expect(read(store, 2, 8, 3)).rejects.toMatchObject(damaged)
 })

@@ -54,14 +54,3 @@ it('a new piece does not hide the loss of another one', async () => {
   await store.close()
   await expect(reopen(connectionString)).rejects.toMatchObject({ code: 'damaged' })
 })
-
-it('the pieces are counted again after an older build has used the store', async () => {
-  await using database = await testDatabase()
-  const { connectionString } = database
-  await fill(connectionString)
-  // The older build opens the store, and merges two pieces without updating the count.
-  await run(connectionString, `update synod_log.fence set boot = boot + 1; ${lose(3)}`)
-  await reopen(connectionString)
-  await run(connectionString, lose(4))
-  await expect(reopen(connectionString)).rejects.toMatchObject({ code: 'damaged' })
-})

@@ -52,19 +52,6 @@ it('later writes do not hide the loss of a promise', async () => {
   })
 })
 
-it.each([
-  ['created the store', 'alter table synod_log.fence drop column row_counts'],
-  ['used the store', 'update synod_log.fence set boot = boot + 1'],
-])('counting begins again after an older build has %s', async (_, olderBuild) => {
-  await using database = await testDatabase()
-  const { connectionString } = database
-  await boot(connectionString, (store) => store.write([slot(1), slot(2)]))
-  await run(connectionString, `${olderBuild}; delete from synod_log.slots_1 where index = 2`)
-  expect((await boot(connectionString, (store) => store.write([meta('promised')]))).setBack).toBeUndefined()
-  await run(connectionString, 'delete from synod_log.slots_1')
-  expect((await boot(connectionString)).setBack).toMatch(/not decided yet/)
-})
-
 it('a missing fence row is reported as damage, and not as another owner', async () => {
   await using database = await testDatabase()
   await boot(database.connectionString, async (store) => {

@@ -10,16 +10,6 @@ const table = 'migration'
  */
 export type Migrations = Readonly<Record<string, string>>
 
-/**
- * Columns that an older build can ignore, as a map from each column's name to its type. They are not added by a
- * migration, because an older build refuses a schema with an unknown migration, and an operator must be able to go back
- * to that build.
- */
-export interface OptionalColumns {
-  readonly table: string
-  readonly columns: Readonly<Record<string, string>>
-}
-
 /** Creates the error for a permanent problem with the schema, which restarting the node will not fix. */
 type Refusal = (code: 'unknown_version' | 'invalid_options', message: string) => Error
 
@@ -28,27 +18,8 @@ type Refusal = (code: 'unknown_version' | 'invalid_options', message: string) =>
  * `unknown_version` if another build has applied migrations that this build does not know. Throws the refusal
  * `invalid_options` if the schema belongs to something else, or if the role lacks a privilege.
  */
-export function migrate(
-  pool: pg.Pool,
-  schema: string,
-  migrations: Migrations,
-  refusal: Refusal,
-  optional?: OptionalColumns,
-): Promise<void> {
-  return firstUseOfSchema(pool, schema, refusal, async () => {
-    await applyMissing(pool, schema, migrations, refusal)
-    if (optional !== undefined) await addColumns(pool, `"${schema}".${optional.table}`, optional.columns)
-  })
-}
-
-/** Adds those columns that the table does not have yet. `name` is the table's name in SQL, including its schema. */
-export async function addColumns(pool: pg.Pool, name: string, columns: OptionalColumns['columns']): Promise<void> {
-  // Check for the columns first, because ALTER TABLE waits for `pg_dump` even if it has nothing to add.
-  const { fields } = await pool.query(`select * from ${name} where false`)
-  const missing = Object.entries(columns).filter(([column]) => !fields.some((field) => field.name === column))
-  if (missing.length === 0) return
-  const changes = missing.map(([column, type]) => `add column if not exists ${column} ${type}`)
-  await pool.query(`set local lock_timeout = '20s'; alter table ${name} ${changes.join(', ')}`)
+export function migrate(pool: pg.Pool, schema: string, migrations: Migrations, refusal: Refusal): Promise<void> {
+  return firstUseOfSchema(pool, schema, refusal, () => applyMissing(pool, schema, migrations, refusal))
 }
 
 /**
