@@ -2,8 +2,8 @@
  * Stores each cell as a row. A flush replaces and removes a few of these rows in its transaction. Keys are stored as
  * bytes, so Postgres sorts them as bytes.
  */
-import type { Bytes } from '@synod/codec'
 import type { Cell } from '@synod/events'
+import { splitIntoBatches } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { requireNamed, wrongRow } from './row.ts'
 
@@ -21,8 +21,7 @@ const statementBytesMax = 1024 * 1024
 export async function writeCells(client: ClientBase, schema: string, cells: readonly Cell[]): Promise<number> {
   let added = 0
   const removed = cells.flatMap(({ key, value }) => (value === null ? [key] : []))
-  for (let from = 0; from < removed.length; from += statementCellsMax) {
-    const keys = removed.slice(from, from + statementCellsMax)
+  for (const keys of splitIntoBatches(removed, statementCellsMax, statementBytesMax, () => 0)) {
     const { rows } = await client.query<Buffer[]>({
       text: `delete from "${schema}".cells where key = any($1::bytea[]) returning key`,
       values: [keys.map((key) => Buffer.from(key))],
@@ -30,34 +29,19 @@ export async function writeCells(client: ClientBase, schema: string, cells: read
     })
     added -= requireNamed('cells', rows, keys).length
   }
-  for (const { keys, values } of statements(cells)) {
+  const written = cells.flatMap(({ key, value }) => (value === null ? [] : [{ key, value }]))
+  for (const batch of splitIntoBatches(written, statementCellsMax, statementBytesMax, ({ value }) => value.length)) {
     // `xmax` is 0 only in the inserted rows, because `on conflict` locks a row before it updates it.
     const { rows } = await client.query<{ written: string; inserted: string }>(
       `with written as (insert into "${schema}".cells (key, value) select * from unnest($1::bytea[], $2::bytea[])
           on conflict (key) do update set value = excluded.value where cells.key = excluded.key returning xmax = 0 as is_new)
         select count(*) as written, count(*) filter (where is_new) as inserted from written`,
-      [keys, values],
+      [batch.map(({ key }) => Buffer.from(key)), batch.map(({ value }) => Buffer.from(value))],
     )
-    if (Number(rows[0]?.written) !== keys.length) throw wrongRow('cells')
+    if (Number(rows[0]?.written) !== batch.length) throw wrongRow('cells')
     added += Number(rows[0]?.inserted)
   }
   return added
-}
-
-/** Splits the cells into batches, one per SQL statement. Cells without a value are skipped. */
-function* statements(cells: readonly Cell[]): Iterable<{ readonly keys: readonly Buffer[]; readonly values: readonly Bytes[] }> {
-  let [keys, values, bytes]: [Buffer[], Bytes[], number] = [[], [], 0]
-  for (const { key, value } of cells) {
-    if (value === null) continue
-    if (keys.length === statementCellsMax || (keys.length > 0 && bytes + value.length > statementBytesMax)) {
-      yield { keys, values }
-      ;[keys, values, bytes] = [[], [], 0]
-    }
-    keys.push(Buffer.from(key))
-    values.push(Buffer.from(value))
-    bytes += value.length
-  }
-  if (keys.length > 0) yield { keys, values }
 }
 
 /** Returns the exclusive end of the range of keys with this prefix. */

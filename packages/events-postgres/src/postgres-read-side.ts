@@ -144,7 +144,7 @@ class PostgresReadSide implements ReadSide {
   async sync(): Promise<void> {
     if (this.#reads.lastMark === undefined) return // nothing was flushed
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_sync',
       `update "${schema}".mark set boot = boot where boot = $1::bigint and set_config('synchronous_commit', 'on', true) = 'on' returning boot`,
       [this.#reads.lastMark?.boot ?? 0],
@@ -154,7 +154,7 @@ class PostgresReadSide implements ReadSide {
 
   async streamsNamed(names: readonly string[]): Promise<readonly StreamRow[]> {
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_streams_named',
       `select s.name, s.number, r.revision + r.count - 1, r.stream from "${schema}".streams s
         left join lateral (select revision, count, stream from "${schema}".runs where stream = s.number order by revision desc limit 1) r on true
@@ -169,7 +169,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async streamsNumbered(numbers: readonly number[]): Promise<readonly StreamName[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_streams_numbered',
       `select number, name from "${this.#settings.schema}".streams where number = any($1::integer[])`,
       [numbers],
@@ -181,7 +181,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async streamsWith(prefix: string, after: string, limit: number): Promise<readonly StreamName[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_streams_with',
       `select name, number from "${this.#settings.schema}".streams
         where name >= $1::bytea and name < $2::bytea and name > $3::bytea order by name limit $4::bigint`,
@@ -192,7 +192,7 @@ class PostgresReadSide implements ReadSide {
 
   async lastEvents(questions: readonly LastEventQuestion[]): Promise<readonly EventRow[]> {
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_last_events',
       `select r.revision, r.count, r.places, r.stream
         from unnest($1::integer[], $2::bigint[]) with ordinality as q (stream, revision_max, question)
@@ -212,7 +212,7 @@ class PostgresReadSide implements ReadSide {
 
   async streamEvents(streamNumber: number, from: number, to: number): Promise<readonly EventRow[]> {
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_stream_events',
       `select revision, count, places, stream from "${schema}".runs where stream = $1::integer and revision <= $3::bigint
         and revision >= coalesce((select max(revision) from "${schema}".runs where stream = $1::integer and revision <= $2::bigint), 0)
@@ -231,7 +231,7 @@ class PostgresReadSide implements ReadSide {
 
   async slotsHolding(from: number, to: number): Promise<readonly SlotRow[]> {
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_slots_holding',
       `select slot, first_position, count, index from "${schema}".slots
         where first_position between (select max(first_position) from "${schema}".slots where first_position <= $1::bigint) and $2::bigint
@@ -254,7 +254,7 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     // `= any(array(…))` makes Postgres look up each row in the index. With `in`, a plan that was made for an empty
     // table would scan all slots on every call.
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_slots_at',
       `select slot, first_position, count, index from "${schema}".slots
         where first_position = any(array(select (select max(first_position) from "${schema}".slots where first_position <= p) from unnest($1::bigint[]) p))
@@ -271,7 +271,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async slots(from: Slot, to: Slot, limit: number): Promise<readonly SlotRow[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_slots',
       `select slot, first_position, count, index from "${this.#settings.schema}".slots
         where slot between $1::bigint and $2::bigint order by slot limit $3::bigint`,
@@ -283,7 +283,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async keys(above: number, limit: number): Promise<readonly KeyRow[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_keys',
       `select sequence, principal, key, digest, answer from "${this.#settings.schema}".keys where sequence > $1::bigint order by sequence limit $2::bigint`,
       [above, limit],
@@ -298,11 +298,11 @@ class PostgresReadSide implements ReadSide {
   }
 
   postingsOf(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
-    return findPostings(questions, this.#settings.schema, (name, statement, values) => this.#query(name, statement, values))
+    return findPostings(questions, this.#settings.schema, (name, statement, values) => this.#reads.query(name, statement, values))
   }
 
   async cellsNamed(keys: readonly string[]): Promise<readonly Cell[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_cells_named',
       `select key, value from "${this.#settings.schema}".cells where key = any($1::bytea[])`,
       [keys.map((key) => Buffer.from(key))],
@@ -311,7 +311,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async cells(prefix: string, after: string, limit: number): Promise<readonly Cell[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_cells',
       `select key, value from "${this.#settings.schema}".cells where key >= $1::bytea and key < $2::bytea and key > $3::bytea order by key limit $4::bigint`,
       [Buffer.from(prefix), endOfPrefix(prefix), Buffer.from(after), limit],
@@ -362,10 +362,6 @@ class PostgresReadSide implements ReadSide {
       update "${schema}".mark set keys_base = null, postings_base = null, cells_base = null from finished`)
     const { rows } = await pool.query<{ name: string }>(`select name from "${schema}".restoration`)
     if (rows[0] !== undefined) throw incomplete(rows[0].name)
-  }
-
-  #query(name: string, statement: string, values: readonly unknown[]): Promise<readonly Row[]> {
-    return this.#reads.query(name, statement, values)
   }
 
   async #otherSettings(settings: string): Promise<ReadSideError> {

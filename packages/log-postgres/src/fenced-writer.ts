@@ -24,7 +24,7 @@ import { GroupCommit, StoreError, type Epoch, type Index, type StoreCommit, type
 import { retry, type PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { mergeOperations, operationBytes, type Merged } from './operation-merge.ts'
-import { isDamage, isRetryable, isTimeout, storeErrorOf } from './postgres-failure.ts'
+import { isSlotDamage, isRetryable, isTimeout, storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
 import { PieceDirectory, type KnownPiece } from './piece-directory.ts'
@@ -176,7 +176,7 @@ export class FencedWriter {
     try {
       await this.#execute(merged)
     } catch (error) {
-      if (!isDamage(error)) throw error
+      if (!isSlotDamage(error)) throw error
       const { directory, salvage } = this.#options
       await this.#retried(async (client) => {
         // Retrying is safe, because the old table is dropped only after the commit has been answered. If an earlier

@@ -10,7 +10,6 @@ import type { PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, createSlotsTable, insertParts, nextNumber, replacePieces, slotColumns } from './piece-tables.ts'
-import { storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import type { RowCounter } from './row-counts.ts'
 import { connectForWriting } from './write-connection.ts'
@@ -32,8 +31,8 @@ export class KeptWriter {
   }
 
   /**
-   * Adds the reclaimed slots. On failure, rejects with a StoreError. In that case, the slots may or may not have been
-   * added. The outcome is known only when the store is next opened.
+   * Adds the reclaimed slots. Errors from pg are passed on. After a failure, the slots may or may not have been added.
+   * The outcome is known only when the store is next opened.
    */
   async write(epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
     try {
@@ -41,7 +40,7 @@ export class KeptWriter {
       await this.#write(this.#connection, epoch, range, entries)
     } catch (error) {
       this.#connection?.cut()
-      throw storeErrorOf(error)
+      throw error
     }
   }
 

@@ -12,7 +12,7 @@
  */
 import { checkKept, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
-import { dropUnlessLocked } from '@synod/postgres-schema'
+import { dropUnlessLocked, splitIntoBatches } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces, requireBoot } from './piece-tables.ts'
@@ -169,7 +169,8 @@ export class PieceReclaimer {
     for await (const batch of keep) {
       this.#refuseClosed()
       last = checkKept(piece, batch, last)
-      for (const chunk of chunks(batch)) {
+      const wanted = batch.flatMap(({ index, parts }) => parts.map((part) => ({ index, ...part })))
+      for (const chunk of splitIntoBatches(wanted, copyPartsMax, copyBytesMax, ({ length }) => length)) {
         const parts = await this.#withBytes(piece.epoch, chunk)
         if (table === undefined) {
           table = await nextNumber(client, schema)
@@ -250,26 +251,9 @@ export async function dropUnnamedTables(
         and (select boot from "${schema}".fence) = $2::bigint`,
     [schema, boot],
   )
-  // If there are tables of slots but no pieces, the pieces have been lost. This check works even if their count is lost too.
+  // If there are tables of slots but no pieces, the pieces have been lost. This works even if their count is lost too.
   if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostRowsError(schema, 'pieces')
   const locked: string[] = []
   for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)
   return locked
-}
-
-function* chunks(batch: readonly KeptSlot[]): Iterable<readonly PartRow[]> {
-  let chunk: PartRow[] = []
-  let bytes = 0
-  for (const { index, parts } of batch) {
-    for (const { offset, length, bytes: given } of parts) {
-      if (chunk.length > 0 && (chunk.length === copyPartsMax || bytes + length > copyBytesMax)) {
-        yield chunk
-        chunk = []
-        bytes = 0
-      }
-      chunk.push({ index, offset, length, ...(given !== undefined && { bytes: given }) })
-      bytes += length
-    }
-  }
-  if (chunk.length > 0) yield chunk
 }

@@ -270,14 +270,7 @@ class PostgresLogStore implements LogStore {
   }
 
   async #readAll(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {
-    const found: StoredSlot[] = []
-    for (let next = from; ;) {
-      const batch = await this.#reader.batch(epoch, next, to)
-      const last = batch.at(-1)
-      if (last === undefined) return found
-      found.push(...batch)
-      next = last.index + 1
-    }
+    return (await Array.fromAsync(readInBatches(from, to, (next) => this.#reader.batch(epoch, next, to)))).flat()
   }
 
   /** Returns how full the last piece of each epoch is. */

@@ -10,7 +10,7 @@ import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { createSlotsTable, nextNumber, slotColumns } from './piece-tables.ts'
-import { isDamage } from './postgres-failure.ts'
+import { isSlotDamage } from './postgres-failure.ts'
 
 /** How many pages to copy at once: 8 MiB of rows, plus the entries that are stored outside their rows. */
 const pagesAtOnce = 1024
@@ -80,7 +80,7 @@ export async function unlessDamaged(client: ClientBase, run: () => Promise<void>
     await client.query('release savepoint sound')
     return true
   } catch (error) {
-    if (!isDamage(error) && !(error instanceof StoreError && error.code === 'damaged')) throw error
+    if (!isSlotDamage(error) && !(error instanceof StoreError && error.code === 'damaged')) throw error
     await client.query('rollback to savepoint sound; release savepoint sound')
     return false
   }

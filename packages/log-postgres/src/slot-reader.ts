@@ -8,7 +8,15 @@
  * The key of each row is compared with what the query asked for. If a disk has filled a page with zeros, Postgres reuses
  * the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not notice.
  */
-import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
+import {
+  applySessionSettings,
+  connectionOptions,
+  openPool,
+  readRows,
+  retry,
+  splitIntoBatches,
+  type CopiedRow,
+} from '@synod/postgres-schema'
 import { plainBytes, type Bytes } from '@synod/codec'
 import {
   KeptSizeChecker,
@@ -26,7 +34,7 @@ import type pg from 'pg'
 import { list } from './array-parameters.ts'
 import { blockBytes, blockChecksums, slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
-import { isDamage, isRetryable, isTableGone, storeErrorOf } from './postgres-failure.ts'
+import { isSlotDamage, isRetryable, isTableGone, storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 
 const rowsMax = 1024
@@ -138,7 +146,7 @@ export class SlotReader {
     for (let left = places; left.length > 0;) {
       const again: Place[] = []
       for (const [piece, own] of Map.groupBy(left, ({ slice }) => this.#pieceOf(slice))) {
-        for (const group of this.#groups(own)) {
+        for (const group of splitIntoBatches(own, slicesMax, readBatchBytesMax, ({ slice }) => slice.length)) {
           const parts = await this.#whilePieceStands(piece, () => this.#parts(piece, group, tooLong))
           if (parts === undefined) again.push(...group)
           else group.forEach(({ place }, at) => (found[place] = parts[at]))
@@ -278,7 +286,7 @@ export class SlotReader {
   /**
    * Calls `read`, which reads the table of a piece. Returns undefined if that table is gone, because the piece was
    * reclaimed or repaired in the meantime. In that case, the piece directory already points to the new table, and the
-   * caller tries again.
+   * caller tries again. Any other failure becomes a StoreError.
    */
   async #whilePieceStands<T>(piece: KnownPiece, read: () => Promise<T>): Promise<T | undefined> {
     try {
@@ -286,7 +294,7 @@ export class SlotReader {
     } catch (error) {
       const { slots, kept } = this.#directory.holding(piece.epoch, piece.from) ?? piece
       if (isTableGone(error) && (slots !== piece.slots || kept !== piece.kept)) return undefined
-      if (isDamage(error))
+      if (isSlotDamage(error))
         throw new StoreError('damaged', `slots of epoch ${piece.epoch} cannot be read: ${(error as Error).message}`, { cause: error })
       throw storeErrorOf(error)
     }
@@ -299,22 +307,6 @@ export class SlotReader {
     const piece = isPossible ? this.#directory.holding(slice.epoch, slice.index) : undefined
     if (piece === undefined || slice.index < piece.from) throw missingSlice(slice)
     return piece
-  }
-
-  *#groups(places: readonly Place[]): Iterable<readonly Place[]> {
-    let group: Place[] = []
-    let bytes = 0
-    for (const place of places) {
-      const { length } = place.slice
-      if (group.length > 0 && (group.length === slicesMax || bytes + length > readBatchBytesMax)) {
-        yield group
-        group = []
-        bytes = 0
-      }
-      group.push(place)
-      bytes += length
-    }
-    if (group.length > 0) yield group
   }
 
   /**
@@ -346,8 +338,6 @@ export class SlotReader {
       forMs: this.#settings.reconnectTimeoutMs,
       mayRetry: (error) => isRetryable(error) && !this.pool.ending,
       onRetry: () => this.#counters.read_retries++,
-    }).catch((error: unknown) => {
-      throw isTableGone(error) || isDamage(error) ? error : storeErrorOf(error)
     })
   }
 }

@@ -23,7 +23,6 @@ import {
   type KeptEntry,
   type KeptSlot,
   type LogStore,
-  type LogStoreOptions,
   type Piece,
   type Recovered,
   type Slice,
@@ -37,8 +36,6 @@ export interface SqliteLogStoreOptions {
   readonly file: string
   /** A new piece begins after this many bytes of headers and entries. Default 8 MiB. */
   readonly pieceBytes?: number
-  /** Called after each durable transaction. */
-  readonly onCommit?: LogStoreOptions['onCommit']
 }
 
 const transactionBytesMax = 16 * 1024 * 1024
@@ -68,7 +65,7 @@ class SqliteLogStore implements LogStore {
     this.#commits = new GroupCommit({
       transactionBytesMax,
       commit: async (operations) => this.#transaction(({ file }) => file.apply(operations)),
-      onCommit: options.onCommit ?? (() => {}),
+      onCommit: () => {},
     })
   }
 
@@ -108,8 +105,8 @@ class SqliteLogStore implements LogStore {
       return requests.map((request) => {
         const { epoch, index, offset, length } = request
         if (last?.epoch !== epoch || last.index !== index) last = { epoch, index, parts: partsOf(file, epoch, index) }
-        const part = last.parts.find(({ offset: from, bytes }) => from <= offset && offset + length <= from + bytes.length)
-        if (part !== undefined) return part.bytes.subarray(offset - part.offset, offset - part.offset + length)
+        const bytes = rangeOf(last.parts, offset, length)
+        if (bytes !== undefined) return bytes
         if (file.pieces.firstReclaimed(epoch, index, index) === index) return undefined
         throw missingSlice(request)
       })
@@ -248,11 +245,16 @@ function partsOf(file: LogFile, epoch: Epoch, index: Index): KeptEntry['parts'] 
   return file.slots(epoch, index, index, Infinity).map(({ entry }) => ({ offset: 0, bytes: entry }))
 }
 
+/** Returns a range of an entry, or undefined if none of the parts contains all of it. */
+function rangeOf(parts: KeptEntry['parts'], offset: number, length: number): Bytes | undefined {
+  const part = parts.find(({ offset: from, bytes }) => from <= offset && offset + length <= from + bytes.length)
+  return part?.bytes.subarray(offset - part.offset, offset - part.offset + length)
+}
+
 function cut(file: LogFile, epoch: Epoch, index: Index, wanted: KeptSlot['parts']): KeptEntry['parts'] {
   const stored = wanted.every(({ bytes }) => bytes !== undefined) ? [] : partsOf(file, epoch, index)
   return wanted.map(({ offset, length, bytes: given }) => {
-    const part = stored.find(({ offset: from, bytes }) => from <= offset && offset + length <= from + bytes.length)
-    const bytes = given ?? part?.bytes.subarray(offset - part.offset, offset - part.offset + length)
+    const bytes = given ?? rangeOf(stored, offset, length)
     if (bytes !== undefined) return { offset, bytes }
     const isMissing = stored.length === 0 && file.pieces.firstReclaimed(epoch, index, index) !== index
     throw isMissing ? missingSlot(epoch, index) : reclaimedError(epoch, index)
