@@ -32,7 +32,6 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import { ReadPool } from './read-pool.ts'
 import { bytes, damaged, requireListed, requireNamed, text, wrongRow, type Row } from './row.ts'
 import { RowChecker } from './row-checker.ts'
-import { counterColumns, countersOfNextBoot } from './row-counts.ts'
 import { Restoration } from './restoration.ts'
 import { eventsOfRun } from './runs.ts'
 import { dropPages, takeSnapshot } from './take-snapshot.ts'
@@ -78,7 +77,7 @@ class PostgresReadSide implements ReadSide {
       // would increase `boot` again, and that process would fail as `fenced`.
       const { rows } = await inTransaction(this.#reads.pool, (client) =>
         client.query(
-          `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1), ${countersOfNextBoot}
+          `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1)
             where settings is null or settings = $1 returning ${markColumns}, suspect`,
           [settings],
         ),
@@ -145,7 +144,7 @@ class PostgresReadSide implements ReadSide {
   async sync(): Promise<void> {
     if (this.#reads.lastMark === undefined) return // nothing was flushed
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_sync',
       `update "${schema}".mark set boot = boot where boot = $1::bigint and set_config('synchronous_commit', 'on', true) = 'on' returning boot`,
       [this.#reads.lastMark?.boot ?? 0],
@@ -155,7 +154,7 @@ class PostgresReadSide implements ReadSide {
 
   async streamsNamed(names: readonly string[]): Promise<readonly StreamRow[]> {
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_streams_named',
       `select s.name, s.number, r.revision + r.count - 1, r.stream from "${schema}".streams s
         left join lateral (select revision, count, stream from "${schema}".runs where stream = s.number order by revision desc limit 1) r on true
@@ -170,7 +169,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async streamsNumbered(numbers: readonly number[]): Promise<readonly StreamName[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_streams_numbered',
       `select number, name from "${this.#settings.schema}".streams where number = any($1::integer[])`,
       [numbers],
@@ -182,7 +181,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async streamsWith(prefix: string, after: string, limit: number): Promise<readonly StreamName[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_streams_with',
       `select name, number from "${this.#settings.schema}".streams
         where name >= $1::bytea and name < $2::bytea and name > $3::bytea order by name limit $4::bigint`,
@@ -193,7 +192,7 @@ class PostgresReadSide implements ReadSide {
 
   async lastEvents(questions: readonly LastEventQuestion[]): Promise<readonly EventRow[]> {
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_last_events',
       `select r.revision, r.count, r.places, r.stream
         from unnest($1::integer[], $2::bigint[]) with ordinality as q (stream, revision_max, question)
@@ -213,7 +212,7 @@ class PostgresReadSide implements ReadSide {
 
   async streamEvents(streamNumber: number, from: number, to: number): Promise<readonly EventRow[]> {
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_stream_events',
       `select revision, count, places, stream from "${schema}".runs where stream = $1::integer and revision <= $3::bigint
         and revision >= coalesce((select max(revision) from "${schema}".runs where stream = $1::integer and revision <= $2::bigint), 0)
@@ -232,7 +231,7 @@ class PostgresReadSide implements ReadSide {
 
   async slotsHolding(from: number, to: number): Promise<readonly SlotRow[]> {
     const { schema } = this.#settings
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_slots_holding',
       `select slot, first_position, count, index from "${schema}".slots
         where first_position between (select max(first_position) from "${schema}".slots where first_position <= $1::bigint) and $2::bigint
@@ -255,7 +254,7 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     // `= any(array(…))` makes Postgres look up each row in the index. With `in`, a plan that was made for an empty
     // table would scan all slots on every call.
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_slots_at',
       `select slot, first_position, count, index from "${schema}".slots
         where first_position = any(array(select (select max(first_position) from "${schema}".slots where first_position <= p) from unnest($1::bigint[]) p))
@@ -272,7 +271,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async slots(from: Slot, to: Slot, limit: number): Promise<readonly SlotRow[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_slots',
       `select slot, first_position, count, index from "${this.#settings.schema}".slots
         where slot between $1::bigint and $2::bigint order by slot limit $3::bigint`,
@@ -284,7 +283,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async keys(above: number, limit: number): Promise<readonly KeyRow[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_keys',
       `select sequence, principal, key, digest, answer from "${this.#settings.schema}".keys where sequence > $1::bigint order by sequence limit $2::bigint`,
       [above, limit],
@@ -299,11 +298,11 @@ class PostgresReadSide implements ReadSide {
   }
 
   postingsOf(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
-    return findPostings(questions, this.#settings.schema, (name, statement, values) => this.#query(name, statement, values))
+    return findPostings(questions, this.#settings.schema, (name, statement, values) => this.#reads.query(name, statement, values))
   }
 
   async cellsNamed(keys: readonly string[]): Promise<readonly Cell[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_cells_named',
       `select key, value from "${this.#settings.schema}".cells where key = any($1::bytea[])`,
       [keys.map((key) => Buffer.from(key))],
@@ -312,7 +311,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async cells(prefix: string, after: string, limit: number): Promise<readonly Cell[]> {
-    const rows = await this.#query(
+    const rows = await this.#reads.query(
       'synod_cells',
       `select key, value from "${this.#settings.schema}".cells where key >= $1::bytea and key < $2::bytea and key > $3::bytea order by key limit $4::bigint`,
       [Buffer.from(prefix), endOfPrefix(prefix), Buffer.from(after), limit],
@@ -348,22 +347,21 @@ class PostgresReadSide implements ReadSide {
       this.#settings.schema,
       migrations,
       (code, message) => new ReadSideError(code, `the Postgres read side cannot start: ${message}`),
-      counterColumns,
     )
   }
 
-  /** Throws if a restoration was begun but not finished. Also deletes pages that earlier snapshots have left behind. */
+  /**
+   * Throws if a restoration was begun but not finished. After a finished one, counting begins again (row-counts.ts).
+   * Also deletes pages that earlier snapshots have left behind.
+   */
   async #refuseIncomplete(): Promise<void> {
     const { pool } = this.#reads
     const { schema } = this.#settings
     await dropPages(pool, schema)
-    await pool.query(`delete from "${schema}".restoration where is_finished`)
+    await pool.query(`with finished as (delete from "${schema}".restoration where is_finished returning name)
+      update "${schema}".mark set keys_base = null, postings_base = null, cells_base = null from finished`)
     const { rows } = await pool.query<{ name: string }>(`select name from "${schema}".restoration`)
     if (rows[0] !== undefined) throw incomplete(rows[0].name)
-  }
-
-  #query(name: string, statement: string, values: readonly unknown[]): Promise<readonly Row[]> {
-    return this.#reads.query(name, statement, values)
   }
 
   async #otherSettings(settings: string): Promise<ReadSideError> {
