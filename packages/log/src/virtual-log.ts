@@ -129,7 +129,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
         router,
         exchange,
         peers: () => network.peers,
-        accepts: (from, opening) => this.#histories.accepts(from, opening),
+        accepts: (from, nodeStart) => this.#histories.accepts(from, nodeStart),
         onOpening: ({ voters }) => this.#connect(voters),
         onOpened: () => this.#onEpoch(),
         onStatus: () => this.#onLogletStatus(),
@@ -178,7 +178,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     store.reclaimableThrough = () => this.space.reclaimableThrough()
     this.#histories = new HistoryComparison({
       self,
-      opening: { incarnation: hexToBytes(incarnation), boot, nonce },
+      nodeStart: { incarnation: hexToBytes(incarnation), boot, nonce },
       peers,
       store,
       scheduler,

@@ -7,7 +7,7 @@ import { HistoryComparison } from '../src/history/history-comparison.ts'
 
 type Answerer = (from: string, question: Bytes) => Promise<Bytes | undefined>
 
-const opening = { incarnation: new Uint8Array(16), boot: 1, nonce: 1 }
+const nodeStart = { incarnation: new Uint8Array(16), boot: 1, nonce: 1 }
 
 /** Returns a node whose timer fires only when `tick` is called. The answers to its questions wait for `delay`. */
 function node(self: string, answerers: Map<string, Answerer>, delay?: Promise<void>) {
@@ -27,12 +27,12 @@ function node(self: string, answerers: Map<string, Answerer>, delay?: Promise<vo
   }
   const comparison = new HistoryComparison({
     self,
-    opening,
+    nodeStart,
     state,
     hashes,
     flushed: 0,
     hasDiverged: false,
-    peers: { exchange, network: { latestStart: () => opening } },
+    peers: { exchange, network: { latestStart: () => nodeStart } },
     scheduler: { now: () => 0, at },
     epochs: {
       running: { isFollowed: true, record: { configuration: { voters: ['n1', 'n2', 'n3'].map((id) => ({ node: id })) } } },

@@ -27,7 +27,7 @@ import { measuredStore } from './metrics/measured-store.ts'
 import { NodeMetrics } from './metrics/node-metrics.ts'
 import { Composition } from './composition.ts'
 import { nodeExitCode } from './node-exit-code.ts'
-import { NodeLife } from './node-life.ts'
+import { NodeFacade } from './node-facade.ts'
 import { NodeLog, openLogger, SlowCommits } from './node-log.ts'
 import { ScheduledBackups } from './scheduled-backups.ts'
 import { shareLookups } from './share-lookups.ts'
@@ -86,10 +86,10 @@ export async function runNode(options: RunNodeOptions): Promise<number> {
   }
   log.name(config.id)
   shareLookups()
-  const life = new NodeLife(config)
+  const facade = new NodeFacade(config)
   const stack: Stack = {}
   try {
-    const opening = open(config, options, life, stack, log, ending)
+    const opening = open(config, options, facade, stack, log, ending)
     // Opening may take a long time if a snapshot has to be installed first. If the process is told to end in the
     // meantime, ignore any later failure to open.
     opening.catch(() => undefined)
@@ -99,7 +99,7 @@ export async function runNode(options: RunNodeOptions): Promise<number> {
     ending.fail(explain(error as Error, config))
   }
   const code = await ending.code()
-  if (code === exitCodes.ok) await stop(life, stack, log, await ending.requested)
+  if (code === exitCodes.ok) await stop(facade, stack, log, await ending.requested)
   else await notifySupervisor(ending.failure ?? new Error('failed'))
   lock?.release()
   return code
@@ -108,7 +108,7 @@ export async function runNode(options: RunNodeOptions): Promise<number> {
 async function open(
   config: NodeConfig,
   { configFile, keepHistory = false, found: foundsTogether = false }: RunNodeOptions,
-  life: NodeLife,
+  facade: NodeFacade,
   stack: Stack,
   log: NodeLog,
   ending: ExitReason,
@@ -126,7 +126,7 @@ async function open(
   if (listeners.length > 0 && !config.insecure) throw new ConfigError('config_invalid', explainUnprotected(listeners, configFile))
   for (const { host, what, missing } of listeners)
     log.event('exposed', { host, what }, `${what} at ${host} can be reached from other machines, without ${missing.join(' and ')}`)
-  const metrics = new NodeMetrics(life, { process: true })
+  const metrics = new NodeMetrics(facade, { process: true })
   // Suppress the HTTP server's `info` lines, because the node logs its own named events instead.
   const logger = log.logger.child({}, log.logger.level === 'info' ? { level: 'warn' } : {})
   const certificates = openCertificates(config, configFile, (message) => log.event('transportWarning', {}, message))
@@ -134,19 +134,19 @@ async function open(
     throw new ConfigError('config_invalid', `${configFile}: http.tls: the node has no certificate for clients: turn on tls, too`)
   const ofHttp = http.tls === true ? certificates : undefined
   if (ofHttp !== undefined) keepAuthorityTrusted(ofHttp)
-  life.passes = certificates && new NodePasses(id, certificates)
-  stack.access = openAccessOf(config, configFile, life.passes, (message) => log.event('accessWarning', {}, message))
-  const shared = { access: stack.access, audit: new Audit(log), node: life, limits, logger, metrics }
+  facade.passes = certificates && new NodePasses(id, certificates)
+  stack.access = openAccessOf(config, configFile, facade.passes, (message) => log.event('accessWarning', {}, message))
+  const shared = { access: stack.access, audit: new Audit(log), node: facade, limits, logger, metrics }
   stack.http = await openHttpServer({ ...http, ...shared, certificates: ofHttp })
   // An operating listener on loopback needs no HTTPS, because its traffic cannot be intercepted.
   const ofOperating = isLoopback(operating.host) ? undefined : ofHttp
   stack.operating = await openOperatingServer({ ...http, ...operating, ...shared, certificates: ofOperating })
   log.event(
     'listening',
-    { host: http.host, port: stack.http.port, operating: life.operating },
-    `listening for HTTP at ${hostForUrl(http.host)}:${stack.http.port}, and for operators at ${life.operating}`,
+    { host: http.host, port: stack.http.port, operating: facade.operating },
+    `listening for HTTP at ${hostForUrl(http.host)}:${stack.http.port}, and for operators at ${facade.operating}`,
   )
-  const watch = new StatusWatch({ id, status: () => life.status(), log, onLeaderChange: () => metrics.leaderChanged() })
+  const watch = new StatusWatch({ id, status: () => facade.status(), log, onLeaderChange: () => metrics.leaderChanged() })
   const slow = new SlowCommits(log)
   const callbacks = {
     certificates,
@@ -155,7 +155,7 @@ async function open(
       state === 'up'
         ? log.event('peerConnected', { peer }, `connected to ${peer}`)
         : log.event('peerLost', { peer }, `lost the connection to ${peer}`),
-    onInstall: (progress: InstallProgress) => life.installing(progress),
+    onInstall: (progress: InstallProgress) => facade.installing(progress),
     onBatch: (batch: Parameters<NodeMetrics['batch']>[0]) => metrics.batch(batch),
     onCommit: (commit: Parameters<NodeMetrics['committed']>[0]) => {
       metrics.committed(commit)
@@ -164,7 +164,7 @@ async function open(
   }
   if (config.tracing !== undefined) {
     const { openTracing } = await import('./tracing/open-tracing.ts')
-    stack.tracing = openTracing(config.tracing.url, life, (message) => log.event('tracingWarning', {}, message))
+    stack.tracing = openTracing(config.tracing.url, facade, (message) => log.event('tracingWarning', {}, message))
   }
   stack.composition = new Composition({
     compose: (onFailure, signal) => {
@@ -175,15 +175,15 @@ async function open(
     },
     onOpened: (node) => {
       const events = node.events && measuredStore(node.events, metrics)
-      life.started(events === undefined ? node : { ...node, events: stack.tracing?.trace(events) ?? events })
-      const { state, appliedSlot, position } = life.status()
+      facade.started(events === undefined ? node : { ...node, events: stack.tracing?.trace(events) ?? events })
+      const { state, appliedSlot, position } = facade.status()
       warnOfEvenSize(node.log.configuration()?.voters.length, log)
       log.event('opened', { state, appliedSlot, position }, `opened the store at slot ${appliedSlot}`)
       node.onStatus(() => watch.check())
       watch.check()
     },
     onReopening: (why) => {
-      life.reopening()
+      facade.reopening()
       log.event('reopening', { why }, why)
       watch.check()
     },
@@ -193,8 +193,8 @@ async function open(
   tuneGarbageCollector()
   watch.start()
   if (config.backup !== undefined) {
-    const backups = new ScheduledBackups(config.backup, configFile, life, log)
-    life.backup = () => backups.status
+    const backups = new ScheduledBackups(config.backup, configFile, facade, log)
+    facade.backup = () => backups.status
     stack.backups = backups
   }
 }
@@ -284,7 +284,7 @@ function explain(error: Error, config: NodeConfig): Error {
 }
 
 async function stop(
-  life: NodeLife,
+  facade: NodeFacade,
   { access, http, operating, composition, backups, tracing }: Stack,
   log: NodeLog,
   why: string,
@@ -296,10 +296,10 @@ async function stop(
     log.event('stopCut', { milliseconds: elapsed() }, 'shutdown timed out, exiting now; everything acknowledged is durable')
     process.exit(exitCodes.ok)
   }, stopMillisecondsMax)
-  life.stopping()
+  facade.stopping()
   // Hand over leadership before closing. Requests in progress are still answered in the meantime.
-  if (composition !== undefined && life.status().role === 'leader' && life.members.length > 1)
-    await handOver(life, composition, log, elapsed)
+  if (composition !== undefined && facade.status().role === 'leader' && facade.members.length > 1)
+    await handOver(facade, composition, log, elapsed)
   await Promise.all([http?.close(), operating?.close(), backups?.stop()])
   access?.close()
   await Promise.all([composition?.close(), tracing?.close()])
@@ -307,13 +307,13 @@ async function stop(
   log.event('stopped', { milliseconds: elapsed() }, 'stopped')
 }
 
-async function handOver(life: NodeLife, composition: Composition, log: NodeLog, elapsed: () => number): Promise<void> {
+async function handOver(facade: NodeFacade, composition: Composition, log: NodeLog, elapsed: () => number): Promise<void> {
   log.event('steppingDown', {}, 'asking another node to lead')
   const stepped = composition.stepDown().catch((error: Error) => log.logger.warn({ err: error }, 'stepping down failed'))
   await atMost(stepDownMillisecondsMax, stepped)
-  const { leader } = life.status()
+  const { leader } = facade.status()
   const milliseconds = elapsed()
-  if (leader === null || leader === life.id)
+  if (leader === null || leader === facade.id)
     log.event('leadershipKept', { milliseconds }, 'no other node has taken over: the others will elect a leader')
   else log.event('steppedDown', { leader, milliseconds }, `${leader} is the new leader`)
 }

@@ -48,7 +48,7 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
   const ready = new Set<AwaitedNode>()
   const learningSince = new Map<AwaitedNode, number>()
   const reported = new Map<string, string>()
-  const tellOnce = (about: string, message: string): void => {
+  const reportOnce = (about: string, message: string): void => {
     if (reported.get(about) === message) return
     reported.set(about, message)
     report(message)
@@ -67,19 +67,19 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
       const { state, why = 'no reason given' } = parts[index] ?? { state: 'unreachable', why: 'it does not answer yet; see its node.log' }
       if (state === 'serving') {
         ready.add(node)
-        tellOnce(node.id, `${node.id} is ready`)
+        reportOnce(node.id, `${node.id} is ready`)
       } else if (stuckStates.has(state)) {
         out.push(node.id)
-        tellOnce(node.id, `${node.id} takes no part. It is ${state}: ${why}`)
+        reportOnce(node.id, `${node.id} takes no part. It is ${state}: ${why}`)
       } else if (node.over !== undefined) out.push(node.id)
       else if (state === 'learning' && isOver(learningSince, node)) {
         learners++
-        tellOnce(node.id, `${node.id} has no vote: ${why}`)
-      } else if (isSlow) tellOnce(node.id, `${node.id} is not ready. It is ${state}: ${why}`)
+        reportOnce(node.id, `${node.id} has no vote: ${why}`)
+      } else if (isSlow) reportOnce(node.id, `${node.id} is not ready. It is ${state}: ${why}`)
     }
     if (ready.size > 0 && ready.size + out.length + learners === nodes.length) return
     if (ready.size === 0 && nodes.length - out.length < quorum) {
-      tellOnce(
+      reportOnce(
         '',
         `no quorum is possible: ${quorum} of ${nodes.length} nodes are needed, and ${out.join(', ')} cannot take part. ` +
           `Nothing can be appended until these problems are solved. ` +

@@ -18,7 +18,7 @@ import { nodeConfigSchema } from '../config/node-config.ts'
 import { ConnectionServer } from '../node/connection/connection-server.ts'
 import { BytesInFlight } from '../node/http/bytes-in-flight.ts'
 import { OpenSubscriptions } from '../node/http/open-subscriptions.ts'
-import { NodeLife } from '../node/node-life.ts'
+import { NodeFacade } from '../node/node-facade.ts'
 import { openNode } from '../node/open-node.ts'
 
 export interface MemoryNode extends AsyncDisposable {
@@ -48,9 +48,9 @@ export async function startMemoryNode(): Promise<MemoryNode> {
     readSide: { package: '@synod/events/memory' },
   })
   const { cluster, consensus, limits } = config
-  const life = new NodeLife(config)
+  const facade = new NodeFacade(config)
   const connections = new ConnectionServer({
-    node: life,
+    node: facade,
     limits,
     bytes: new BytesInFlight(limits.bodyBytesInFlightMax),
     subscriptions: new OpenSubscriptions(limits.subscriptionsMax),
@@ -80,12 +80,12 @@ export async function startMemoryNode(): Promise<MemoryNode> {
     loadLoglet: async (_, options) => hostProtocol(protocol(JSON.parse(options))),
     onFailure: (error) => (failure = error),
   })
-  life.started(node)
+  facade.started(node)
   // Poll, because the log does not announce every change of its state.
-  while (life.status().state !== 'serving') await sleep(1)
+  while (facade.status().state !== 'serving') await sleep(1)
 
   const stop = async (): Promise<void> => {
-    life.stopping()
+    facade.stopping()
     await connections.close()
     await new Promise((resolve) => server.close(resolve))
     await node.close()

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import type { Credentials } from '@synod/transport'
 import { pino } from 'pino'
-import { composeNode, initStore, nodeConfigSchema, NodeLife, openHttpServer, type HttpLimits, type HttpServer } from 'synod'
+import { composeNode, initStore, nodeConfigSchema, NodeFacade, openHttpServer, type HttpLimits, type HttpServer } from 'synod'
 import { openAccess } from '../../src/node/access/access.ts'
 import { AccessFile } from '../../src/node/access/access-file.ts'
 import type { NodePasses } from '../../src/node/access/node-passes.ts'
@@ -15,7 +15,7 @@ let nodes = 0
 export interface SoloNode extends AsyncDisposable {
   readonly url: string
   readonly port: number
-  readonly life: NodeLife
+  readonly life: NodeFacade
   readonly http: HttpServer
   close(): Promise<void>
 }
@@ -59,7 +59,7 @@ export async function openSoloNode({
     limits,
   })
   await initStore(config, import.meta.filename)
-  const life = new NodeLife(config)
+  const life = new NodeFacade(config)
   const access =
     accessFile === undefined ? openAccess : new AccessFile({ path: accessFile, cluster: accessCluster, passes, warn: () => undefined })
   const http = await openHttpServer({

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { NodeLife } from 'synod'
+import type { NodeFacade } from 'synod'
 
 /** Polls, because a log does not announce every change of its state. */
-export async function waitUntilServing(life: NodeLife): Promise<void> {
+export async function waitUntilServing(life: NodeFacade): Promise<void> {
   while (life.status().state !== 'serving') await sleep(5)
 }

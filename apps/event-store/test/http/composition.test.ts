@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { pino } from 'pino'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { composeNode, initStore, nodeConfigSchema, NodeLife, openHttpServer, type OpenNode, type HttpServer } from 'synod'
+import { composeNode, initStore, nodeConfigSchema, NodeFacade, openHttpServer, type OpenNode, type HttpServer } from 'synod'
 import { ask, post } from './served.ts'
 
 const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
@@ -33,7 +33,7 @@ async function open(
 ): Promise<{ url: string; close(): Promise<void> }> {
   const config = configOf(disk, consensus)
   if (isFounded) await initStore(config, import.meta.filename)
-  const life = new NodeLife(config)
+  const life = new NodeFacade(config)
   const failed: Error[] = []
   const node: OpenNode = await composeNode(config, import.meta.filename, {
     onFailure: (error) => failed.push(error),

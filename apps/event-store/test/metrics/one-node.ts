@@ -9,7 +9,7 @@ import {
   initStore,
   measuredStore,
   nodeConfigSchema,
-  NodeLife,
+  NodeFacade,
   NodeMetrics,
   openHttpServer,
   openOperatingServer,
@@ -46,7 +46,7 @@ export async function openNode(packages: Packages): Promise<OneNode> {
     ...packages,
   })
   await initStore(config, import.meta.filename)
-  const life = new NodeLife(config)
+  const life = new NodeFacade(config)
   const metrics = new NodeMetrics(life, { process: true })
   const logger = pino({ level: 'silent' })
   const listener = { host: '127.0.0.1', port: 0, node: life, limits: config.limits, logger, metrics }

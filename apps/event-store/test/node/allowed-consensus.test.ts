@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { composeNode, initStore, nodeConfigSchema, NodeLife, type OpenNode, type NodeConfig } from 'synod'
+import { composeNode, initStore, nodeConfigSchema, NodeFacade, type OpenNode, type NodeConfig } from 'synod'
 import { ByteReader, ByteWriter, hexToBytes } from '@synod/codec'
 import { clusterIdentity, PeerNetwork } from '@synod/log'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -52,9 +52,9 @@ function configure(consensus: object): NodeConfig {
   })
 }
 
-async function open(config: NodeConfig): Promise<NodeLife> {
+async function open(config: NodeConfig): Promise<NodeFacade> {
   node = await composeNode(config, file, { onFailure: () => {}, warn: () => {} })
-  const life = new NodeLife(config)
+  const life = new NodeFacade(config)
   life.started(node)
   return life
 }

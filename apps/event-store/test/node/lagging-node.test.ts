@@ -3,12 +3,12 @@ import { LogError, type Change } from '@synod/log'
 import { expect, test } from 'vitest'
 import { nodeConfigSchema } from '../../src/config/node-config.ts'
 import type { ComposedNode } from '../../src/node/compose-node.ts'
-import { NodeLife } from '../../src/node/node-life.ts'
+import { NodeFacade } from '../../src/node/node-facade.ts'
 
-function lifeWith(log: object): NodeLife {
+function lifeWith(log: object): NodeFacade {
   const peers = { n1: { address: '127.0.0.1:1', url: 'http://127.0.0.1:2' } }
   const unused = { package: 'unused' }
-  const life = new NodeLife(
+  const life = new NodeFacade(
     nodeConfigSchema.parse({
       id: 'n1',
       cluster: '0'.repeat(32),

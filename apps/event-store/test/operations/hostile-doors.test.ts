@@ -13,7 +13,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ByteWriter, hexToBytes } from '@synod/codec'
 import { hostileBytes } from '@synod/codec/fuzz'
-import { composeNode, initStore, nodeConfigSchema, NodeLife, NodeMetrics, openHttpServer, openOperatingServer, type OpenNode } from 'synod'
+import {
+  composeNode,
+  initStore,
+  nodeConfigSchema,
+  NodeFacade,
+  NodeMetrics,
+  openHttpServer,
+  openOperatingServer,
+  type OpenNode,
+} from 'synod'
 import { clusterIdentity } from '@synod/log'
 import { freePort } from '@synod/local-servers'
 import type { Transport } from '@synod/transport'
@@ -49,7 +58,7 @@ const trap = join(folder, 'trap.mjs')
 const marker = join(folder, 'ran')
 const failures: Error[] = []
 let node: OpenNode
-let life: NodeLife
+let life: NodeFacade
 /** A stranger that uses the address of a member that is down. */
 let member: Transport
 /** Counts the inputs that got past the first checks. If there were none, the test would prove nothing. */
@@ -75,7 +84,7 @@ beforeAll(async () => {
   const n2 = { address: `127.0.0.1:${await freePort()}`, url: 'http://127.0.0.1:1' }
   const config = { ...founder, peers: { n1, n2 } }
   node = await composeNode(config, file, { onFailure: (error) => failures.push(error), warn: () => {} })
-  life = new NodeLife(config)
+  life = new NodeFacade(config)
   life.started(node)
   const listener = { host: '127.0.0.1', port: 0, node: life, limits: config.limits, logger: pino({ level: 'silent' }) }
   const metrics = new NodeMetrics(life)

@@ -23,7 +23,7 @@ interface CatchUpOptions {
   readonly peers: () => readonly NodeId[]
   readonly scheduler: Scheduler
   /** Sends one request, as `LogExchange.ask` does, and decodes the answer. */
-  readonly ask: (peer: NodeId, range: IndexRange, patience: AnswerTimeout) => Promise<EntriesAnswer>
+  readonly ask: (peer: NodeId, range: IndexRange, timeout: AnswerTimeout) => Promise<EntriesAnswer>
   /** How long to pause after all peers have been asked in vain. If absent, they are asked again at the next `want`. */
   readonly retryMs?: number
   /** Called if a peer says why it cannot send the entry at `from`. */

@@ -52,7 +52,7 @@ interface EpochsOptions {
   readonly peers: () => readonly NodeId[]
   readonly scheduler: Scheduler
   /** See `PeerNetworkOptions`. */
-  readonly accepts: (from: NodeId, opening?: NodeStart) => boolean
+  readonly accepts: (from: NodeId, nodeStart?: NodeStart) => boolean
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /** Called before anything is sent to the voters of an epoch. */
   readonly onOpening: (configuration: Configuration) => void

@@ -45,8 +45,8 @@ export class FollowedLoglet implements Loglet {
       peers,
       scheduler,
       retryMs,
-      ask: async (peer, { from, to }, patience) =>
-        entriesAnswerCodec.decode(await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), patience)),
+      ask: async (peer, { from, to }, timeout) =>
+        entriesAnswerCodec.decode(await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), timeout)),
       onRefusal: (why, from) => {
         if (why === 'ended') onDiscarded()
         // A reclaimed entry is decided. missing-slots.ts finds out whether all peers have reclaimed it.

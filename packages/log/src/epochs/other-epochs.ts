@@ -64,7 +64,7 @@ export interface SealProof {
 /** A member's answer to the question of whether the asking node's current epoch has ended. */
 interface Answer {
   /** True if the member is in a different branch than the asker. */
-  readonly isApart: boolean
+  readonly isOnOtherBranch: boolean
   readonly isAvailable: boolean
   /** The member's most recent epoch that began after a forced end, or 0 if there is none. */
   readonly forced: Epoch
@@ -88,7 +88,7 @@ const splitSilentMs = 5000
 
 const questionShape = record<{ readonly epoch: Epoch; readonly branch: Bytes }>({ epoch: u53, branch: fixed(branchBytes) })
 const answerShape = record<Answer>({
-  isApart: bool,
+  isOnOtherBranch: bool,
   isAvailable: bool,
   forced: u53,
   seal: optional(record<SealProof>({ current: u53, next: epochRecordShape })),
@@ -180,7 +180,7 @@ export class OtherEpochs {
     if (isOver) this.#over = current
     // @fault epoch-left-on-hearsay
     if (isOver) onOver(peer, answer.seal!)
-    else if (answer.isApart || next?.taken !== undefined) this.#recordOtherBranch(peer, answer)
+    else if (answer.isOnOtherBranch || next?.taken !== undefined) this.#recordOtherBranch(peer, answer)
   }
 
   /**
@@ -199,7 +199,7 @@ export class OtherEpochs {
     if (epoch === current && !isOther && this.#onOtherBranch.delete(from)) this.#options.onSplit()
     // Ask the sender for the seal in return, but first give it time to process this answer.
     if (isOther || next?.taken !== undefined) scheduler.at(scheduler.now() + sealMs, () => this.#ask(from))
-    const place = { isApart: isOther || this.#onOtherBranch.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
+    const place = { isOnOtherBranch: isOther || this.#onOtherBranch.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
     return isOther || next === undefined ? place : { ...place, seal: { current, next } }
   }
 

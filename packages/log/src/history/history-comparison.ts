@@ -9,7 +9,7 @@
  * no longer has a hash for the slot, it compares the last few entries up to the slot instead. If neither member can
  * compare yet, they try again later. The right history is the one that a majority of the voters shares.
  *
- * The same exchange detects a disk that was set back. Each start of a node is identified by an `NodeStart`. In its
+ * The same exchange detects a disk that was set back. Each start of a node is identified by a `NodeStart`. In its
  * answer, a member also reports the latest start of this node that it has seen. Suppose the member has seen boot 9, but
  * this node is in boot 7. Then this node's whole disk, including the journal, is an older copy, and the node begins a
  * new incarnation (incarnation.ts).
@@ -34,7 +34,7 @@ import { beginIncarnation, nextIncarnation } from '../members/incarnation.ts'
 interface HistoryComparisonOptions {
   readonly self: NodeId
   /** Identifies the current run of this node by its incarnation, boot and nonce. */
-  readonly opening: NodeStart
+  readonly nodeStart: NodeStart
   readonly peers: LogPeers
   readonly store: LogStore
   readonly scheduler: Scheduler
@@ -72,7 +72,7 @@ interface Question extends Claim {
 
 /** This node's knowledge of a member, gathered since that member last opened its storage. */
 interface Member {
-  readonly opening: NodeStart | undefined
+  readonly nodeStart: NodeStart | undefined
   /** True if the member has answered, and no difference between its history and this node's has been found. */
   hasAnswered: boolean
   /** Whether the operator has been told that the member's history differs. */
@@ -152,12 +152,12 @@ export class HistoryComparison {
   }
 
   /**
-   * Whether to accept protocol messages from a member. `opening` identifies the member's process, by default its latest
-   * one. If the result is false, this node also asks the member about its history, unless it has just done so.
+   * Whether to accept protocol messages from a member. `nodeStart` identifies the member's process, by default its
+   * latest one. If the result is false, this node also asks the member about its history, unless it has just done so.
    */
-  accepts(peer: NodeId, opening?: NodeStart): boolean {
+  accepts(peer: NodeId, nodeStart?: NodeStart): boolean {
     const member = this.#member(peer)
-    if (member.hasAnswered && (opening === undefined || isSameStart(member.opening, opening))) return true
+    if (member.hasAnswered && (nodeStart === undefined || isSameStart(member.nodeStart, nodeStart))) return true
     this.#askSoon(peer)
     return false
   }
@@ -170,9 +170,9 @@ export class HistoryComparison {
   /** Begins a new incarnation, and requests a restart. `evidence` says what shows that the disk is an older copy. */
   async onSetBack(evidence: string): Promise<void> {
     if (this.#closed) return
-    const { self, store, opening, onFailure } = this.#options
+    const { self, store, nodeStart, onFailure } = this.#options
     const why = `${evidence}, so the disk of ${self} is an older copy`
-    const { incarnation, boot, nonce } = opening
+    const { incarnation, boot, nonce } = nodeStart
     await this.#restart(() => beginIncarnation(store, nextIncarnation(self, bytesToHex(incarnation), boot, nonce), why), why, onFailure)
   }
 
@@ -229,11 +229,11 @@ export class HistoryComparison {
    * discarded.
    */
   #member(peer: NodeId): Member {
-    const opening = this.#options.peers.network.latestStart(peer)
+    const nodeStart = this.#options.peers.network.latestStart(peer)
     const known = this.#members.get(peer)
-    if (known !== undefined && (opening === undefined || isSameStart(known.opening, opening))) return known
+    if (known !== undefined && (nodeStart === undefined || isSameStart(known.nodeStart, nodeStart))) return known
     const member: Member = {
-      opening,
+      nodeStart,
       hasAnswered: false,
       isReported: false,
       askedAt: -Infinity,
@@ -338,10 +338,10 @@ export class HistoryComparison {
    * number. If so, this node's disk is an older copy.
    */
   #isLaterThanOwn({ incarnation, boot, nonce }: NodeStart): boolean {
-    const { opening } = this.#options
-    if (!bytesEqual(incarnation, opening.incarnation)) return false
+    const { nodeStart } = this.#options
+    if (!bytesEqual(incarnation, nodeStart.incarnation)) return false
     // @fault later-start-not-noticed
-    return boot > opening.boot || (boot === opening.boot && nonce !== opening.nonce)
+    return boot > nodeStart.boot || (boot === nodeStart.boot && nonce !== nodeStart.nonce)
   }
 
   async #onDifference(peer: NodeId, members: readonly Member[]): Promise<void> {

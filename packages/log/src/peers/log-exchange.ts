@@ -145,16 +145,16 @@ export class LogExchange {
 
   /**
    * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if the peer is
-   * silent for `patience` milliseconds or works for too long (SlowPeerError), `refused` with the reason that the peer gives, or
-   * `closed`.
+   * silent for `timeout` milliseconds or works for too long (SlowPeerError), `refused` with the reason that the peer
+   * gives, or `closed`.
    */
-  ask(peer: NodeId, topic: Topic, body: Bytes, patience: number | AnswerTimeout): Promise<Bytes> {
+  ask(peer: NodeId, topic: Topic, body: Bytes, timeout: number | AnswerTimeout): Promise<Bytes> {
     if (this.#closed) return Promise.reject(LogError.closed())
     const id = ++this.#asked
     const askedAt = this.#scheduler.now()
     const work = `${peer} ${topic}`
     const workMs = this.#slowWork.get(work)?.workMs ?? firstWorkMs
-    const waiting = typeof patience === 'number' ? { forMs: patience } : patience
+    const waiting = typeof timeout === 'number' ? { forMs: timeout } : timeout
     const question: Question = { id, peer, work, askedAt, ...waiting, workMs, answer: Promise.withResolvers(), noticeAt: askedAt }
     this.#questions.set(id, question)
     this.#startTimeout(question, askedAt)

@@ -42,10 +42,10 @@ export interface PeerNetworkOptions {
   /** Larger messages are split into parts of this size, even if they fit into a frame of the transport. */
   readonly partBytesMax?: number
   /**
-   * Whether to accept frames from a peer. `opening` identifies which start of the peer sent them. By default, all
+   * Whether to accept frames from a peer. `nodeStart` identifies which start of the peer sent them. By default, all
    * frames are accepted. Rejected frames are dropped, as if the network had lost them.
    */
-  readonly accepts?: (from: NodeId, opening: NodeStart) => boolean
+  readonly accepts?: (from: NodeId, nodeStart: NodeStart) => boolean
   /** Called once per peer if two processes both claim to be that peer. */
   readonly warn?: ((message: string) => void) | undefined
 }

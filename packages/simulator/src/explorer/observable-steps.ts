@@ -2,7 +2,7 @@
  * Finds the steps that other nodes can observe, meaning those that send or decide something new. All other steps are
  * "silent", for example receiving the first of several promises. A silent step can just as well be taken later,
  * because messages can be delivered at any time. So the search postpones a silent step until the same node needs
- * it for a step that others notice. The search still reaches every possible message and decision.
+ * it for an observable step. The search still reaches every possible message and decision.
  */
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { NodeTable } from './node-table.ts'

@@ -11,7 +11,7 @@ export interface MetricsSource {
   status(): NodeStatus
   /** Undefined until the node's packages are open. */
   counters?(): NodeCounters | undefined
-  /** See `NodeLife`. */
+  /** See `NodeFacade`. */
   certificateExpiresAt?(): Date | undefined
   backup?(): Checkup['backup'] | undefined
 }

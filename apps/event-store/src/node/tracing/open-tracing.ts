@@ -5,7 +5,7 @@ import { defaultResource, resourceFromAttributes } from '@opentelemetry/resource
 import { BatchSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
 import type { EventStore } from '@synod/events'
 import { version } from '../../version.ts'
-import type { NodeLife } from '../node-life.ts'
+import type { NodeFacade } from '../node-facade.ts'
 import { tracedStore } from './traced-store.ts'
 import { atMost } from '../at-most.ts'
 
@@ -18,7 +18,7 @@ export interface Tracing {
 const closeMillisecondsMax = 1_000
 
 /** Sets up tracing for a node. `url` is the address of a collector that accepts OTLP over HTTP. */
-export function openTracing(url: string, node: Pick<NodeLife, 'id' | 'status'>, warn: (message: string) => void): Tracing {
+export function openTracing(url: string, node: Pick<NodeFacade, 'id' | 'status'>, warn: (message: string) => void): Tracing {
   const ignore = (): void => {}
   diag.setLogger({ error: warn, warn, info: ignore, debug: ignore, verbose: ignore }, DiagLogLevel.WARN)
   const resource = defaultResource().merge(

@@ -1,7 +1,7 @@
 import { ROOT_CONTEXT, SpanKind, SpanStatusCode, trace, TraceFlags, type Tracer } from '@opentelemetry/api'
 import { decodeRecord, readTraceparent, type TraceContext } from '@synod/event-record'
 import { EventStoreError, type AppendRequest, type EventStore } from '@synod/events'
-import type { NodeLife } from '../node-life.ts'
+import type { NodeFacade } from '../node-facade.ts'
 
 /** Larger metadata is not searched for a trace context, because parsing it could block the node. */
 const tracedMetadataBytesMax = 262_144
@@ -11,7 +11,7 @@ const tracedMetadataBytesMax = 262_144
  * the append on disk and this node has applied it. An append without a sampled trace gets no span, so a node never
  * starts a trace of its own.
  */
-export function tracedStore(store: EventStore, tracer: Tracer, node: Pick<NodeLife, 'id' | 'status'>): EventStore {
+export function tracedStore(store: EventStore, tracer: Tracer, node: Pick<NodeFacade, 'id' | 'status'>): EventStore {
   return {
     ...store,
     append(request, options) {

@@ -38,7 +38,7 @@ const stuckStates: ReadonlySet<NodeStatus['state']> = new Set([
 ])
 
 /** The HTTP layer's view of a node. It exists for the whole lifetime of the node's process. */
-export class NodeLife implements NodeView {
+export class NodeFacade implements NodeView {
   readonly id: string
   readonly cluster: string
   readonly transport: string

@@ -56,7 +56,7 @@ describe('the doors that others can open', () => {
   })
 })
 
-test('a node with an open door refuses to start', async () => {
+test('a node with an unprotected listener refuses to start', async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-doors-'))
   const file = join(folder.path, 'n1.json')
   writeFileSync(file, JSON.stringify(configWith({}, '10.0.0.1:7001')))
