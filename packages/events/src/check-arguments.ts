@@ -2,10 +2,9 @@
  * Argument checks that are shared by many requests. They do not trust the declared TypeScript types, because values
  * from HTTP requests may not match them. A failed check throws an EventStoreError `invalid_argument` or `too_large`.
  */
-import type { AllLists } from '@synod/event-record'
+import type { AllLists, Consistency, Expected, QueryItem } from '@synod/event-record'
 import { principalBytesMax } from '@synod/log'
 import { tooLarge, type EventLimits } from './limits/event-limits.ts'
-import type { Consistency, Expected, QueryItem } from './event-store.ts'
 import { EventStoreError } from './event-store-error.ts'
 
 /** Validates a stream name. Accepts names that begin with `$`, because callers may read such system streams. */

@@ -17,24 +17,13 @@ import type {
   StreamPage as StreamPageOf,
   StreamWrite,
   SubscriptionNotice,
+  StreamMetadata,
+  StreamMetadataState,
+  Expected,
 } from '@synod/event-record'
 import type { ConsumerGroups } from './groups/consumer-groups.ts'
 import type { ClusterLimitsControl } from './limits/cluster-limits.ts'
-import type { StreamRetention } from './retention/stream-retention.ts'
 import type { Subjects } from './subjects/store-subjects.ts'
-
-export type {
-  AppendCondition,
-  Appended,
-  AppendViolation,
-  Consistency,
-  EventFilter,
-  EventPlace,
-  Expected,
-  QueryItem,
-  StreamCheck,
-  StreamWrite,
-} from '@synod/event-record'
 
 /**
  * An event and its place in the log. The event's content is in `record`, which the store passes on as bytes. To read
@@ -163,6 +152,27 @@ export interface SubscribeOptions {
    */
   readonly releaseRoom?: () => void
   readonly signal?: AbortSignal
+}
+
+export interface ChangeOptions {
+  readonly signal?: AbortSignal
+  readonly principal?: string
+}
+
+/** All methods report failure by rejecting with an EventStoreError. */
+export interface StreamRetention {
+  /**
+   * Replaces all of the metadata. The stream need not exist yet. Hidden events stay hidden. Rejects with
+   * `stream_tombstoned` if the stream is tombstoned.
+   */
+  setMetadata(stream: string, metadata: StreamMetadata, options?: ChangeOptions): Promise<StreamMetadataState>
+  metadata(stream: string, options: { readonly consistency: Consistency; readonly signal?: AbortSignal }): Promise<StreamMetadataState>
+  /**
+   * Hides all events of the stream and, with `isHard`, leaves a tombstone. Repeating the call gives the same result.
+   * Rejects with `stream_not_found` if there is no such stream, and with `wrong_expected_revision` if the stream does
+   * not match `expected`, which is checked in the same way as for an append.
+   */
+  delete(stream: string, options: ChangeOptions & { readonly isHard?: boolean; readonly expected?: Expected }): Promise<StreamMetadataState>
 }
 
 /** The interface of the event store. When a method fails, it rejects with an EventStoreError. */

@@ -1,14 +1,39 @@
-export { readAppendCommand, type AppendCommand } from './append/append-command.ts'
-export { requestedActions, requestedChanges, type RequestedChange } from './audit/requested-changes.ts'
-export { commandKind, kindReader } from './machine/command-kinds.ts'
-export type * from './event-store.ts'
+// The event store's API. The types that it shares with the client, such as filters, are in @synod/event-record.
+export type {
+  AppendRequest,
+  EventStore,
+  ListStreamsOptions,
+  QueryOptions,
+  QueryPage,
+  ReadOptions,
+  RecordedEvent,
+  StreamInfo,
+  StreamInfoOptions,
+  StreamPage,
+  StreamRetention,
+  SubscribeOptions,
+  SubscriptionMessage,
+} from './event-store.ts'
 export { ConditionFailedError, EventStoreError, UnfinishedReadError, WrongExpectedRevisionError } from './event-store-error.ts'
+export type { ConsumeOptions, ConsumerGroups, GroupConsumer, GroupMessage, ParkedEvent } from './groups/consumer-groups.ts'
+export type { ClusterLimits } from './limits/cluster-limits.ts'
+export { clusterLimitsMax, eventLimits, type EventLimits } from './limits/event-limits.ts'
+export type { ForgottenData } from './subjects/store-subjects.ts'
+
+// What a node is built from.
 export { createEventMachine, type EventMachine } from './machine/event-machine.ts'
 export type { EventMachineLimits } from './machine/event-machine-limits.ts'
-export { openEventStore, type OpenedEventStore } from './open-event-store.ts'
-export { clusterLimitsMax, eventLimits, type EventLimits } from './limits/event-limits.ts'
-export type { ClusterLimits } from './limits/cluster-limits.ts'
 export type { Verdict } from './machine/verdict.ts'
+export { openEventStore, type OpenedEventStore } from './open-event-store.ts'
+export { startReclaiming, type Reclaiming } from './reclaim/start-reclaiming.ts'
+export { startTicking, type Ticking } from './retention/start-ticking.ts'
+export { keyFolder, memoryKeyStore, type KeyStore } from './subjects/key-store.ts'
+
+// Tools that read a log or a backup.
+export { requestedActions, requestedChanges, type RequestedChange } from './audit/requested-changes.ts'
+export { findRestorePoint, RestorePointError, type RestoreUntil } from './restore/find-restore-point.ts'
+
+// The port for read sides.
 export {
   ReadSideError,
   rebuildHint,
@@ -23,20 +48,16 @@ export {
   type ReadSideFactory,
   type ReadSideMark,
   type SlotRow,
-  type SlotToFlush,
   type StreamName,
   type StreamRow,
 } from './read-side/read-side.ts'
 export { checkSnapshotHeader, incomplete, readSnapshotHeader, snapshotHeader } from './read-side/snapshot-header.ts'
 export { termOf, type Term } from './read-side/terms.ts'
-export type * from './groups/consumer-groups.ts'
-export { keyFolder, memoryKeyStore, type KeyStore } from './subjects/key-store.ts'
-export { KeyTree, leafOf } from './subjects/key-tree.ts'
-export { readSubjectCommand, type SubjectCommand } from './subjects/subjects-part.ts'
-export type { ForgottenData } from './subjects/store-subjects.ts'
-export type * from './retention/stream-retention.ts'
+
+// The formats of commands and keys, which the simulator's checkers read.
+export { readAppendCommand, type AppendCommand } from './append/append-command.ts'
+export { commandKind, kindReader } from './machine/command-kinds.ts'
 export { readRetentionCommand, type RetentionCommand } from './retention/retention-command.ts'
 export { readTick, type Tick } from './retention/tick-command.ts'
-export { findRestorePoint, RestorePointError, type RestoreUntil } from './restore/find-restore-point.ts'
-export { startReclaiming, type Reclaiming } from './reclaim/start-reclaiming.ts'
-export { startTicking, type Ticking } from './retention/start-ticking.ts'
+export { KeyTree, leafOf } from './subjects/key-tree.ts'
+export { readSubjectCommand, type SubjectCommand } from './subjects/subjects-part.ts'

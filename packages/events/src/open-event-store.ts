@@ -19,7 +19,7 @@ import { StoreSubscriptions } from './subscribe/store-subscriptions.ts'
 import type { StoreParts } from './store-parts.ts'
 import type { Verdict } from './machine/verdict.ts'
 
-export interface OpenEventStoreOptions {
+interface OpenEventStoreOptions {
   readonly log: OrderedLog<Verdict>
   /** The machine that the log applies commands to. */
   readonly machine: EventMachine

@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
-import type { AppendCondition, EventStore, EventStoreError } from '@synod/events'
+import type { AppendCondition } from '@synod/event-record'
+import type { EventStore, EventStoreError } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
 import { appendEvents, event, openNode, type TestRequest, type TestWrite, toRequest, uuid } from './node.ts'
 

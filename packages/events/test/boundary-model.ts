@@ -2,7 +2,7 @@
  * The simplest possible model of appends. It searches whole lists, and has no index, no flushes and no cache. It
  * returns verdicts as text.
  */
-import type { Expected } from '@synod/events'
+import type { Expected } from '@synod/event-record'
 
 export interface ModelWrite {
   readonly stream: string

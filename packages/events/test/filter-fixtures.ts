@@ -1,6 +1,7 @@
 /** Random events and filters, a simple model of filters, and a read side whose answers are delayed. */
 import fc from 'fast-check'
-import type { EventFilter, ReadSide } from '@synod/events'
+import type { EventFilter } from '@synod/event-record'
+import type { ReadSide } from '@synod/events'
 
 export interface DrawnEvent {
   readonly stream: string

@@ -4,7 +4,8 @@
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { EventFilter, QueryPage, RecordedEvent } from '@synod/events'
+import type { EventFilter } from '@synod/event-record'
+import type { QueryPage, RecordedEvent } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import { drawnEvent, drawnFilter, oddReadSide, passes, streams, type DrawnEvent, type KnownEvent } from './filter-fixtures.ts'
 import { Hiding } from './hiding.ts'

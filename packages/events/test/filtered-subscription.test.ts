@@ -6,7 +6,8 @@
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { EventFilter, QueryItem, SubscribeOptions, SubscriptionMessage } from '@synod/events'
+import type { EventFilter, QueryItem } from '@synod/event-record'
+import type { SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { drawnEvent, drawnFilter, oddReadSide, passes, streams, type DrawnEvent, type KnownEvent } from './filter-fixtures.ts'

@@ -3,19 +3,19 @@
  * events one at a time in virtual time, while further events wait in the consumer's process.
  */
 import { expect, test } from 'vitest'
+import type { GroupDefinition } from '@synod/event-record'
 import {
   createEventMachine,
   openEventStore,
   type ConsumerGroups,
   type GroupConsumer,
-  type GroupDefinition,
-  type GroupEvent,
   type OpenedEventStore,
   type Verdict,
 } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import { LogError, type OrderedLog } from '@synod/log'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
+import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { appendEvents, event } from './node.ts'
 import { SequentialLog } from './sequential-log.ts'
 

@@ -1,20 +1,19 @@
 import { expect, test } from 'vitest'
 import { seededRandom } from '@synod/codec'
+import type { GroupDefinition, GroupStatus } from '@synod/event-record'
 import {
   createEventMachine,
   openEventStore,
   type EventMachine,
   type EventStoreError,
   type GroupConsumer,
-  type GroupDefinition,
-  type GroupEvent,
-  type GroupStatus,
   type OpenedEventStore,
   type Verdict,
 } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import type { OrderedLog } from '@synod/log'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
+import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { appendEvents, event } from './node.ts'
 import { SequentialLog } from './sequential-log.ts'
 

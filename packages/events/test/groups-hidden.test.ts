@@ -1,6 +1,7 @@
 /** Hidden events are settled, whatever stage they are in. */
 import { expect, test } from 'vitest'
-import type { EventStore, GroupConsumer, GroupEvent } from '@synod/events'
+import type { EventStore, GroupConsumer } from '@synod/events'
+import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
 import type { PartitionView } from '../src/groups/partition-state.ts'
 import { appendEvents, event, openNode } from './node.ts'

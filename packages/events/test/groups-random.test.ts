@@ -5,11 +5,12 @@
  */
 import { expect, onTestFinished, test } from 'vitest'
 import { seededRandom } from '@synod/codec'
-import { createEventMachine, openEventStore, type EventStore, type GroupConsumer, type GroupEvent, type Verdict } from '@synod/events'
+import { createEventMachine, openEventStore, type EventStore, type GroupConsumer, type Verdict } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
+import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
 import type { GroupView } from '../src/groups/group-state.ts'
 import { appendEvents, event } from './node.ts'

@@ -1,7 +1,8 @@
 // Tests a late acknowledgement: it belongs to an earlier delivery, and the event has since been redelivered in a new
 // generation.
-import type { GroupEvent, GroupMessage } from '@synod/events'
+import type { GroupMessage } from '@synod/events'
 import { expect, test } from 'vitest'
+import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { appendEvents, event, openNode } from './node.ts'
 
 test('an acknowledgement of an earlier delivery says nothing of the present one', async () => {

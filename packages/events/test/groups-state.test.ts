@@ -15,7 +15,8 @@ import type { Failure, GroupCommand, PartitionReport } from '../src/groups/group
 import type { GroupVerdict } from '../src/groups/group-command.ts'
 import type { GroupView } from '../src/groups/group-state.ts'
 import { PartitionFeed } from '../src/groups/partition-feed.ts'
-import type { EventPlace, RecordedEvent } from '../src/event-store.ts'
+import type { EventPlace } from '@synod/event-record'
+import type { RecordedEvent } from '../src/event-store.ts'
 import { PartitionState, type PartitionView } from '../src/groups/partition-state.ts'
 
 const partitions = 5

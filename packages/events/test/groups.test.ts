@@ -2,18 +2,13 @@
 import { describe, expect, test, vi } from 'vitest'
 import { ByteReader } from '@synod/codec'
 import { StoreError, type Envelope } from '@synod/log'
-import {
-  EventStoreError,
-  type EventStore,
-  type GroupConsumer,
-  type GroupDefinition,
-  type GroupEvent,
-  type GroupMessage,
-} from '@synod/events'
+import type { GroupDefinition } from '@synod/event-record'
+import { EventStoreError, type EventStore, type GroupConsumer, type GroupMessage } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
+import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { encodeGroupCommand, readGroupCommand } from '../src/groups/group-command.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
-import { appendEvents, event, type NodeOptions, openNode, type TestNode } from './node.ts'
+import { appendEvents, event, openNode, type NodeOptions, type TestNode } from './node.ts'
 import { turns } from './subscribing.ts'
 
 async function open(definition: GroupDefinition = {}, options: NodeOptions = {}): Promise<TestNode> {

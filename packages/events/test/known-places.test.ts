@@ -3,7 +3,8 @@
  * exist in this log. If it exists but this node has not reached it yet, the operation waits.
  */
 import { describe, expect, test } from 'vitest'
-import type { AppendCondition, EventStore, SubscribeOptions } from '@synod/events'
+import type { AppendCondition } from '@synod/event-record'
+import type { EventStore, SubscribeOptions } from '@synod/events'
 import { appendEvents, event, openNode, take, type TestNode, toRequest } from './node.ts'
 import { turns } from './subscribing.ts'
 

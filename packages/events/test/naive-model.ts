@@ -1,4 +1,4 @@
-import type { Expected } from '@synod/events'
+import type { Expected } from '@synod/event-record'
 
 export interface ModelEvent {
   readonly id: number

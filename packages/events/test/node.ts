@@ -5,19 +5,17 @@ import {
   type EventLimits,
   type EventMachine,
   type EventMachineLimits,
-  type Appended,
   type AppendRequest,
   type EventStore,
   type KeyStore,
   type ReadSide,
   type RecordedEvent,
-  type StreamWrite,
   type SubscriptionMessage,
   type Verdict,
 } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'
 import type { Bytes } from '@synod/codec'
-import { encodeRecord, parseUuid, type EventToRecord } from '@synod/event-record'
+import { encodeRecord, parseUuid, type EventToRecord, type Appended, type StreamWrite } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
 import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { SequentialLog } from './sequential-log.ts'

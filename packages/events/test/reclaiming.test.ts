@@ -4,7 +4,8 @@
  */
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
-import type { RecordedEvent, StreamMetadata } from '@synod/events'
+import type { StreamMetadata } from '@synod/event-record'
+import type { RecordedEvent } from '@synod/events'
 import { StoreError } from '@synod/log'
 import { visibleParts } from '../src/reclaim/visible-parts.ts'
 import { appendEvents, event, openNode, take } from './node.ts'

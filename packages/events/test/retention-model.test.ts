@@ -5,7 +5,8 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { EventStoreError, type EventMachine, type EventStore, type Expected, type StreamMetadata } from '@synod/events'
+import type { Expected, StreamMetadata } from '@synod/event-record'
+import { EventStoreError, type EventMachine, type EventStore } from '@synod/events'
 import { memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
 import { RetentionModel } from './retention-model.ts'

@@ -1,4 +1,5 @@
-import type { Expected, StreamMetadata, Tick } from '@synod/events'
+import type { Expected, StreamMetadata } from '@synod/event-record'
+import type { Tick } from '@synod/events'
 
 export interface ModelStream {
   revision: number

@@ -2,7 +2,7 @@
  * An append can require certain events to be visible. It is refused if one of them has been hidden since it was read.
  */
 import { describe, expect, test } from 'vitest'
-import type { EventPlace } from '@synod/events'
+import type { EventPlace } from '@synod/event-record'
 import { appendEvents, event, openNode, type TestNode, type TestRequest, toRequest } from './node.ts'
 import { TickProposer } from './tick-proposer.ts'
 

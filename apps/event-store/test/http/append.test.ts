@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { decodeRecord } from '@synod/event-record'
-import { EventStoreError, WrongExpectedRevisionError, type Appended } from '@synod/events'
+import { decodeRecord, type Appended } from '@synod/event-record'
+import { EventStoreError, WrongExpectedRevisionError } from '@synod/events'
 import { appendedAt, ask, post, ScriptedStore, serve, type Served } from './served.ts'
 
 let served: Served

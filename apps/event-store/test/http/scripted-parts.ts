@@ -2,19 +2,8 @@
  * The retention and group methods of a scripted store. They record each call, and return the answers that the test has
  * set.
  */
-import type {
-  ConsumeOptions,
-  ConsumerGroups,
-  GroupConsumer,
-  GroupDefinition,
-  GroupMessage,
-  GroupStatus,
-  ParkedEvent,
-  Rejection,
-  StreamMetadata,
-  StreamMetadataState,
-  StreamRetention,
-} from '@synod/events'
+import type { GroupDefinition, GroupStatus, Rejection, StreamMetadata, StreamMetadataState } from '@synod/event-record'
+import type { ConsumeOptions, ConsumerGroups, GroupConsumer, GroupMessage, ParkedEvent, StreamRetention } from '@synod/events'
 
 export class ScriptedRetention implements StreamRetention {
   /** The method and the arguments of each call, without the signal. */

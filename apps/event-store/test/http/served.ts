@@ -3,11 +3,10 @@
  * healthy cluster does not show on demand.
  */
 import { pino } from 'pino'
-import { encodeRecord, parseUuid, type EventPayload } from '@synod/event-record'
+import { encodeRecord, parseUuid, type EventPayload, type Appended } from '@synod/event-record'
 import { firstFormats, LogError, type Change } from '@synod/log'
 import {
   clusterLimitsMax,
-  type Appended,
   type AppendRequest,
   type ClusterLimits,
   type EventStore,

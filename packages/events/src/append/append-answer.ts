@@ -1,6 +1,6 @@
 /** Translates the verdict on an append into an answer for the caller. */
-import { formatUuid } from '@synod/event-record'
-import type { Appended, AppendRequest, AppendViolation } from '../event-store.ts'
+import { formatUuid, type Appended, type AppendViolation } from '@synod/event-record'
+import type { AppendRequest } from '../event-store.ts'
 import { ConditionFailedError, EventStoreError, unknownPosition, WrongExpectedRevisionError } from '../event-store-error.ts'
 import { streamsMax } from '../machine/stream-table.ts'
 import type { Verdict } from '../machine/verdict.ts'

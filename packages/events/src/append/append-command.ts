@@ -13,9 +13,9 @@
  *   expected  = u8 (0 any, 1 noStream, 2 streamExists, 3 revision) · revision u53 if 3
  */
 import { ByteWriter, MalformedError, type ByteReader, type Bytes } from '@synod/codec'
+import type { EventPlace, Expected, StreamCheck } from '@synod/event-record'
 import { commandKinds } from '../machine/command-kinds.ts'
 import { conditionBytes, readCondition, writeCondition, type Condition } from './condition.ts'
-import type { EventPlace, Expected, StreamCheck } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 
 export const digestBytes = 16

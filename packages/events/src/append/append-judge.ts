@@ -16,7 +16,7 @@
  * 10. Would the cluster have too many streams?
  */
 import { unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
-import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type SealedData } from '@synod/event-record'
+import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type SealedData, type EventPlace } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
 import { readAppendCommand, type AppendCommand, type CommandWrite } from './append-command.ts'
 import type { CommandPart } from '../machine/command-part.ts'
@@ -24,7 +24,6 @@ import type { Condition } from './condition.ts'
 import { markOf, type ConditionWindow } from './condition-window.ts'
 import { findDuplicateId, idOf } from './duplicate-id.ts'
 import type { RecentKeys } from '../machine/recent-keys.ts'
-import type { EventPlace } from '../event-store.ts'
 import type { IdempotencyKeys } from '../machine/idempotency-keys.ts'
 import type { PostingsIndex } from '../read-side/postings-index.ts'
 import type { SlotBuilder } from '../machine/slot-builder.ts'
@@ -45,7 +44,7 @@ type Unanswered = Extract<Verdict, { kind: 'malformed' | 'conditionOutdated' | '
 type JudgedAppend = AppendVerdict | Unanswered
 
 /** The state that `AppendJudge` reads and changes. */
-export interface AppendState {
+interface AppendState {
   readonly streams: StreamTable
   readonly ids: RecentKeys
   readonly keys: IdempotencyKeys

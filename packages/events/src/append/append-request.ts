@@ -13,6 +13,10 @@ import {
   withoutData,
   withPrincipal,
   type RecordBody,
+  type AppendCondition,
+  type EventPlace,
+  type StreamCheck,
+  type StreamWrite,
 } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
 import { digestBytes, encodeAppendCommand, type AppendCommand, type CommandWrite } from './append-command.ts'
@@ -33,7 +37,7 @@ import {
 import type { Condition } from './condition.ts'
 import { findDuplicateId } from './duplicate-id.ts'
 import { formatLimits, tooLarge, type EventLimits } from '../limits/event-limits.ts'
-import type { AppendCondition, AppendRequest, EventPlace, StreamCheck, StreamWrite } from '../event-store.ts'
+import type { AppendRequest } from '../event-store.ts'
 
 /** Values that this node adds to a request. */
 interface Added {

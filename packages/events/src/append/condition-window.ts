@@ -16,7 +16,7 @@
  */
 import type { Term } from '../read-side/terms.ts'
 
-export interface MarkedItem {
+interface MarkedItem {
   readonly types: readonly number[]
   readonly tags: readonly number[]
 }

@@ -5,9 +5,8 @@
  *               · through u53 · found u8 (0 nothing, 1 an event, 2 too broad) · [stream string · revision u53 · position u53] if 1
  */
 import { MalformedError, type ByteReader, type ByteWriter } from '@synod/codec'
-import type { AllLists } from '@synod/event-record'
+import type { AllLists, EventPlace, QueryItem } from '@synod/event-record'
 import { formatLimits } from '../limits/event-limits.ts'
-import type { EventPlace, QueryItem } from '../event-store.ts'
 
 export interface Condition {
   /** Events at or below this position do not count. If it is 0, all events count. */

@@ -12,7 +12,7 @@ const factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
  * Two events in one append that have the same id and go to the same stream. `first` and `second` are their indexes,
  * counted from 0 across all writes of the append.
  */
-export interface DuplicateId {
+interface DuplicateId {
   readonly stream: string
   readonly first: number
   readonly second: number

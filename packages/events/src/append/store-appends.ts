@@ -3,12 +3,12 @@
  * verdict into a result or an error.
  */
 import type { Bytes } from '@synod/codec'
-import { hasSubject } from '@synod/event-record'
+import { hasSubject, type Appended } from '@synod/event-record'
 import { appendAnswer } from './append-answer.ts'
 import { checkAppend, envelopeOf, type CheckedAppend } from './append-request.ts'
 import type { Condition } from './condition.ts'
 import { ConditionLookup } from './condition-lookup.ts'
-import type { Appended, AppendRequest } from '../event-store.ts'
+import type { AppendRequest } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import type { StoreParts } from '../store-parts.ts'

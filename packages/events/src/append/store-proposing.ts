@@ -4,7 +4,7 @@ import type { Envelope, OrderedLog, Outcome } from '@synod/log'
 import { EventStoreError } from '../event-store-error.ts'
 import { commandVersion } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
-import type { ChangeOptions } from '../retention/stream-retention.ts'
+import type { ChangeOptions } from '../event-store.ts'
 
 export class StoreProposing {
   readonly #log: OrderedLog<Verdict>

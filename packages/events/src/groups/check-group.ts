@@ -1,8 +1,8 @@
 /** Validates the names and definitions of groups. Throws an EventStoreError `invalid_argument` or `too_large`. */
+import type { GroupDefinition } from '@synod/event-record'
 import { checkText, invalid } from '../check-arguments.ts'
 import { checkFilter } from '../read/event-filter.ts'
 import { tooLarge, type EventLimits } from '../limits/event-limits.ts'
-import type { GroupDefinition } from './consumer-groups.ts'
 import { definitionParts, type DefinitionParts } from './group-definition.ts'
 import { groupFormat, groupNameRule, isGroupName } from './group-format.ts'
 

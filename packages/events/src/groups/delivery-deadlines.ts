@@ -2,7 +2,7 @@
 import type { Scheduler } from '@synod/scheduler'
 import type { LocalConsumer } from './local-consumer.ts'
 
-export interface DeliveryDeadlinesOptions {
+interface DeliveryDeadlinesOptions {
   readonly scheduler: Scheduler
   readonly consumers: Iterable<LocalConsumer>
   readonly deadlineMs: () => number

@@ -3,9 +3,7 @@
  * text. The rest may change. An existing group accepts a new definition only if the fixed part is unchanged.
  */
 import { checked, MalformedError, record, u53, text } from '@synod/codec'
-import type { AllLists } from '@synod/event-record'
-import type { EventFilter, QueryItem } from '../event-store.ts'
-import type { GroupDefinition } from './consumer-groups.ts'
+import type { AllLists, EventFilter, QueryItem, GroupDefinition } from '@synod/event-record'
 import { groupFormat } from './group-format.ts'
 
 export interface DefinitionParts {

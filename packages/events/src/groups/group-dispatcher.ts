@@ -12,10 +12,11 @@
  * is one exception: a join that is applied after its consumer has left creates a member without a consumer.
  * `StoreGroups` removes such members.
  */
+import type { Rejection } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
 import { EventStoreError } from '../event-store-error.ts'
-import type { ConsumeOptions, GroupEvent, Rejection } from './consumer-groups.ts'
+import type { ConsumeOptions, GroupEvent } from './consumer-groups.ts'
 import { DeliveryDeadlines } from './delivery-deadlines.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
 import { LocalGroup, type LocalPartition } from './local-group.ts'
@@ -29,7 +30,7 @@ import type { PartitionFeed } from './partition-feed.ts'
 
 type GroupDispatchLimits = Pick<EventLimits, 'groupWindowMax' | 'groupProgressMs'>
 
-export interface GroupDispatcherOptions {
+interface GroupDispatcherOptions {
   readonly group: string
   readonly instance: string
   readonly node: string

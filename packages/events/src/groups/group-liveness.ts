@@ -14,7 +14,7 @@ import type { EventLimits } from '../limits/event-limits.ts'
 import type { GroupCommand } from './group-command.ts'
 import type { GroupsView } from './group-part.ts'
 
-export interface GroupLivenessOptions {
+interface GroupLivenessOptions {
   readonly instance: string
   /** The node's name, which stays the same across restarts. Empty if the node has no name. */
   readonly node: string

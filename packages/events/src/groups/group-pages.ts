@@ -2,10 +2,11 @@
  * Reads the events for a group's consumers on this node. As in a subscription, events that retention hides are left
  * out.
  */
+import type { EventFilter, EventPlace } from '@synod/event-record'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventReader } from '../read/event-reader.ts'
-import type { EventFilter, EventPlace, RecordedEvent } from '../event-store.ts'
+import type { RecordedEvent } from '../event-store.ts'
 import type { Ticket } from '../machine/advance.ts'
 import { readFailure } from '../read/store-reads.ts'
 import { isShown } from '../machine/visibility.ts'

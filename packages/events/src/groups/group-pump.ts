@@ -10,7 +10,7 @@ export interface Step {
   readonly onUnknown?: () => void
 }
 
-export interface GroupPumpOptions {
+interface GroupPumpOptions {
   readonly scheduler: Scheduler
   /** Rejects if the outcome is unknown, or if the command was not carried out. */
   readonly propose: (command: GroupCommand) => Promise<GroupVerdict>

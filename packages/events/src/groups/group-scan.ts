@@ -4,8 +4,8 @@
  * The scan takes turns: it reads one page for the partition that is farthest behind, and then one for the partition
  * that is farthest ahead. So neither has to wait long.
  */
+import type { GroupDefinition } from '@synod/event-record'
 import { nextTurn, pause, type Scheduler } from '@synod/scheduler'
-import type { GroupDefinition } from './consumer-groups.ts'
 import type { GroupPages } from './group-pages.ts'
 import { keyOf } from './partition-key.ts'
 import type { FeedShare, PartitionFeed } from './partition-feed.ts'
@@ -17,7 +17,7 @@ export interface FeedSet {
   readonly share: () => FeedShare
 }
 
-export interface GroupScanOptions {
+interface GroupScanOptions {
   readonly pages: GroupPages
   readonly scheduler: Scheduler
   /** Returns the FeedSet of the current generation. A new generation always has a new FeedSet object. */

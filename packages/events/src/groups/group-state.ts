@@ -5,15 +5,15 @@
  *
  * Until its first report, a partition counts as settled up to the group's `start`.
  */
-import { firstWhere, list, record, u53, type Bytes, text } from '@synod/codec'
+import { firstWhere, list, record, u53, text, type Bytes } from '@synod/codec'
+import type { GroupDefinition } from '@synod/event-record'
 import { decodeCell, encodeCell } from '../read-side/cells.ts'
-import type { GroupDefinition } from './consumer-groups.ts'
 import { assign } from './assignment.ts'
 import type { PartitionReport } from './group-command.ts'
 import { definitionShape, wholeDefinition, type DefinitionParts } from './group-definition.ts'
 import { PartitionState, type Parked, type PartitionView } from './partition-state.ts'
 
-export interface GroupMember {
+interface GroupMember {
   /** `memberId(instance, number)`. */
   readonly id: string
   readonly instance: string

@@ -1,12 +1,12 @@
 /** Builds a group's status from its replicated state, and from what this node knows about its own consumers. */
-import type { GroupStatus, PartitionStatus } from './consumer-groups.ts'
+import type { GroupStatus, PartitionStatus } from '@synod/event-record'
 import type { GroupDispatcher } from './group-dispatcher.ts'
 import type { GroupInstance } from './group-part.ts'
 import type { GroupView } from './group-state.ts'
 import type { DeliveredEvent } from './local-consumer.ts'
 import type { PartitionView } from './partition-state.ts'
 
-export interface StatusAt {
+interface StatusAt {
   /** The position of the last applied event. */
   readonly head: number
   /** The monotonic clock, in milliseconds. */

@@ -1,9 +1,9 @@
+import type { EventPlace } from '@synod/event-record'
 import type { ParkedEvent } from './consumer-groups.ts'
 import type { GroupPages } from './group-pages.ts'
 import type { GroupView } from './group-state.ts'
-import type { EventPlace } from '../event-store.ts'
 
-export interface ParkedPage {
+interface ParkedPage {
   /** The page only contains events after this position. */
   readonly after: number
   readonly limit: number

@@ -15,14 +15,15 @@
  * If an event is acknowledged, or hidden by retention, it is settled whatever stage it is in. This applies even to a
  * parked event, because a handler may finish long after its deadline. The rules for parking are in parking.ts.
  */
-import type { EventPlace, RecordedEvent } from '../event-store.ts'
+import type { EventPlace } from '@synod/event-record'
+import type { RecordedEvent } from '../event-store.ts'
 import type { Failure, PartitionReport } from './group-command.ts'
 import { groupFormat } from './group-format.ts'
 import type { GroupView } from './group-state.ts'
 import { inOrder, Parking } from './parking.ts'
 import type { PartitionView } from './partition-state.ts'
 
-export interface HeldEvent {
+interface HeldEvent {
   readonly event: RecordedEvent
   /** The name of the event's key (partition-key.ts). */
   readonly key: string
@@ -51,7 +52,7 @@ interface Pending {
 
 const empty = (): Pending => ({ acknowledged: new Set(), failures: new Map() })
 
-export interface PartitionFeedOptions {
+interface PartitionFeedOptions {
   readonly partition: number
   /** The member number of the partition's owner. */
   readonly number: number

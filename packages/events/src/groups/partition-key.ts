@@ -6,11 +6,10 @@
  * parked events and the progress of partitions depend on them.
  */
 import { createHash } from 'node:crypto'
-import { decodeRecordBody } from '@synod/event-record'
-import type { GroupDefinition } from './consumer-groups.ts'
+import { decodeRecordBody, type GroupDefinition } from '@synod/event-record'
 import type { RecordedEvent } from '../event-store.ts'
 
-export interface PartitionKey {
+interface PartitionKey {
   /** A number taken from the key's hash. The key's partition is this number modulo the number of partitions. */
   readonly spread: number
   /**

@@ -35,7 +35,7 @@ const entriesShape = list<readonly [number, number]>(
 )
 
 /** The group settings that a partition needs in order to apply a report. */
-export interface SettleRules {
+interface SettleRules {
   readonly generation: number
   readonly attemptsMax: number
   /** Returns true if the group has room to park one more event. */

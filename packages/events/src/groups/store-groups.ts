@@ -2,28 +2,19 @@
  * The API of consumer groups. It validates the caller's request and proposes it. For each group with consumers on this
  * node, it runs a dispatcher.
  */
-import { nextTurn, type Scheduler, within } from '@synod/scheduler'
+import type { Consistency, EventPlace, GroupDefinition, GroupStatus, Rejection } from '@synod/event-record'
+import { nextTurn, within, type Scheduler } from '@synod/scheduler'
 import { checkInteger, checkPrincipal, checkReadLimit, checkText, invalid } from '../check-arguments.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
-import type { Consistency, EventPlace } from '../event-store.ts'
+import type { ChangeOptions } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import { interruptible } from '../interruptible.ts'
 import { linearize } from '../read/linearize.ts'
 import { shuttingDown } from '../append/store-proposing.ts'
-import type { ChangeOptions } from '../retention/stream-retention.ts'
 import type { StoreParts } from '../store-parts.ts'
 import { readFailure } from '../read/store-reads.ts'
 import { checkDefinition, checkGroupName, shortReason } from './check-group.ts'
-import type {
-  ConsumeOptions,
-  ConsumerGroups,
-  GroupConsumer,
-  GroupDefinition,
-  GroupMessage,
-  GroupStatus,
-  ParkedEvent,
-  Rejection,
-} from './consumer-groups.ts'
+import type { ConsumeOptions, ConsumerGroups, GroupConsumer, GroupMessage, ParkedEvent } from './consumer-groups.ts'
 import { encodeGroupCommand, type GroupCommand, type GroupVerdict } from './group-command.ts'
 import { GroupDispatcher } from './group-dispatcher.ts'
 import { groupFormat } from './group-format.ts'

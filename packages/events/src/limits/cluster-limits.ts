@@ -13,7 +13,7 @@ import type { SlotBuilder } from '../machine/slot-builder.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import { encodeCell, readCell } from '../read-side/cells.ts'
 import type { ReadSide } from '../read-side/read-side.ts'
-import type { ChangeOptions } from '../retention/stream-retention.ts'
+import type { ChangeOptions } from '../event-store.ts'
 
 const cell = 'limits'
 

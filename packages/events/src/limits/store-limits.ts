@@ -3,7 +3,7 @@ import { checkPrincipal, invalid } from '../check-arguments.ts'
 import { clusterLimitsMax } from './event-limits.ts'
 import { kindWriter } from '../machine/command-kinds.ts'
 import { linearize } from '../read/linearize.ts'
-import type { ChangeOptions } from '../retention/stream-retention.ts'
+import type { ChangeOptions } from '../event-store.ts'
 import type { StoreParts } from '../store-parts.ts'
 import { writeLimits, type ClusterLimits, type ClusterLimitsControl } from './cluster-limits.ts'
 

@@ -16,16 +16,15 @@
  * `a`, it is moved to `b`, and is no longer a candidate for such events. If a filter is moved too often, its ticket
  * fires early, and the reader does the filtering itself.
  */
-import { categoryOf, contentMatches, streamMatches } from '@synod/event-record'
+import { categoryOf, contentMatches, streamMatches, type EventFilter } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
 import { termCount } from '../check-arguments.ts'
 import { typeAndTagsOf } from '../read/event-filter.ts'
-import type { EventFilter } from '../event-store.ts'
 import type { SlotRecord } from './slot-builder.ts'
 import { TurnBudget } from '../turn-budget.ts'
 
 /** The events that a reader waits for. If no field is set, the reader waits for any event. */
-export interface Interest {
+interface Interest {
   readonly stream?: string | undefined
   /** A filter as `checkFilter` returns it. */
   readonly filter?: EventFilter | undefined

@@ -40,7 +40,7 @@ import type { Visibility } from './visibility.ts'
 /** How many rows are requested at a time when the read side is read in bulk. */
 const loadRows = 4096
 
-export interface EventMachineOptions {
+interface EventMachineOptions {
   readonly readSide: ReadSide
   /**
    * Where this node keeps the keys of personal data. By default, it keeps them only in memory, and asks the other nodes

@@ -30,7 +30,7 @@ interface LogPoint {
   readonly hash: Bytes
 }
 
-export interface AppliedSlot extends EndedSlot {
+interface AppliedSlot extends EndedSlot {
   /** The hash of the log up to this slot. */
   readonly hash: Bytes
   readonly streams: readonly StreamName[]
@@ -52,7 +52,7 @@ export interface AppliedSlot extends EndedSlot {
  */
 const unflushedBytesMax = 48 * 1024 * 1024
 
-export interface FlusherOptions {
+interface FlusherOptions {
   readonly readSide: ReadSide
   readonly tail: Tail
   readonly scheduler: Scheduler

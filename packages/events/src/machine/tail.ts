@@ -4,14 +4,14 @@
  * found in the read side.
  */
 import { firstWhere, type Bytes } from '@synod/codec'
+import type { EventPlace } from '@synod/event-record'
 import type { Slot } from '@synod/log'
-import type { EventPlace } from '../event-store.ts'
 import type { SlotRecord } from './slot-builder.ts'
 import type { StreamTable } from './stream-table.ts'
 
 const eventBytes = 40
 
-export interface RecentEvent extends EventPlace {
+interface RecentEvent extends EventPlace {
   readonly slot: Slot
   readonly offset: number
   readonly length: number

@@ -3,7 +3,7 @@
  * revision and a position. An event is visible if it comes after both. A command sees what was visible at its own place
  * in the log, and a reader sees what is visible now. Hidden events never come back.
  */
-import type { Expected } from '../event-store.ts'
+import type { Expected } from '@synod/event-record'
 import type { StreamState } from './stream-state.ts'
 
 export interface Hidden {

@@ -1,7 +1,1 @@
-export {
-  memoryReadSide,
-  memoryReadSideStorage,
-  readSide,
-  type MemoryReadSideOptions,
-  type MemoryReadSideStorage,
-} from './memory-read-side.ts'
+export { memoryReadSide, memoryReadSideStorage, readSide, type MemoryReadSideStorage } from './memory-read-side.ts'

@@ -41,7 +41,7 @@ export interface MemoryReadSideStorage {
   restoring: { readonly name: string; readonly pages: Bytes[]; isFinished: boolean } | undefined
 }
 
-export interface MemoryReadSideOptions {
+interface MemoryReadSideOptions {
   readonly storage?: MemoryReadSideStorage
 }
 

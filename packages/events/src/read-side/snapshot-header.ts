@@ -5,7 +5,7 @@
 import { ByteReader, ByteWriter, MalformedError, type Bytes } from '@synod/codec'
 import { ReadSideError, type ReadSideMark } from './read-side.ts'
 
-export interface SnapshotHeader {
+interface SnapshotHeader {
   /** The kind of read side and the version of its pages, as text. */
   readonly form: string
   readonly settings: string

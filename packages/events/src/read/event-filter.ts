@@ -4,10 +4,9 @@
  * (filtered-positions.ts).
  */
 import { unlessMalformed, type Bytes } from '@synod/codec'
-import { decodeRecordBody, type TypeAndTags } from '@synod/event-record'
+import { decodeRecordBody, type TypeAndTags, type EventFilter } from '@synod/event-record'
 import { checkItems, checkTexts, invalid, termCount } from '../check-arguments.ts'
 import { tooLarge, type EventLimits } from '../limits/event-limits.ts'
-import type { EventFilter } from '../event-store.ts'
 
 const filterItemsMax = 32
 /** The maximum number of types, tags, prefixes and categories in a filter, counted together. */

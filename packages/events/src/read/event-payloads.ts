@@ -3,9 +3,9 @@
  * have their records. The other records are read from the log.
  */
 import type { Bytes } from '@synod/codec'
-import { isRecord } from '@synod/event-record'
+import { isRecord, type EventPlace } from '@synod/event-record'
 import type { OrderedLog, Slot, SlotSlice } from '@synod/log'
-import type { EventPlace, RecordedEvent } from '../event-store.ts'
+import type { RecordedEvent } from '../event-store.ts'
 import { rebuildHint, ReadSideError } from '../read-side/read-side.ts'
 
 /**

@@ -8,9 +8,9 @@
  * A page reports how far the read got, as a position or a revision. It may hold fewer events than asked for, or none,
  * if many are hidden or few pass the filter.
  */
-import { fingerprintedBytes, fingerprintOf, streamMatches } from '@synod/event-record'
+import { fingerprintedBytes, fingerprintOf, streamMatches, type EventFilter } from '@synod/event-record'
 import { StoreError, type OrderedLog } from '@synod/log'
-import type { EventFilter, RecordedEvent } from '../event-store.ts'
+import type { RecordedEvent } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { withRecords, type Found } from './event-payloads.ts'
 import { EventStoreError } from '../event-store-error.ts'
@@ -21,7 +21,7 @@ import type { StreamState } from '../machine/stream-state.ts'
 import { isShown } from '../machine/visibility.ts'
 import { TurnBudget } from '../turn-budget.ts'
 
-export interface Page {
+interface Page {
   /** The range from `from` to `to` includes both ends, and is never empty. */
   readonly from: number
   readonly to: number

@@ -3,8 +3,8 @@
  * is one seek in one list of postings (postings-scan.ts). The number of steps is limited, and the scan regularly yields
  * to other work. The caller learns how far the scan got, whether or not it found anything.
  */
+import type { EventFilter } from '@synod/event-record'
 import { nextTurn, type Scheduler } from '@synod/scheduler'
-import type { EventFilter } from '../event-store.ts'
 import { missing, seekOf, TermLists, type PostingsSource, type Reached, type ScanRange, type Seek } from './postings-scan.ts'
 
 /** A fetch counts as this many steps for each list whose postings it loads. */
@@ -12,7 +12,7 @@ const fetchSteps = 32
 /** The number of steps after which the scan yields to other work. */
 const turnSteps = 2048
 
-export interface FilteredPositionsOptions {
+interface FilteredPositionsOptions {
   readonly postings: PostingsSource
   readonly scheduler: Scheduler
   readonly filter: EventFilter

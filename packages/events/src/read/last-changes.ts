@@ -20,7 +20,7 @@ const [firstChunk, lastChunk] = [512, 2048]
 /** The maximum number of events from memory that are returned together. */
 const recentMax = 512
 
-export interface LastChangesOptions {
+interface LastChangesOptions {
   /** Events after this position are ignored. */
   readonly head: number
   /** Streams whose last event is above this position are left out. */
@@ -37,7 +37,7 @@ export interface LastChangesOptions {
  */
 const lookupSteps = 8
 
-export interface LastChanges {
+interface LastChanges {
   /** The last event of each stream that was found, newest first. */
   readonly events: readonly Found[]
   /** The position at which the walk continues, or 0 if the walk is finished. */

@@ -1,5 +1,5 @@
+import type { Consistency } from '@synod/event-record'
 import { LogError, type OrderedLog } from '@synod/log'
-import type { Consistency } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
 
 /**

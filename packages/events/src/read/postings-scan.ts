@@ -12,7 +12,7 @@
  * postings. But if it is intersected with a list that has few keys, it looks up only those keys.
  */
 import { firstWhere } from '@synod/codec'
-import type { EventFilter } from '../event-store.ts'
+import type { EventFilter } from '@synod/event-record'
 import type { PostingsQuestion } from '../read-side/read-side.ts'
 import type { Term, TermKind } from '../read-side/terms.ts'
 

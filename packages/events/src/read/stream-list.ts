@@ -32,7 +32,7 @@ const namesMax = 4096
 const namesMin = 256
 
 /** Where a page begins when listing by last change. As text, it consists of the three numbers, separated by dots. */
-export interface ChangePlace {
+interface ChangePlace {
   /** The list describes the streams as of this position. */
   readonly head: number
   /** The streams whose last event is above this position were on earlier pages. */

@@ -17,7 +17,7 @@ import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import type { EventMachine } from '../machine/event-machine.ts'
 import { visibleParts, type VisibleSlots } from './visible-parts.ts'
 
-export interface ReclaimingOptions {
+interface ReclaimingOptions {
   readonly log: Pick<OrderedLog<unknown>, 'space'>
   readonly machine: Pick<EventMachine, 'index' | 'ticks' | 'flushed' | 'flush' | 'sync'>
   /** The time between two passes over all pieces. Defaults to a minute. */

@@ -34,14 +34,14 @@ export type RestoreUntil =
   /** Restores up to, but not including, the first event that was recorded after this time (milliseconds since 1970). */
   | { readonly time: number }
 
-export interface FindRestorePointOptions {
+interface FindRestorePointOptions {
   readonly folder: BackupFolder
   /** The newest backup to consider. Later backups, and backups of other clusters or histories, are ignored. */
   readonly newest: Backup
   readonly readSide: Pick<ReadSide, 'slotsIn'>
 }
 
-export interface FoundRestorePoint {
+interface FoundRestorePoint {
   readonly point: RestorePoint
   /** The position of the last event that will be restored. */
   readonly position: number

@@ -2,11 +2,11 @@
  * Validates the metadata that a caller passed. Values that come from an HTTP request may not match their declared
  * types.
  */
+import type { StreamMetadata } from '@synod/event-record'
 import { invalid } from '../check-arguments.ts'
 import { tooLarge, type EventLimits } from '../limits/event-limits.ts'
 import type { EventStoreError } from '../event-store-error.ts'
 import { maxAgeSecondsMax, type StoredMetadata } from './retention-metadata.ts'
-import type { StreamMetadata } from './stream-retention.ts'
 
 const known: ReadonlySet<string> = new Set<keyof StreamMetadata>(['maxCount', 'maxAgeSeconds', 'truncateBefore', 'custom'])
 

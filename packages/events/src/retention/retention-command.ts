@@ -5,11 +5,10 @@
  *            · expected (append-command.ts) if op is 2 or 3
  */
 import { MalformedError, type ByteReader, type Bytes } from '@synod/codec'
+import type { Expected, StreamMetadataState } from '@synod/event-record'
 import { readExpected, writeExpected } from '../append/append-command.ts'
 import { kindWriter } from '../machine/command-kinds.ts'
 import { formatLimits } from '../limits/event-limits.ts'
-import type { Expected } from '../event-store.ts'
-import type { StreamMetadataState } from './stream-retention.ts'
 import { readMetadata, writeMetadata, type StoredMetadata } from './retention-metadata.ts'
 
 export type RetentionCommand =

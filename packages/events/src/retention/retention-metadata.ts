@@ -7,8 +7,8 @@
  * Each field is present only if its flag is set.
  */
 import { MalformedError, type ByteReader, type ByteWriter } from '@synod/codec'
+import type { StreamMetadata } from '@synod/event-record'
 import { formatLimits } from '../limits/event-limits.ts'
-import type { StreamMetadata } from './stream-retention.ts'
 
 /** Stream metadata in its stored form, in which the caller's `custom` metadata is kept as JSON text. */
 export interface StoredMetadata extends Omit<StreamMetadata, 'custom'> {

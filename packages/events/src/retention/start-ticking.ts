@@ -23,7 +23,7 @@ const minuteMs = 60_000
 /** How long to wait for the answer to a tick. */
 const answerMs = 10_000
 
-export interface TickingOptions {
+interface TickingOptions {
   readonly log: OrderedLog<Verdict>
   readonly machine: Pick<EventMachine, 'retention' | 'ticks' | 'position' | 'flushed'>
   readonly self: NodeId

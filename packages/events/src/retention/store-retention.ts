@@ -1,6 +1,7 @@
 /** Changes the retention of streams: validates the caller's request, proposes it, and translates the verdict. */
+import type { Consistency, Expected, StreamMetadata, StreamMetadataState } from '@synod/event-record'
 import { checkConsistency, checkExpected, checkPrincipal, checkStreamName, invalid, refuseSystemName } from '../check-arguments.ts'
-import type { Consistency, Expected } from '../event-store.ts'
+import type { ChangeOptions, StreamRetention } from '../event-store.ts'
 import { EventStoreError, tombstoned, WrongExpectedRevisionError } from '../event-store-error.ts'
 import { linearize } from '../read/linearize.ts'
 import type { StoreParts } from '../store-parts.ts'
@@ -9,7 +10,6 @@ import { checkMetadata } from './check-metadata.ts'
 import { encodeRetentionCommand, type RetentionCommand, type RetentionVerdict } from './retention-command.ts'
 import { conditionOf } from './retention-judge.ts'
 import { toStreamMetadata } from './retention-metadata.ts'
-import type { ChangeOptions, StreamMetadata, StreamMetadataState, StreamRetention } from './stream-retention.ts'
 
 type Changed = Extract<RetentionVerdict, { outcome: 'changed' }>
 

@@ -26,7 +26,7 @@ const cachedMax = 65_536
 /** How many times each subject was forgotten. */
 type Forgotten = ReadonlyMap<string, { readonly count: number }>
 
-export interface NodeKeysOptions {
+interface NodeKeysOptions {
   /**
    * Where the keys are saved. Undefined if this node cannot store keys, in which case it fetches them from the other
    * nodes on every start.

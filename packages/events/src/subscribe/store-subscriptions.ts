@@ -1,9 +1,10 @@
 /** Keeps track of the open subscriptions, and works out where each new one starts. */
+import type { EventFilter } from '@synod/event-record'
 import { shuttingDown } from '../append/store-proposing.ts'
 import { checkInteger, checkStreamName, invalid } from '../check-arguments.ts'
 import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
-import type { EventFilter, SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
+import type { SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import { Fingerprints } from './fingerprints.ts'
 import { interruptible } from '../interruptible.ts'

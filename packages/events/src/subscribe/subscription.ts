@@ -18,12 +18,13 @@
  * This node may lag behind when the subscription begins. So the first target is only chosen once the node has
  * everything that was acknowledged before the subscription began (`isCurrent`). Events are delivered in the meantime.
  */
+import type { EventFilter } from '@synod/event-record'
 import type { Ticket } from '../machine/advance.ts'
 import type { CheckpointClock, Checkpointed } from './checkpoint-clock.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventReader, Scanned } from '../read/event-reader.ts'
-import type { EventFilter, RecordedEvent, SubscriptionMessage } from '../event-store.ts'
+import type { RecordedEvent, SubscriptionMessage } from '../event-store.ts'
 import { tombstoned } from '../event-store-error.ts'
 import type { PageBudget, PageSource } from '../read/page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'

@@ -3,7 +3,8 @@
  * because it sees only the command and the verdict, not the original request or the error that the client got. The
  * reason must have held at some moment between the call and the return.
  */
-import type { AppendRequest, StreamCheck } from '@synod/events'
+import type { StreamCheck } from '@synod/event-record'
+import type { AppendRequest } from '@synod/events'
 import { isAsExpected, type HistoryOperation, type WitnessEvents } from './history.ts'
 import { fitsItem } from './matching.ts'
 import type { Violation } from './violation.ts'

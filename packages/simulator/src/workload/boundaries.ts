@@ -3,7 +3,7 @@
  * checks and conditions. The requests use only a few types and tags, so they often affect each other. The streams
  * belong to two categories, so that filters can tell them apart.
  */
-import type { AppendCondition, EventFilter, QueryItem, StreamCheck } from '@synod/events'
+import type { AppendCondition, EventFilter, QueryItem, StreamCheck } from '@synod/event-record'
 import type { BoundaryAppend } from '../checkers/boundary-appends.ts'
 import type { Dice } from '../world/dice.ts'
 import type { Labels } from './sim-event.ts'

@@ -3,7 +3,8 @@
  * other clients, it records the answers. It retries an append, at any node, if event ids or an idempotency key make the
  * retry safe.
  */
-import type { Appended, EventPlace, QueryOptions } from '@synod/events'
+import type { Appended, EventPlace } from '@synod/event-record'
+import type { QueryOptions } from '@synod/events'
 import type { BoundaryAppend } from '../checkers/boundary-appends.ts'
 import type { QueryOperation } from '../checkers/queries.ts'
 import type { Refusal } from '../checkers/refusals.ts'

@@ -2,7 +2,8 @@
  * A client that performs one operation after another, and records when each is called and when it returns. Appends have
  * event ids, an idempotency key, both, or neither. Those with neither are never retried.
  */
-import { WrongExpectedRevisionError, type Appended, type AppendRequest, type Expected } from '@synod/events'
+import type { Appended, Expected } from '@synod/event-record'
+import { WrongExpectedRevisionError, type AppendRequest } from '@synod/events'
 import type { AppendOperation, HistoryOperation } from '../checkers/history.ts'
 import type { Violation } from '../checkers/violation.ts'
 import type { Dice } from '../world/dice.ts'

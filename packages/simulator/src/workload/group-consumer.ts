@@ -3,7 +3,8 @@
  * them until their deadline passes. If the connection breaks, it connects to a random node again. It records which
  * events were delivered, and which were reported as settled.
  */
-import type { GroupConsumer as Consumer, GroupDefinition, Rejection } from '@synod/events'
+import type { GroupDefinition, Rejection } from '@synod/event-record'
+import type { GroupConsumer as Consumer } from '@synod/events'
 import type { GroupDelivery, GroupHistory } from '../checkers/groups.ts'
 import type { SeenEvent } from '../checkers/history.ts'
 import type { Violation } from '../checkers/violation.ts'

@@ -3,7 +3,8 @@
  * boundary clients (boundary-client.ts) also append. It requests each change only once. If there is no answer, the log
  * shows whether the change was made.
  */
-import { EventStoreError, type Expected, type StreamMetadata, type StreamMetadataState } from '@synod/events'
+import type { Expected, StreamMetadata, StreamMetadataState } from '@synod/event-record'
+import { EventStoreError } from '@synod/events'
 import type { HistoryOperation, PageAsked } from '../checkers/history.ts'
 import type { Refusal } from '../checkers/refusals.ts'
 import type { RetentionOperation } from '../checkers/retention.ts'

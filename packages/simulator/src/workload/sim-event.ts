@@ -4,8 +4,8 @@
  */
 import { crc32 } from 'node:zlib'
 import { bytesEqual, type Bytes } from '@synod/codec'
-import { decodeRecord, encodeRecord, parseUuid, type EventToRecord, type RecordBody } from '@synod/event-record'
-import type { RecordedEvent, StreamWrite } from '@synod/events'
+import { decodeRecord, encodeRecord, parseUuid, type EventToRecord, type RecordBody, type StreamWrite } from '@synod/event-record'
+import type { RecordedEvent } from '@synod/events'
 import type { SeenEvent } from '../checkers/history.ts'
 
 /** The properties of an event that a filter can match, apart from its stream. */

@@ -2,8 +2,8 @@
  * A subscriber that connects to any node and records what it receives. If the connection breaks, it resumes at a random
  * node, after its last event or from the last checkpoint.
  */
-import { fingerprintOf, type Fingerprinted } from '@synod/event-record'
-import type { EventFilter, SubscribeOptions } from '@synod/events'
+import { fingerprintOf, type Fingerprinted, type EventFilter } from '@synod/event-record'
+import type { SubscribeOptions } from '@synod/events'
 import type { SubscriptionHistory, SubscriptionSeen } from '../checkers/subscriptions.ts'
 import type { Violation } from '../checkers/violation.ts'
 import type { Dice } from '../world/dice.ts'

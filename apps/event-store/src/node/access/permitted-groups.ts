@@ -1,4 +1,5 @@
-import type { ConsumerGroups, GroupConsumer, GroupMessage, GroupStatus, RecordedEvent } from '@synod/events'
+import type { GroupStatus } from '@synod/event-record'
+import type { ConsumerGroups, GroupConsumer, GroupMessage, RecordedEvent } from '@synod/events'
 import type { Caller } from './caller.ts'
 import { covers, coversFilter, type Rights } from './rights.ts'
 

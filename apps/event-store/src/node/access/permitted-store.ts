@@ -3,9 +3,9 @@
  * over HTTP or over a client connection, so no check can be forgotten. Rights are checked before anything is proposed,
  * not when a command is applied. So a command has the same outcome on every node, even if their access files differ.
  */
+import type { EventFilter } from '@synod/event-record'
 import type {
   AppendRequest,
-  EventFilter,
   EventStore,
   QueryOptions,
   QueryPage,

@@ -2,7 +2,7 @@
  * The rights of a caller. Streams and consumer groups are specified by name prefixes, and an empty prefix matches all
  * of them.
  */
-import type { EventFilter } from '@synod/events'
+import type { EventFilter } from '@synod/event-record'
 import { z } from 'zod'
 
 const prefixes = z.array(z.string().max(2048)).max(100).default([])

@@ -7,7 +7,8 @@
  * cancelled append continues, but is not answered. If the client is gone, its appends are not offered to the log again.
  */
 import type { ClientMessage, RequestNumber } from '@synod/client-protocol'
-import type { Appended, EventStore } from '@synod/events'
+import type { Appended } from '@synod/event-record'
+import type { EventStore } from '@synod/events'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { busy, unavailable } from '../http/http-error.ts'
 import { appendPatience } from '../http/routes/append-patience.ts'

@@ -4,8 +4,8 @@
  * maximum depth.
  */
 import { unlessMalformed, type Bytes } from '@synod/codec'
-import { decodeRecordBody } from '@synod/event-record'
-import { clusterLimitsMax, type StreamWrite } from '@synod/events'
+import { decodeRecordBody, type StreamWrite } from '@synod/event-record'
+import { clusterLimitsMax } from '@synod/events'
 import { invalidArgument } from '../http/http-error.ts'
 import { JsonParts, jsonProblem } from '../http/json/json-members.ts'
 

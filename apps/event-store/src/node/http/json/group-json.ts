@@ -1,5 +1,6 @@
 /** The JSON form of consumer groups, for HTTP and for client connections. */
-import type { GroupDefinition, GroupStatus, ParkedEvent } from '@synod/events'
+import type { GroupDefinition, GroupStatus } from '@synod/event-record'
+import type { ParkedEvent } from '@synod/events'
 import { z } from 'zod'
 import { encodeEvent } from './event-json.ts'
 import { recordedEventShape } from './event-shapes.ts'

@@ -1,5 +1,6 @@
 /** The JSON form of stream properties and metadata, for HTTP and for client connections. */
-import type { StreamInfo, StreamMetadata, StreamMetadataState, StreamPage } from '@synod/events'
+import type { StreamMetadata, StreamMetadataState } from '@synod/event-record'
+import type { StreamInfo, StreamPage } from '@synod/events'
 import { z } from 'zod'
 import { encodeEvent } from './event-json.ts'
 import { recordedEventShape } from './event-shapes.ts'
