@@ -2,19 +2,15 @@
  * Argument checks that are shared by many requests. They do not trust the declared TypeScript types, because values
  * from HTTP requests may not match them. A failed check throws an EventStoreError `invalid_argument` or `too_large`.
  */
-import type { AllLists, Consistency, Expected, QueryItem } from '@synod/event-record'
+import type { Consistency, Expected } from '@synod/event-record'
 import { principalBytesMax } from '@synod/log'
-import { tooLarge, type EventLimits } from './limits/event-limits.ts'
-import { EventStoreError } from './event-store-error.ts'
+import { tooLarge, invalid } from './event-store-error.ts'
+import type { EventLimits } from './limits/event-limits.ts'
 
 /** Validates a stream name. Accepts names that begin with `$`, because callers may read such system streams. */
 export function checkStreamName(stream: string, limits: EventLimits): void {
   checkText('stream name', stream, limits.streamNameBytesMax)
   if (stream === '') throw invalid('stream name must not be empty')
-}
-
-export function invalid(message: string): EventStoreError {
-  return new EventStoreError('invalid_argument', message)
 }
 
 /** The largest `limit` of a read. */
@@ -51,39 +47,6 @@ export function checkText(what: string, text: string, bytesMax: number): number 
 
 export function checkPrincipal(principal: string): void {
   checkText('principal', principal, principalBytesMax)
-}
-
-/**
- * Validates a list of strings, and returns it without duplicates. `what` is the name used for an element of the list in
- * error messages.
- */
-export function checkTexts(what: string, list: readonly string[], bytesMax: number): readonly string[] {
-  if (!Array.isArray(list)) throw invalid(`${what} must be given in a list of strings, not ${describe(list)}`)
-  for (const text of list as readonly string[]) {
-    checkText(what, text, bytesMax)
-    if (text === '') throw invalid(`${what} must not be empty`)
-  }
-  return list.length < 2 ? list : [...new Set(list as readonly string[])]
-}
-
-/**
- * Validates the items of a condition or a filter, and returns them with duplicate types and tags removed from each
- * item. `owner` is the name used for the condition or filter in error messages.
- */
-export function checkItems(owner: string, items: readonly QueryItem[], limits: EventLimits): readonly AllLists<QueryItem>[] {
-  return items.map((item: QueryItem, at) => {
-    if (typeof item !== 'object' || item === null)
-      throw invalid(`item ${at} of ${owner} must be an object with types, tags or both, not ${describe(item)}`)
-    const { types = [], tags = [] } = item
-    return {
-      types: checkTexts(`a type in item ${at} of ${owner}`, types, limits.typeBytesMax),
-      tags: checkTexts(`a tag in item ${at} of ${owner}`, tags, limits.tagBytesMax),
-    }
-  })
-}
-
-export function termCount(items: readonly QueryItem[]): number {
-  return items.reduce((sum, { types = [], tags = [] }) => sum + types.length + tags.length, 0)
 }
 
 export function describe(value: unknown): string {

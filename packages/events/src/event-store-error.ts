@@ -1,4 +1,6 @@
 import { describeConflict, type AppendViolation, type Expected, type RefusalCode } from '@synod/event-record'
+import { StoreError } from '@synod/log'
+import { ReadSideError } from './read-side/read-side.ts'
 
 /** Why an operation failed. `code` is stable; the message is for people and says what to do. */
 export class EventStoreError extends Error {
@@ -67,6 +69,26 @@ export class UnfinishedReadError extends EventStoreError {
   }
 }
 
+export function invalid(message: string): EventStoreError {
+  return new EventStoreError('invalid_argument', message)
+}
+
+export function tooLarge(what: string, is: number, max: number): EventStoreError {
+  return new EventStoreError('too_large', `${what}: ${is}, at most ${max} are allowed`)
+}
+
+export function shuttingDown(): EventStoreError {
+  return new EventStoreError('unavailable', 'this node is shutting down: ask another one')
+}
+
+/** Translates storage errors into errors for callers. */
+export function readFailure(error: unknown): unknown {
+  if (error instanceof EventStoreError) return error
+  if (error instanceof ReadSideError || error instanceof StoreError)
+    return new EventStoreError('unavailable', `this node cannot read: ${error.message}`, { cause: error })
+  return error
+}
+
 const elsewhere =
   'it was saved from another log, perhaps before this cluster was re-created or restored from a backup: start again from the beginning, and rebuild whatever was built from the events'
 
@@ -75,14 +97,6 @@ export function unknownPosition(position: number, head: number): EventStoreError
   return new EventStoreError(
     'unknown_position',
     `position ${position} does not exist, because this log ends at position ${head}: ${elsewhere}`,
-  )
-}
-
-/** The error for a checkpoint whose event is no longer the one at its position. */
-export function replacedEvent(position: number): EventStoreError {
-  return new EventStoreError(
-    'unknown_position',
-    `the cluster has lost the checkpoint's event, and a different event now has position ${position}: start again from the beginning, and rebuild whatever was built from the events`,
   )
 }
 

@@ -9,14 +9,13 @@ import type { EventStore } from './event-store.ts'
 import { openedEvents } from './subjects/opened-events.ts'
 import { StoreSubjects } from './subjects/store-subjects.ts'
 import { StoreGroups } from './groups/store-groups.ts'
-import { StoreLimits } from './limits/store-limits.ts'
+import { StoreLimits } from './limits/cluster-limits.ts'
 import { StoreRetention } from './retention/store-retention.ts'
 import { KnownPlaces } from './read/known-places.ts'
 import { StoreAppends } from './append/store-appends.ts'
 import { StoreProposing } from './append/store-proposing.ts'
 import { StoreReads } from './read/store-reads.ts'
 import { StoreSubscriptions } from './subscribe/store-subscriptions.ts'
-import type { StoreParts } from './store-parts.ts'
 import type { Verdict } from './machine/verdict.ts'
 
 interface OpenEventStoreOptions {
@@ -40,6 +39,18 @@ export interface OpenedEventStore extends EventStore {
    * node's metrics look up some counters by name, and export the rest with the name as a label.
    */
   counters(): Readonly<Record<string, number>>
+}
+
+/** The objects that are shared by all operations of a store: appends, reads, subscriptions, groups and changes. */
+export interface StoreParts {
+  readonly log: OrderedLog<Verdict>
+  readonly machine: EventMachine
+  /** The limits that currently apply on this node. They change when the cluster's limits change. */
+  readonly limits: EventLimits
+  readonly reader: EventReader
+  readonly proposing: StoreProposing
+  readonly places: KnownPlaces
+  readonly subjects: StoreSubjects
 }
 
 /**

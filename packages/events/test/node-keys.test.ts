@@ -5,7 +5,7 @@ import type { Bytes } from '@synod/codec'
 import { memoryKeyStore, type KeyStore } from '@synod/events'
 import { expect, test, vi } from 'vitest'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
-import { snapshotsWithKeys } from '../src/subjects/snapshots-with-keys.ts'
+import { snapshotsWithKeys } from '../src/subjects/tree-pages.ts'
 
 interface Member {
   readonly keys: NodeKeys

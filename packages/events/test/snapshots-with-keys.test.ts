@@ -1,6 +1,6 @@
 import type { MachineSnapshots } from '@synod/log'
 import { expect, test, vi } from 'vitest'
-import { snapshotsWithKeys } from '../src/subjects/snapshots-with-keys.ts'
+import { snapshotsWithKeys } from '../src/subjects/tree-pages.ts'
 
 test('a snapshot is released if the files of the keys cannot be read', async () => {
   const release = vi.fn(async () => {})

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { EventStore, ListStreamsOptions, StreamPage } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
-import { compareNames } from '../src/read/stream-names.ts'
+import { compareNames } from '../src/read/stream-list.ts'
 import { oddReadSide } from './filter-fixtures.ts'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
 

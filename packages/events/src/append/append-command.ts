@@ -7,15 +7,16 @@
  *
  *   writes    = count u16 · [stream string · expected · events u32]…
  *   checks    = count u16 · [stream string · expected]…
- *   condition = as described in condition.ts
- *   visible   = count u16 · [stream string · revision u53 · position u53]…
+ *   condition = after u53 · items count u16 · [types count u16 · type string… · tags count u16 · tag string…]…
+ *               · through u53 · found u8 (0 nothing, 1 an event, 2 too broad) · if 1, a place
+ *   visible   = count u16 · place…
  *   key       = key string · digest 16 bytes
+ *   place     = stream string · revision u53 · position u53
  *   expected  = u8 (0 any, 1 noStream, 2 streamExists, 3 revision) · revision u53 if 3
  */
 import { ByteWriter, MalformedError, type ByteReader, type Bytes } from '@synod/codec'
-import type { EventPlace, Expected, StreamCheck } from '@synod/event-record'
+import type { EventPlace, Expected, StreamCheck, AllLists, QueryItem } from '@synod/event-record'
 import { commandKinds } from '../machine/command-kinds.ts'
-import { conditionBytes, readCondition, writeCondition, type Condition } from './condition.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 
 export const digestBytes = 16
@@ -28,6 +29,21 @@ export interface CommandWrite {
   readonly expected: Expected
   /** The number of events in this write. The command's blobs hold the records of all writes, write by write. */
   readonly count: number
+}
+
+/** The condition of an append, with the result of looking it up (store-appends.ts). */
+export interface Condition {
+  /** Events at or below this position do not count. If it is 0, all events count. */
+  readonly after: number
+  /** The items of the condition's query. There is at least one. */
+  readonly items: readonly AllLists<QueryItem>[]
+  /** The last position of the range that the lookup searched. 0 if the condition has not been looked up yet. */
+  readonly through: number
+  /**
+   * The newest visible event that matched. `tooBroad` if the lookup reached its limit before it had found a match or
+   * checked all events.
+   */
+  readonly found: EventPlace | 'tooBroad' | undefined
 }
 
 interface IdempotencyKey {
@@ -156,4 +172,65 @@ export function readExpected(reader: ByteReader): Expected {
 
 function readKey(reader: ByteReader): IdempotencyKey {
   return { key: reader.string(formatLimits.idempotencyKeyBytesMax), digest: reader.raw(digestBytes) }
+}
+
+/** Returns the maximum number of bytes that the condition takes if no event was found. */
+function conditionBytes({ items }: Condition): number {
+  let bytes = 19
+  for (const { types, tags } of items) {
+    bytes += 4
+    for (const type of types) bytes += 4 + type.length * 3
+    for (const tag of tags) bytes += 4 + tag.length * 3
+  }
+  return bytes
+}
+
+function writeCondition(writer: ByteWriter, { after, items, through, found }: Condition): void {
+  writer.u53(after).u16(items.length)
+  for (const { types, tags } of items) {
+    writer.u16(types.length)
+    for (const type of types) writer.string(type)
+    writer.u16(tags.length)
+    for (const tag of tags) writer.string(tag)
+  }
+  writer.u53(through)
+  if (found === undefined || found === 'tooBroad') writer.u8(found === undefined ? 0 : 2)
+  else writer.u8(1).string(found.stream).u53(found.revision).u53(found.position)
+}
+
+/** Decodes a condition. Throws a MalformedError if the bytes are invalid. */
+function readCondition(reader: ByteReader): Condition {
+  const after = reader.u53()
+  const count = reader.u16()
+  if (count < 1 || count > formatLimits.conditionItemsMax) throw new MalformedError(`a condition of ${count} items`)
+  const items: AllLists<QueryItem>[] = []
+  let terms = 0
+  for (let left = count; left > 0; left--) {
+    const item = { types: readTexts(reader), tags: readTexts(reader) }
+    terms += item.types.length + item.tags.length
+    if (terms > formatLimits.conditionTermsMax) throw new MalformedError(`a condition of ${terms} types and tags`)
+    items.push(item)
+  }
+  return { after, items, through: reader.u53(), found: readFound(reader) }
+}
+
+function readFound(reader: ByteReader): Condition['found'] {
+  const kind = reader.u8()
+  if (kind > 2) throw new MalformedError(`an unknown result of a lookup: ${kind}`)
+  if (kind !== 1) return kind === 0 ? undefined : 'tooBroad'
+  return { stream: reader.string(formatLimits.streamNameBytesMax), revision: reader.u53(), position: reader.u53() }
+}
+
+function readTexts(reader: ByteReader): readonly string[] {
+  const count = reader.u16()
+  if (count === 0) return []
+  if (count > formatLimits.conditionTermsMax) throw new MalformedError(`${count} types or tags`)
+  const texts: string[] = []
+  for (let left = count; left > 0; left--) {
+    const text = reader.string(formatLimits.termBytesMax)
+    if (text === '') throw new MalformedError('an empty type or tag')
+    texts.push(text)
+  }
+  if (count > 1 && new Set(texts).size < count) throw new MalformedError('an item with the same type or tag twice')
+  return texts
 }

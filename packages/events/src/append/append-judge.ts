@@ -15,14 +15,12 @@
  * 9. Did the lookup of the condition hit its limit without reaching a definite result?
  * 10. Would the cluster have too many streams?
  */
-import { unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
+import { unlessMalformed, u32At, type ByteReader, type Bytes } from '@synod/codec'
 import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type SealedData, type EventPlace } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
-import { readAppendCommand, type AppendCommand, type CommandWrite } from './append-command.ts'
-import type { CommandPart } from '../machine/command-part.ts'
-import type { Condition } from './condition.ts'
+import { readAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
+import type { CommandPart } from '../machine/command-kinds.ts'
 import { markOf, type ConditionWindow } from './condition-window.ts'
-import { findDuplicateId, idOf } from './duplicate-id.ts'
 import type { RecentKeys } from '../machine/recent-keys.ts'
 import type { IdempotencyKeys } from '../machine/idempotency-keys.ts'
 import type { PostingsIndex } from '../read-side/postings-index.ts'
@@ -125,11 +123,11 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   #judgeEvents(append: AppendCommand, blobs: readonly Bytes[]): JudgedAppend {
     for (let event = 0; event < blobs.length; event++) {
       const tagsAt = recordTagsAt(blobs[event]!)
-      if (tagsAt === 0) return malformed('an event is not a valid record of version 1')
+      if (tagsAt === 0) return { kind: 'malformed', why: 'an event is not a valid record of version 1' }
       this.#tagsAt[event] = tagsAt
     }
     const sealed = this.#sealed(blobs)
-    if (sealed === undefined) return malformed('the data of a subject is not sealed')
+    if (sealed === undefined) return { kind: 'malformed', why: 'the data of a subject is not sealed' }
     const states = append.writes.map(({ stream }) => this.#state(stream))
     // @fault repeated-append
     const before = this.#appendedBefore(append, blobs, states)
@@ -289,6 +287,63 @@ function isAnswer(verdict: JudgedAppend): verdict is AppendVerdict {
   return verdict.kind !== 'malformed' && verdict.kind !== 'conditionOutdated' && verdict.kind !== 'keyOutdated'
 }
 
-export function malformed(why: string): Extract<Verdict, { kind: 'malformed' }> {
-  return { kind: 'malformed', why }
+/**
+ * Two events in one append that have the same id and go to the same stream. `first` and `second` are their indexes,
+ * counted from 0 across all writes of the append.
+ */
+interface DuplicateId {
+  readonly stream: string
+  readonly first: number
+  readonly second: number
+}
+
+/**
+ * Finds the first event that has the same id as an earlier event of the same stream. Ignores records for which `counts`
+ * is false.
+ */
+export function findDuplicateId(
+  writes: readonly CommandWrite[],
+  records: readonly Bytes[],
+  counts: (record: Bytes) => boolean = () => true,
+): DuplicateId | undefined {
+  if (records.length < 2 || !mayHaveDuplicate(records, counts)) return undefined
+  const places = new Map<string, number>()
+  let event = 0
+  for (const { stream, count } of writes) {
+    for (const end = event + count; event < end; event++) {
+      if (!counts(records[event]!)) continue
+      const key = String.fromCharCode(...idOf(records[event]!)) + stream
+      const first = places.get(key)
+      if (first !== undefined) return { stream, first, second: event }
+      places.set(key, event)
+    }
+  }
+  return undefined
+}
+
+/** Returns a copy of the record's id. */
+function idOf(record: Bytes): Bytes {
+  return record.slice(recordIdOffset, recordIdOffset + 16)
+}
+
+/**
+ * A random odd factor for hashing ids. The hashes go into a Set, and a Set always puts a given number in the same
+ * bucket. So with a fixed factor, a client could choose ids that all land in one bucket.
+ */
+const factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
+
+/**
+ * A quick check for duplicate ids that compares their 32-bit hashes. This is much faster than comparing the ids, and
+ * rules out duplicates for nearly every append.
+ */
+function mayHaveDuplicate(records: readonly Bytes[], counts: (record: Bytes) => boolean): boolean {
+  const hashes = new Set<number>()
+  for (const record of records) {
+    if (!counts(record)) continue
+    let hash = 0
+    for (let at = recordIdOffset; at < recordIdOffset + 16; at += 4) hash = Math.imul(hash ^ u32At(record, at), factor)
+    if (hashes.has(hash)) return true
+    hashes.add(hash)
+  }
+  return false
 }

@@ -18,25 +18,21 @@ import {
   type StreamCheck,
   type StreamWrite,
 } from '@synod/event-record'
-import type { Envelope } from '@synod/log'
-import { digestBytes, encodeAppendCommand, type AppendCommand, type CommandWrite } from './append-command.ts'
-import { commandVersion } from '../machine/command-kinds.ts'
+import { digestBytes, encodeAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
 import {
   checkExpected,
   checkInteger,
-  checkItems,
   checkPrincipal,
   checkStreamName,
   checkText,
   describe,
-  invalid,
   refuseStreamName,
   refuseSystemName,
-  termCount,
 } from '../check-arguments.ts'
-import type { Condition } from './condition.ts'
-import { findDuplicateId } from './duplicate-id.ts'
-import { formatLimits, tooLarge, type EventLimits } from '../limits/event-limits.ts'
+import { checkItems, termCount } from '../read/event-filter.ts'
+import { invalid, tooLarge } from '../event-store-error.ts'
+import { findDuplicateId } from './append-judge.ts'
+import { formatLimits, type EventLimits } from '../limits/event-limits.ts'
 import type { AppendRequest } from '../event-store.ts'
 
 /** Values that this node adds to a request. */
@@ -56,10 +52,6 @@ const idBytes = 16
 /** Matches a media type of at most 255 characters, with optional parameters. */
 const mediaType = /^(?=.{3,255}$)[!#$&^\w.+-]+\/[!#$&^\w.+-]+( *;[ -~]*)?$/
 const json = /^application\/json *(;|$)/i
-
-export function envelopeOf({ principal, command, records }: CheckedAppend): Envelope {
-  return { version: commandVersion, principal, body: encodeAppendCommand(command), blobs: records }
-}
 
 /**
  * Validates the request, and then updates its records in place: each record gets the time, and an id if it has none.

@@ -1,17 +1,21 @@
 /**
- * Validates an append, looks for an event that matches its condition, and proposes the append. Then converts the
- * verdict into a result or an error.
+ * Handles an append on the node that receives it. This node validates the append (append-request.ts), looks for an event
+ * that matches its condition, and proposes the append. Every node then reaches the same verdict (append-judge.ts), and
+ * this node converts the verdict into a result or an error.
  */
 import type { Bytes } from '@synod/codec'
-import { hasSubject, type Appended } from '@synod/event-record'
-import { appendAnswer } from './append-answer.ts'
-import { checkAppend, envelopeOf, type CheckedAppend } from './append-request.ts'
-import type { Condition } from './condition.ts'
-import { ConditionLookup } from './condition-lookup.ts'
+import { hasSubject, formatUuid, type Appended, type AppendViolation } from '@synod/event-record'
+import type { Envelope } from '@synod/log'
+import { checkAppend, type CheckedAppend } from './append-request.ts'
+import { encodeAppendCommand, type Condition } from './append-command.ts'
 import type { AppendRequest } from '../event-store.ts'
-import { EventStoreError } from '../event-store-error.ts'
+import { EventStoreError, ConditionFailedError, unknownPosition, WrongExpectedRevisionError, readFailure } from '../event-store-error.ts'
 import type { Verdict } from '../machine/verdict.ts'
-import type { StoreParts } from '../store-parts.ts'
+import type { StoreParts } from '../open-event-store.ts'
+import { commandVersion } from '../machine/command-kinds.ts'
+import { streamsMax } from '../machine/stream-table.ts'
+import { termCount } from '../read/event-filter.ts'
+import { eventLimits } from '../limits/event-limits.ts'
 
 /** The maximum number of times that the condition of one append is looked up. */
 const lookupsMax = 5
@@ -20,6 +24,16 @@ const lookupsMax = 5
  * in the meantime.
  */
 const attemptsMax = 5
+/**
+ * If more than this many events were applied during a lookup, the lookup is extended to cover them. This leaves only a
+ * few events to compare with the condition when the append is applied.
+ */
+const comparedMax = 1024
+/**
+ * The maximum number of lookups that run at the same time. Each may hold many postings, so further lookups wait for
+ * their turn.
+ */
+const lookupsAtOnceMax = 256
 
 interface Signalled {
   readonly signal?: AbortSignal
@@ -84,4 +98,137 @@ export class StoreAppends {
       `events that may match the condition were appended during each of ${lookupsMax} attempts: nothing was written; try again in a moment`,
     )
   }
+}
+
+/**
+ * Looks up the newest visible event that matches an append's condition. The lookup runs before the append is proposed,
+ * and covers all events that this node has applied. When the append is applied, the condition only has to be compared
+ * with later events (condition-window.ts).
+ */
+class ConditionLookup {
+  readonly #parts: StoreParts
+  #running = 0
+  readonly #waiting: (() => void)[] = []
+
+  constructor(parts: StoreParts) {
+    this.#parts = parts
+  }
+
+  /**
+   * Searches for a matching event, and returns the condition with the search result filled in. If an earlier lookup
+   * found nothing, the search resumes where that lookup stopped. On failure, rejects with an EventStoreError.
+   */
+  async lookUp(condition: Condition, signal: AbortSignal | undefined): Promise<Condition> {
+    if (this.#running < lookupsAtOnceMax) this.#running++
+    else await new Promise<void>((resolve) => this.#waiting.push(resolve))
+    try {
+      return await this.#lookUp(condition, signal)
+    } catch (error) {
+      if (error instanceof EventStoreError && error.code === 'aborted')
+        throw new EventStoreError('aborted', 'the append was aborted while its condition was looked up: nothing was written')
+      throw readFailure(error)
+    } finally {
+      const next = this.#waiting.shift()
+      if (next === undefined) this.#running--
+      else next()
+    }
+  }
+
+  async #lookUp(condition: Condition, signal: AbortSignal | undefined): Promise<Condition> {
+    const { after, items, found } = condition
+    // An item without types and tags matches every event, which makes the other items irrelevant.
+    const filter = items.every(({ types, tags }) => types.length + tags.length > 0) ? { items } : {}
+    // Every term costs steps, even in an empty store. So a condition gets more steps if it is longer than the default limit.
+    const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, termCount(items) / eventLimits.conditionTermsMax)
+    const page = { backward: true, limit: 1, bytesMax: 1, scanMax, signal }
+    for (let from = found === undefined ? Math.max(after, condition.through) : after; ;) {
+      const through = this.#parts.machine.position()
+      // @fault condition-after-one-late-range
+      if (from < through) {
+        const { found: matches, next } = await this.#parts.reader.find(filter, {
+          from: /* @fault condition-first-position */ from + 1,
+          to: through,
+          ...page,
+        })
+        const [match] = matches
+        if (match !== undefined) {
+          const { stream, revision, position } = match
+          return { ...condition, through, found: { stream, revision, position } }
+        }
+        if (next > from) return { ...condition, through, found: 'tooBroad' }
+      }
+      if (this.#parts.machine.position() - through <= comparedMax) return { ...condition, through, found: undefined }
+      from = Math.max(from, through)
+    }
+  }
+}
+
+function envelopeOf({ principal, command, records }: CheckedAppend): Envelope {
+  return { version: commandVersion, principal, body: encodeAppendCommand(command), blobs: records }
+}
+
+/** Converts the verdict into the result of the append. Throws an EventStoreError if the append was refused. */
+function appendAnswer(verdict: Verdict, request: AppendRequest): Appended {
+  switch (verdict.kind) {
+    case 'appended':
+      return { position: verdict.position, revision: verdict.revisions.at(-1)!, revisions: verdict.revisions }
+    case 'violated':
+      throw violationError(verdict, request)
+    case 'conditionTooBroad':
+      throw new EventStoreError(
+        'condition_too_broad',
+        'checking the condition would mean looking at too many events: nothing was written; use a later `after`, or a rarer tag',
+      )
+    case 'unknownPosition':
+      throw unknownPosition(verdict.position, verdict.head)
+    case 'eventHidden': {
+      const { stream, revision } = request.visible?.[verdict.place] ?? {}
+      throw new EventStoreError(
+        'event_hidden',
+        `event ${revision} of stream ${JSON.stringify(stream)} has been hidden since it was read, by a deletion or by retention: nothing was written; read again and decide again`,
+      )
+    }
+    case 'streamTombstoned':
+      throw new EventStoreError(
+        'stream_tombstoned',
+        `stream ${JSON.stringify(request.writes[verdict.write]?.stream)} was permanently deleted (tombstoned): nothing was written; use another stream`,
+      )
+    case 'tooManyStreams':
+      throw new EventStoreError(
+        'too_large',
+        `a cluster can have at most ${streamsMax} streams, including deleted ones: nothing was written; append to streams that already exist`,
+      )
+    case 'eventIdConflict':
+      throw new EventStoreError(
+        'event_id_conflict',
+        `event id ${formatUuid(verdict.id)} is already in its stream, and this request is not a retry of the append that used it: nothing was written; use new ids`,
+      )
+    case 'keyReused':
+      throw new EventStoreError(
+        'idempotency_key_reused',
+        `idempotency key ${JSON.stringify(request.idempotencyKey)} was already used for another request: nothing was written; use a new key`,
+      )
+    case 'malformed':
+      throw new EventStoreError('invalid_argument', `nothing was written: ${verdict.why}`)
+    case 'conditionOutdated':
+    case 'retention':
+    case 'group':
+    case 'limitsSet':
+    case 'keyOutdated':
+    case 'subjects':
+    case 'tooManySubjects':
+      throw new Error(`an append was answered with a verdict of ${verdict.kind}`)
+  }
+}
+
+function violationError({ revisions, position }: Extract<Verdict, { kind: 'violated' }>, request: AppendRequest): EventStoreError {
+  const { writes, checks = [] } = request
+  const violations = revisions.map(({ place, actual }): Extract<AppendViolation, { kind: 'revision' }> => {
+    const { stream, expected = 'any' } = writes[place] ?? checks[place - writes.length] ?? { stream: '' }
+    return { kind: 'revision', stream, expected, actual: actual < 0 ? 'noStream' : actual }
+  })
+  const [first] = violations
+  if (first === undefined) return new ConditionFailedError(position)
+  const all = position === 0 ? violations : [...violations, { kind: 'condition', position } as const]
+  return new WrongExpectedRevisionError(first.stream, first.expected, first.actual, all)
 }

@@ -1,7 +1,7 @@
 /** Proposes commands, and reports the outcome of each. */
 import type { Bytes } from '@synod/codec'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
-import { EventStoreError } from '../event-store-error.ts'
+import { EventStoreError, shuttingDown } from '../event-store-error.ts'
 import { commandVersion } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import type { ChangeOptions } from '../event-store.ts'
@@ -34,10 +34,6 @@ export class StoreProposing {
     if (outcome.fate !== 'answered') throw noAnswer(outcome)
     return outcome.output
   }
-}
-
-export function shuttingDown(): EventStoreError {
-  return new EventStoreError('unavailable', 'this node is shutting down: ask another one')
 }
 
 function noAnswer(outcome: Exclude<Outcome<Verdict>, { fate: 'answered' }>): EventStoreError {

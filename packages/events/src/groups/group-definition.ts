@@ -5,6 +5,10 @@
 import { checked, MalformedError, record, u53, text } from '@synod/codec'
 import type { AllLists, EventFilter, QueryItem, GroupDefinition } from '@synod/event-record'
 import { groupFormat } from './group-format.ts'
+import { checkText } from '../check-arguments.ts'
+import { invalid, tooLarge } from '../event-store-error.ts'
+import { checkFilter } from '../read/event-filter.ts'
+import type { EventLimits } from '../limits/event-limits.ts'
 
 export interface DefinitionParts {
   readonly fixed: string
@@ -14,6 +18,34 @@ export interface DefinitionParts {
 }
 
 type Fixed = Pick<Required<GroupDefinition>, 'filter' | 'from' | 'partitionBy' | 'partitions'>
+
+/** Validates a caller's definition. Throws an EventStoreError `invalid_argument` or `too_large`. */
+export function checkDefinition(definition: GroupDefinition, limits: EventLimits): DefinitionParts {
+  if (typeof definition !== 'object' || definition === null) throw invalid('the definition of a group must be an object')
+  const { filter = {}, from = 1, partitionBy = 'stream' } = definition
+  if (from !== 'end' && !(Number.isSafeInteger(from) && from >= 0)) throw invalid(`from must be a position or end, not ${String(from)}`)
+  checkPartitionBy(partitionBy, limits)
+  const parts = definitionParts({ ...definition, filter: checkFilter(filter, limits) })
+  checkCount('partitions', definition.partitions, groupFormat.partitionsMax)
+  checkCount('ackDeadlineMs', parts.ackDeadlineMs, groupFormat.ackDeadlineMsMax)
+  checkCount('attemptsMax', parts.attemptsMax, groupFormat.attemptsMax)
+  checkCount('parkedMax', parts.parkedMax, groupFormat.parkedMax)
+  const bytes = Buffer.byteLength(parts.fixed)
+  if (bytes > groupFormat.definitionBytesMax) throw tooLarge('bytes of a group definition', bytes, groupFormat.definitionBytesMax)
+  return parts
+}
+
+function checkPartitionBy(partitionBy: NonNullable<GroupDefinition['partitionBy']>, limits: EventLimits): void {
+  if (partitionBy === 'stream') return
+  if (typeof partitionBy !== 'object' || partitionBy === null) throw invalid('partitionBy must be stream or {tagPrefix}')
+  checkText('partitionBy.tagPrefix', partitionBy.tagPrefix, limits.tagBytesMax)
+  if (partitionBy.tagPrefix === '') throw invalid('partitionBy.tagPrefix must not be empty')
+}
+
+function checkCount(name: string, value: number | undefined, max: number): void {
+  if (value === undefined || (Number.isSafeInteger(value) && value >= 1 && value <= max)) return
+  throw invalid(`${name} must be an integer from 1 to ${max}, not ${String(value)}`)
+}
 
 export function definitionParts(definition: GroupDefinition): DefinitionParts {
   const { filter = {}, from = 1, partitionBy = 'stream', partitions = 64 } = definition

@@ -1,3 +1,5 @@
+import { invalid } from '../event-store-error.ts'
+
 /**
  * The limits on consumer groups. They affect verdicts (the state machine's answers to commands), so they are the same
  * on every node. Changing them requires a new command version.
@@ -35,4 +37,15 @@ export function isGroupName(text: string): boolean {
   return name.test(text)
 }
 
-export const groupNameRule = 'up to 128 letters, digits and ._:- beginning with a letter or a digit'
+export function checkGroupName(group: string): void {
+  if (typeof group !== 'string' || !isGroupName(group))
+    throw invalid(`a group's name must be up to 128 letters, digits and ._:- beginning with a letter or a digit`)
+}
+
+/** Truncates a reason to the maximum length that can be stored. */
+export function shortReason(reason: string): string {
+  let text = reason.toWellFormed()
+  while (Buffer.byteLength(text) > groupFormat.reasonBytesMax)
+    text = text.slice(0, Math.min(text.length - 1, groupFormat.reasonBytesMax)).toWellFormed()
+  return text
+}

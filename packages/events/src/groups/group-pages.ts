@@ -8,7 +8,7 @@ import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventReader } from '../read/event-reader.ts'
 import type { RecordedEvent } from '../event-store.ts'
 import type { Ticket } from '../machine/advance.ts'
-import { readFailure } from '../read/store-reads.ts'
+import { readFailure } from '../event-store-error.ts'
 import { isShown } from '../machine/visibility.ts'
 import { deliveriesPerTurn, pageCost, sizeCost, TurnBudget } from '../turn-budget.ts'
 

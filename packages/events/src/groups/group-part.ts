@@ -11,9 +11,9 @@
  * This part never reads events. The node that delivers an event checks it against the group's filter and determines its
  * partition.
  */
-import { record, u53, type ByteReader, text } from '@synod/codec'
+import { record, u53, text, type ByteReader } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
-import type { CommandPart } from '../machine/command-part.ts'
+import type { CommandPart } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import { cellsWith, decodeCell, encodeCell } from '../read-side/cells.ts'
 import type { ReadSide } from '../read-side/read-side.ts'

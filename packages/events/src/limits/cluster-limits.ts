@@ -7,13 +7,17 @@
  */
 import type { ByteReader, ByteWriter } from '@synod/codec'
 import type { Envelope } from '@synod/log'
-import type { clusterLimitsMax, EventLimits } from './event-limits.ts'
-import type { CommandPart } from '../machine/command-part.ts'
+import { clusterLimitsMax, type EventLimits } from './event-limits.ts'
+import { kindWriter, type CommandPart } from '../machine/command-kinds.ts'
 import type { SlotBuilder } from '../machine/slot-builder.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import { encodeCell, readCell } from '../read-side/cells.ts'
 import type { ReadSide } from '../read-side/read-side.ts'
 import type { ChangeOptions } from '../event-store.ts'
+import { checkPrincipal } from '../check-arguments.ts'
+import { invalid } from '../event-store-error.ts'
+import { linearize } from '../read/linearize.ts'
+import type { StoreParts } from '../open-event-store.ts'
 
 const cell = 'limits'
 
@@ -92,4 +96,49 @@ export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
     this.#set = limits
     for (const follow of this.#followers) follow()
   }
+}
+
+const names = Object.keys(clusterLimitsMax) as (keyof ClusterLimits)[]
+
+export class StoreLimits implements ClusterLimitsControl {
+  readonly #parts: StoreParts
+
+  constructor(parts: StoreParts) {
+    this.#parts = parts
+  }
+
+  async get({ signal }: Pick<ChangeOptions, 'signal'> = {}): Promise<ClusterLimits> {
+    this.#parts.proposing.checkOpen()
+    await linearize(this.#parts.log, 'linearizable', signal)
+    return this.#now()
+  }
+
+  async set(limits: Partial<ClusterLimits>, options: ChangeOptions = {}): Promise<ClusterLimits> {
+    const { proposing } = this.#parts
+    proposing.checkOpen()
+    checkPrincipal(options.principal ?? '')
+    const problem = problemWith(limits)
+    if (problem !== undefined) throw invalid(problem)
+    const verdict = await proposing.change(writeLimits(kindWriter('limits'), limits).finish(), options)
+    if (verdict.kind !== 'limitsSet') throw new Error(`a change to the limits was answered with ${verdict.kind}`)
+    return this.#now()
+  }
+
+  #now(): ClusterLimits {
+    return Object.fromEntries(names.map((name) => [name, this.#parts.limits[name]])) as ClusterLimits
+  }
+}
+
+/** Returns a description of what is wrong with the limits, or undefined if they are valid. */
+function problemWith(limits: Readonly<Record<string, unknown>>): string | undefined {
+  for (const [name, value] of Object.entries(limits)) {
+    if (!isClusterLimit(name)) return `${JSON.stringify(name.slice(0, 64))} is not the name of a cluster limit`
+    const most = clusterLimitsMax[name]
+    if (!Number.isInteger(value) || (value as number) < 1 || (value as number) > most) return `${name} must be an integer from 1 to ${most}`
+  }
+  return undefined
+}
+
+function isClusterLimit(name: string): name is keyof ClusterLimits {
+  return Object.hasOwn(clusterLimitsMax, name)
 }

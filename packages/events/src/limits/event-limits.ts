@@ -1,5 +1,3 @@
-import { EventStoreError } from '../event-store-error.ts'
-
 /**
  * The limits and intervals of a node's API. A request that exceeds a limit on events, requests or names is refused with
  * an EventStoreError `too_large`. The limits on events, requests and names can also be set for the whole cluster
@@ -148,7 +146,3 @@ export const clusterLimitsMax = {
   conditionItemsMax: formatLimits.conditionItemsMax,
   conditionTermsMax: formatLimits.conditionTermsMax,
 } as const satisfies Partial<EventLimits>
-
-export function tooLarge(what: string, is: number, max: number): EventStoreError {
-  return new EventStoreError('too_large', `${what}: ${is}, at most ${max} are allowed`)
-}

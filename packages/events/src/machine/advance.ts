@@ -16,10 +16,10 @@
  * `a`, it is moved to `b`, and is no longer a candidate for such events. If a filter is moved too often, its ticket
  * fires early, and the reader does the filtering itself.
  */
-import { categoryOf, contentMatches, streamMatches, type EventFilter } from '@synod/event-record'
+import { categoryOf, contentMatches, streamMatches, decodeRecordBody, type EventFilter, type TypeAndTags } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
-import { termCount } from '../check-arguments.ts'
-import { typeAndTagsOf } from '../read/event-filter.ts'
+import { unlessMalformed, type Bytes } from '@synod/codec'
+import { termCount } from '../read/event-filter.ts'
 import type { SlotRecord } from './slot-builder.ts'
 import { TurnBudget } from '../turn-budget.ts'
 
@@ -256,6 +256,14 @@ function keysOf(filter: EventFilter, missed?: Missed): readonly string[] {
   }
   const isByCategory = categories.length > 0 && (missed === undefined || !categories.includes(categoryOf(missed.stream)))
   return isByCategory ? categories.map(categoryKey) : prefixes.map(prefixKey)
+}
+
+/**
+ * Reads an event's type and tags from its record. Returns undefined if they are not valid UTF-8, because no filter can
+ * match such text.
+ */
+function typeAndTagsOf(record: Bytes): TypeAndTags | undefined {
+  return unlessMalformed(() => decodeRecordBody(record))
 }
 
 function enter(groups: Map<string, Group>, key: string, waiting: Waiting): void {

@@ -10,11 +10,10 @@
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import type { CommandAt, Envelope, MachinePeers, MachineSnapshots, Slot, StateMachine } from '@synod/log'
-import { type Scheduler, systemScheduler } from '@synod/scheduler'
+import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { Advance } from './advance.ts'
-import { AppendJudge, malformed } from '../append/append-judge.ts'
-import { commandKind, commandVersion, kindReader, type CommandKind } from './command-kinds.ts'
-import type { CommandPart } from './command-part.ts'
+import { AppendJudge } from '../append/append-judge.ts'
+import { commandKind, commandVersion, kindReader, type CommandKind, type CommandPart } from './command-kinds.ts'
 import { ConditionWindow } from '../append/condition-window.ts'
 import { RecentKeys } from './recent-keys.ts'
 import { checkEventMachineLimits, eventMachineLimits, type EventMachineLimits } from './event-machine-limits.ts'
@@ -31,7 +30,7 @@ import { decodeSlotIndex, loadMarks } from '../read-side/slot-index.ts'
 import { StreamTable } from './stream-table.ts'
 import type { KeyStore } from '../subjects/key-store.ts'
 import { NodeKeys } from '../subjects/node-keys.ts'
-import { snapshotsWithKeys } from '../subjects/snapshots-with-keys.ts'
+import { snapshotsWithKeys } from '../subjects/tree-pages.ts'
 import { SubjectsPart, type SubjectState } from '../subjects/subjects-part.ts'
 import { Tail } from './tail.ts'
 import type { Verdict } from './verdict.ts'
@@ -259,7 +258,8 @@ class Machine implements EventMachine {
   apply(command: Envelope, at: CommandAt): Verdict {
     const decoded = this.#takeDecoded(command) ?? this.#decode(command) ?? this.#unknown(command, at.slot)
     this.#builder.begin(at, this.#appends.head + 1)
-    return decoded instanceof MalformedError ? malformed(decoded.message) : decoded.part.judge(command, decoded.command, at)
+    if (decoded instanceof MalformedError) return { kind: 'malformed', why: decoded.message }
+    return decoded.part.judge(command, decoded.command, at)
   }
 
   slotApplied(slot: Slot, hash: Bytes): void {

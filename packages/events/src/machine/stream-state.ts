@@ -1,4 +1,4 @@
-import type { RecentTerm } from '../read-side/event-terms.ts'
+import type { RecentTerm } from '../read-side/postings-index.ts'
 import { keepsEverything, type RetentionState } from '../retention/retention-state.ts'
 
 const none: number[] = []

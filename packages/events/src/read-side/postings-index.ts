@@ -8,10 +8,9 @@
  * push. A flush only visits the terms that have something to flush: these terms are queued in the order of their first
  * positions. A term that still has positions after a flush is carried over to the next flush.
  */
-import { firstWhere, type Bytes, u32At } from '@synod/codec'
+import { firstWhere, u32At, fnv1a, type Bytes } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'
-import type { ConditionWindow } from '../append/condition-window.ts'
-import { EventTerms, RecentTerm } from './event-terms.ts'
+import { markOf, type ConditionWindow } from '../append/condition-window.ts'
 import type { Postings, PostingsQuestion, ReadSide } from './read-side.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { termOf, termOfBytes, type Term, type TermKind } from './terms.ts'
@@ -36,6 +35,24 @@ interface Asked {
   readonly reject: (error: unknown) => void
 }
 
+/**
+ * The postings of one term that have been applied but not flushed. When all of them have been flushed, the object may
+ * stay in a cache, and is then reused for the term's later postings.
+ */
+export class RecentTerm {
+  readonly term: Term
+  readonly mark: number
+  /** Ascending. */
+  positions: number[] = []
+  /** True while this term is listed in the PostingsIndex. A term is listed while it has unflushed positions. */
+  isListed = false
+
+  constructor(term: Term) {
+    this.term = term
+    this.mark = markOf(term)
+  }
+}
+
 export class PostingsIndex {
   readonly #readSide: ReadSide
   readonly #window: ConditionWindow
@@ -44,7 +61,7 @@ export class PostingsIndex {
   #calls = 0
   /** The terms that have unflushed positions. */
   readonly #recent = new Map<Term, RecentTerm>()
-  readonly #terms = new EventTerms((kind, bytes, from, length) => this.#term(termOfBytes(kind, bytes, from, length)))
+  readonly #terms = new TermCache((kind, bytes, from, length) => this.#term(termOfBytes(kind, bytes, from, length)))
   /**
    * The terms that still had unflushed positions after the last flush. Every other term with unflushed positions is in
    * `#queue`. The queue starts at index `#queueStart`, and is ordered by each term's first position.
@@ -247,4 +264,77 @@ function countUpTo(positions: readonly number[], position: number): number {
 function empty(term: RecentTerm): void {
   term.positions = []
   term.isListed = false
+}
+
+/** The minimum and the maximum number of entries in the cache. Both are powers of two. */
+const termsCachedMin = 256
+const termsCachedMax = 16_384
+/** The maximum length of a cached text. Longer texts are hashed every time. */
+const cachedBytesMax = 64
+
+const kindNumbers: Readonly<Record<TermKind, number>> = { type: 0, category: 1, tag: 2 }
+/** The initial hash value for each kind of text, indexed by the numbers in `kindNumbers`. */
+const bases = [0x811c_9dc5, 0x2f0b_4c47, 0x4c95_7f2d]
+
+/**
+ * A cache that maps the text of a type, category or tag to its term (an id computed by hashing the text). The cache key
+ * is the raw bytes of the text in a record, so a hit needs neither decoding nor another SHA-256 computation. The cache
+ * is direct-mapped: each text maps to exactly one cache entry, and replaces any text that is already there. The
+ * replaced text is hashed again the next time it occurs. The cache is therefore bounded, and affects only speed. It
+ * starts small and grows with the number of cache misses.
+ */
+class TermCache {
+  /** Looks up the term for a text that is not in the cache. */
+  readonly #find: (kind: TermKind, bytes: Bytes, from: number, length: number) => RecentTerm
+  #places = 0
+  #misses = 0
+  #texts = new Uint8Array(0)
+  #lengths = new Int16Array(0)
+  #kinds = new Uint8Array(0)
+  #terms: (RecentTerm | undefined)[] = []
+
+  constructor(find: (kind: TermKind, bytes: Bytes, from: number, length: number) => RecentTerm) {
+    this.#find = find
+    this.#begin(termsCachedMin)
+  }
+
+  /** Returns the term for the text that starts at offset `from` in `bytes` and is `length` bytes long. */
+  get(kind: TermKind, bytes: Bytes, from: number, length: number): RecentTerm {
+    if (length > cachedBytesMax) return this.#find(kind, bytes, from, length)
+    // An attacker who chooses colliding texts only causes cache misses.
+    const kindNumber = kindNumbers[kind]
+    const hash = fnv1a(bytes, from, from + length, bases[kindNumber])
+    const place = (hash ^ (hash >>> 15)) & (this.#places - 1)
+    if (this.#lengths[place] === length && this.#kinds[place] === kindNumber && this.#isAt(place, bytes, from, length))
+      return this.#terms[place]!
+    return this.#put(place, kind, bytes, from, length)
+  }
+
+  #put(place: number, kind: TermKind, bytes: Bytes, from: number, length: number): RecentTerm {
+    const term = this.#find(kind, bytes, from, length)
+    const own = place * cachedBytesMax
+    for (let at = 0; at < length; at++) this.#texts[own + at] = bytes[from + at]!
+    this.#lengths[place] = length
+    this.#kinds[place] = kindNumbers[kind]
+    this.#terms[place] = term
+    if (++this.#misses > this.#places && this.#places < termsCachedMax) this.#begin(this.#places * 8)
+    return term
+  }
+
+  /** Starts over with an empty cache. */
+  #begin(places: number): void {
+    this.#places = Math.min(places, termsCachedMax)
+    this.#misses = 0
+    this.#texts = new Uint8Array(this.#places * cachedBytesMax)
+    this.#lengths = new Int16Array(this.#places).fill(-1)
+    this.#kinds = new Uint8Array(this.#places)
+    this.#terms = Array.from({ length: this.#places }, () => undefined)
+  }
+
+  #isAt(place: number, bytes: Bytes, from: number, length: number): boolean {
+    const texts = this.#texts
+    for (let at = place * cachedBytesMax, other = from, end = at + length; at < end; at++, other++)
+      if (texts[at] !== bytes[other]) return false
+    return true
+  }
 }

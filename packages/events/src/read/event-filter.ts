@@ -1,12 +1,12 @@
 /**
- * Validates and simplifies a reader's filter. After that it is applied in two ways: to single events in memory
- * (`streamMatches` and `contentMatches` in @synod/event-record), and to the indexes over all events
- * (filtered-positions.ts).
+ * Validates and simplifies a reader's filter, and the items of an append's condition. After that, a filter is applied in
+ * two ways: to single events in memory (`streamMatches` and `contentMatches` in @synod/event-record), and to the indexes
+ * over all events (filtered-positions.ts).
  */
-import { unlessMalformed, type Bytes } from '@synod/codec'
-import { decodeRecordBody, type TypeAndTags, type EventFilter } from '@synod/event-record'
-import { checkItems, checkTexts, invalid, termCount } from '../check-arguments.ts'
-import { tooLarge, type EventLimits } from '../limits/event-limits.ts'
+import type { EventFilter, AllLists, QueryItem } from '@synod/event-record'
+import { checkText, describe } from '../check-arguments.ts'
+import { invalid, tooLarge } from '../event-store-error.ts'
+import type { EventLimits } from '../limits/event-limits.ts'
 
 const filterItemsMax = 32
 /** The maximum number of types, tags, prefixes and categories in a filter, counted together. */
@@ -38,9 +38,34 @@ export function checkFilter(filter: EventFilter, limits: EventLimits): EventFilt
 }
 
 /**
- * Reads an event's type and tags from its record. Returns undefined if they are not valid UTF-8, because no filter can
- * match such text.
+ * Validates the items of a condition or a filter, and returns them with duplicate types and tags removed from each
+ * item. `owner` is the name used for the condition or filter in error messages.
  */
-export function typeAndTagsOf(record: Bytes): TypeAndTags | undefined {
-  return unlessMalformed(() => decodeRecordBody(record))
+export function checkItems(owner: string, items: readonly QueryItem[], limits: EventLimits): readonly AllLists<QueryItem>[] {
+  return items.map((item: QueryItem, at) => {
+    if (typeof item !== 'object' || item === null)
+      throw invalid(`item ${at} of ${owner} must be an object with types, tags or both, not ${describe(item)}`)
+    const { types = [], tags = [] } = item
+    return {
+      types: checkTexts(`a type in item ${at} of ${owner}`, types, limits.typeBytesMax),
+      tags: checkTexts(`a tag in item ${at} of ${owner}`, tags, limits.tagBytesMax),
+    }
+  })
+}
+
+/**
+ * Validates a list of strings, and returns it without duplicates. `what` is the name used for an element of the list in
+ * error messages.
+ */
+function checkTexts(what: string, list: readonly string[], bytesMax: number): readonly string[] {
+  if (!Array.isArray(list)) throw invalid(`${what} must be given in a list of strings, not ${describe(list)}`)
+  for (const text of list as readonly string[]) {
+    checkText(what, text, bytesMax)
+    if (text === '') throw invalid(`${what} must not be empty`)
+  }
+  return list.length < 2 ? list : [...new Set(list as readonly string[])]
+}
+
+export function termCount(items: readonly QueryItem[]): number {
+  return items.reduce((sum, { types = [], tags = [] }) => sum + types.length + tags.length, 0)
 }

@@ -1,16 +1,78 @@
 /**
- * Finds the positions that pass a filter's types, tags and categories, in order. The work is counted in steps: a step
- * is one seek in one list of postings (postings-scan.ts). The number of steps is limited, and the scan regularly yields
- * to other work. The caller learns how far the scan got, whether or not it found anything.
+ * Finds the positions of the events that match a filter's types, tags and categories, in order. In this file, a *key* is
+ * a position or, in a backward scan, its negative. So keys always ascend.
+ *
+ * Each type, tag and category has a list of postings. To *seek* a key in a list is to find the first key in the list at
+ * or after it. Unions and intersections of lists support seeking too. The lists of an intersection skip ahead to each
+ * other's keys, so the work depends on the rarest term, and only the necessary parts of the other lists are loaded.
+ *
+ * A seek is synchronous. If the postings that it needs are not in memory, the answer is `missing`. Then all missing
+ * postings are fetched together, and the seek is repeated. The end of a scan is fixed, and the events up to it never
+ * change. So concurrent flushes and appends do not affect the scan. Usually a list fetches a run of consecutive
+ * postings. But if it is intersected with a list that has few keys, it looks up only those keys.
+ *
+ * The work is counted in steps: a step is one seek in one list. The number of steps is limited, and the scan regularly
+ * yields to other work. The caller learns how far the scan got, whether or not it found anything.
  */
 import type { EventFilter } from '@synod/event-record'
 import { nextTurn, type Scheduler } from '@synod/scheduler'
-import { missing, seekOf, TermLists, type PostingsSource, type Reached, type ScanRange, type Seek } from './postings-scan.ts'
+import { firstWhere } from '@synod/codec'
+import type { PostingsQuestion } from '../read-side/read-side.ts'
+import type { Term, TermKind } from '../read-side/terms.ts'
 
 /** A fetch counts as this many steps for each list whose postings it loads. */
 const fetchSteps = 32
 /** The number of steps after which the scan yields to other work. */
 const turnSteps = 2048
+/** How many postings to fetch at a time: few at first, and more each time the scan has consumed the previous batch. */
+const [firstFetch, lastFetch] = [64, 1024]
+/** The maximum number of individual keys to look up at once. */
+const pointsMax = 64
+/**
+ * Decides how a list fetches missing postings. Suppose that its last run of postings covered 1,000 positions. If the
+ * keys that will be sought next are spread over more than `pointsStretches` × 1,000 positions, the list looks up just
+ * those keys. Otherwise it fetches another run of consecutive postings.
+ */
+const pointsStretches = 4
+/** The maximum number of postings lookups (`PostingsQuestion`) in one call to the read side. */
+const questionsMax = 1024
+
+const missing = 'missing'
+
+/**
+ * The result of seeking a key. The seek has moved from the requested key to `at`, and all the keys that it skipped fail
+ * the filter. If `isHit` is true, `at` passes the filter. Otherwise, `at` is the next key to seek.
+ */
+interface Reached {
+  readonly at: number
+  readonly isHit: boolean
+}
+
+const nowhere: Reached = { at: Infinity, isHit: false }
+
+/** Returns the keys that the caller will seek next, beginning with the current one. The list may be incomplete. */
+type UpcomingKeys = () => readonly number[]
+
+interface Seek {
+  /** Seeks the first match at or after `key`. `key` must not decrease from one call to the next. */
+  seek(key: number, upcoming?: UpcomingKeys): Reached | typeof missing
+  /** Returns this list's next keys, as far as they are known. Some of them may turn out not to pass the filter. */
+  upcoming(): readonly number[]
+  /** The number of posting lists that a seek has to consult. It serves as a measure of the seek's cost. */
+  readonly lists: number
+}
+
+interface PostingsSource {
+  termOf(kind: TermKind, text: string): Term
+  findAll(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]>
+}
+
+interface ScanRange {
+  /** The range of positions to scan. Both `from` and `to` are inclusive. */
+  readonly from: number
+  readonly to: number
+  readonly backward: boolean
+}
 
 interface FilteredPositionsOptions {
   readonly postings: PostingsSource
@@ -28,7 +90,7 @@ export class FilteredPositions {
   readonly #last: number
   readonly #stepsMax: number
   readonly #start: number
-  /** The next key to look at. A key is a position or, in a backward scan, its negative, so that keys always ascend. */
+  /** The next key to look at. */
   #key: number
   #steps = 0
   #turnAt = turnSteps
@@ -92,4 +154,208 @@ export class FilteredPositions {
     this.#turnAt = this.#steps + turnSteps
     return nextTurn(this.#scheduler)
   }
+}
+
+/** Builds the Seek for a filter's types, tags and categories. Returns undefined if they match every event. */
+function seekOf({ items = [], categories = [] }: EventFilter, lists: TermLists): Seek | undefined {
+  const parts: Seek[] = []
+  if (items.length > 0) {
+    parts.push(
+      union(
+        items.map(({ types = [], tags = [] }) => {
+          const all: Seek[] = tags.map((tag) => lists.of('tag', tag))
+          if (types.length > 0) all.push(union(types.map((type) => lists.of('type', type))))
+          return intersection(all)
+        }),
+      ),
+    )
+  }
+  if (categories.length > 0) parts.push(union(categories.map((category) => lists.of('category', category))))
+  return parts.length === 0 ? undefined : intersection(parts)
+}
+
+/**
+ * The posting lists that one scan uses, one for each term. Postings that are not in memory yet are fetched for all
+ * lists in one batch.
+ */
+class TermLists {
+  readonly #source: PostingsSource
+  readonly #range: ScanRange
+  readonly #lists = new Map<Term, TermList>()
+  #lacking = new Set<TermList>()
+
+  constructor(source: PostingsSource, range: ScanRange) {
+    this.#source = source
+    this.#range = range
+  }
+
+  of(kind: TermKind, text: string): Seek {
+    const term = this.#source.termOf(kind, text)
+    const known = this.#lists.get(term)
+    if (known !== undefined) return known
+    const list: TermList = new TermList(this.#range, term, () => this.#lacking.add(list))
+    this.#lists.set(term, list)
+    return list
+  }
+
+  /** Fetches the missing postings of all lists, and returns how many lists were missing some. */
+  async fetch(): Promise<number> {
+    const lacking = [...this.#lacking]
+    this.#lacking = new Set()
+    const questions = lacking.map((list) => list.questions())
+    const answers = await this.#ask(questions.flat())
+    let next = 0
+    for (const [at, list] of lacking.entries()) list.answered(answers.slice(next, (next += questions[at]!.length)))
+    return lacking.length
+  }
+
+  async #ask(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
+    const answers: (readonly number[])[] = []
+    for (let at = 0; at < questions.length; at += questionsMax)
+      answers.push(...(await this.#source.findAll(questions.slice(at, at + questionsMax))))
+    return answers
+  }
+}
+
+/**
+ * The postings of one term. The list keeps in memory either a run of consecutive postings, or the results of looking up
+ * individual keys.
+ */
+class TermList implements Seek {
+  readonly lists = 1
+  readonly #range: ScanRange
+  readonly #term: Term
+  readonly #onLacking: () => void
+  /** All keys that have the term, in the range from `#first` to `#last` (inclusive). */
+  #keys: readonly number[] = []
+  #at = 0
+  #first = Infinity
+  #last = -Infinity
+  /** The results of looking up individual keys: true if the event at that key has the term. */
+  #points: ReadonlyMap<number, boolean> = new Map()
+  #wanted: readonly number[] = []
+  #limit = firstFetch
+
+  constructor(range: ScanRange, term: Term, onLacking: () => void) {
+    this.#range = range
+    this.#term = term
+    this.#onLacking = onLacking
+  }
+
+  seek(key: number, upcoming?: UpcomingKeys): Reached | typeof missing {
+    if (key < this.#first || key > this.#last) {
+      const point = this.#points.get(key)
+      if (point === undefined) return this.#lack(key, upcoming)
+      return point ? { at: key, isHit: true } : { at: key + 1, isHit: false }
+    }
+    this.#at = leap(this.#keys, this.#at, key)
+    const at = this.#keys[this.#at]
+    // `#last` is normally the run's last key, so a key is found. If none is found, `#last` is Infinity: the run extends
+    // to the end of the scan, and the list has no more keys.
+    return at === undefined ? nowhere : { at, isHit: true }
+  }
+
+  upcoming(): readonly number[] {
+    return this.#keys.slice(this.#at, this.#at + pointsMax)
+  }
+
+  questions(): readonly PostingsQuestion[] {
+    const { from, to, backward } = this.#range
+    const term = this.#term
+    if (this.#wanted.length > 1)
+      return this.#wanted.map((key) => ({ term, from: Math.abs(key), to: Math.abs(key), backward: false, limit: 1 }))
+    const [key = 0] = this.#wanted
+    return [{ term, ...(backward ? { from, to: -key } : { from: key, to }), backward, limit: this.#limit }]
+  }
+
+  answered(answers: readonly (readonly number[])[]): void {
+    if (this.#wanted.length > 1) {
+      this.#points = new Map(this.#wanted.map((key, at) => [key, answers[at]!.length > 0]))
+      return
+    }
+    const [found = []] = answers
+    const [key = 0] = this.#wanted
+    this.#keys = this.#range.backward ? found.map((position) => -position) : found
+    this.#at = 0
+    this.#first = key
+    this.#last = found.length < this.#limit ? Infinity : this.#keys.at(-1)!
+  }
+
+  #lack(key: number, upcoming: UpcomingKeys | undefined): typeof missing {
+    const length = this.#last - this.#first
+    // If the scan continues near the end of the last run of postings, fetch a longer run. If it has jumped far ahead,
+    // fetch a short one.
+    this.#limit = key - this.#last <= length ? Math.min(lastFetch, this.#limit * 4) : firstFetch
+    this.#wanted = [key]
+    if (length > 0 && upcoming !== undefined) {
+      const points = upcoming().filter((point) => point >= key)
+      if (points[0] === key && points.at(-1)! - key > pointsStretches * length) this.#wanted = points
+    }
+    this.#onLacking()
+    return missing
+  }
+}
+
+function union(parts: readonly Seek[]): Seek {
+  if (parts.length === 1) return parts[0]!
+  return {
+    lists: sum(parts),
+    seek(key, upcoming) {
+      let [at, isHit, lacks] = [Infinity, false, false]
+      for (const part of parts) {
+        const reached = part.seek(key, upcoming)
+        if (reached === missing) lacks = true
+        else if (reached.at < at) ({ at, isHit } = reached)
+        else if (reached.at === at) isHit ||= reached.isHit
+      }
+      return lacks ? missing : { at, isHit }
+    },
+    upcoming: () => merged(parts.map((part) => part.upcoming())),
+  }
+}
+
+function intersection(given: readonly Seek[]): Seek {
+  if (given.length === 1) return given[0]!
+  // The part that skipped ahead most recently is moved to the front, because it probably has the fewest matches.
+  const parts = [...given]
+  return {
+    lists: sum(parts),
+    seek(key, upcoming) {
+      let lacks = false
+      for (const [place, part] of parts.entries()) {
+        const reached = part.seek(key, place === 0 || lacks ? upcoming : () => parts[0]!.upcoming())
+        // If postings are missing, still seek in the remaining parts, so that all missing postings are fetched
+        // together.
+        if (reached === missing) lacks = true
+        else if (reached.at > key) {
+          if (place > 0 && reached.isHit) parts.unshift(...parts.splice(place, 1))
+          return { at: reached.at, isHit: false }
+        }
+      }
+      return lacks ? missing : { at: key, isHit: true }
+    },
+    upcoming: () => parts[0]!.upcoming(),
+  }
+}
+
+/** Merges the lists in ascending order, removes duplicates, and returns at most the first `pointsMax` keys. */
+function merged(lists: readonly (readonly number[])[]): readonly number[] {
+  return [...new Set(lists.flat())].toSorted((a, b) => a - b).slice(0, pointsMax)
+}
+
+function sum(parts: readonly Seek[]): number {
+  return parts.reduce((lists, part) => lists + part.lists, 0)
+}
+
+/**
+ * Returns the index of the first element that is at or above `key`, searching from index `start`. A nearby element is
+ * found immediately. To reach a distant one, the search keeps doubling its step size.
+ */
+function leap(keys: readonly number[], start: number, key: number): number {
+  let [low, step] = [start, 1]
+  while (low + step < keys.length && keys[low + step]! < key) {
+    low += step
+    step *= 2
+  }
+  return firstWhere(low, Math.min(keys.length, low + step), (at) => keys[at]! >= key)
 }

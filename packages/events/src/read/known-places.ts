@@ -13,9 +13,8 @@ import { LogError, type OrderedLog } from '@synod/log'
 import { pause } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventMachine } from '../machine/event-machine.ts'
-import { EventStoreError, unknownPosition, unknownRevision } from '../event-store-error.ts'
-import { shuttingDown } from '../append/store-proposing.ts'
-import { untilAborted } from './until-aborted.ts'
+import { EventStoreError, unknownPosition, unknownRevision, shuttingDown } from '../event-store-error.ts'
+import { untilAborted } from '../interruptible.ts'
 
 /** How long to wait before the next linearizable read if the last one was not possible. */
 const lookAgainMs = 1000
@@ -133,7 +132,7 @@ export class KnownPlaces {
         throw error
       },
     )
-    return untilAborted(ending, () => looking, false)
+    return untilAborted(ending, looking, false)
   }
 
   /** Waits until another event is applied, or until the time `until`, whichever comes first. */
@@ -142,7 +141,7 @@ export class KnownPlaces {
     const { promise, resolve } = Promise.withResolvers<void>()
     const ticket = advance.ticket({}, resolve)
     const cancel = scheduler.at(until, resolve)
-    await untilAborted(ending, () => promise, undefined)
+    await untilAborted(ending, promise, undefined)
     cancel()
     ticket.cancel()
   }

@@ -3,8 +3,8 @@
  * events are left out.
  */
 import { streamOrders } from '@synod/event-record'
-import { StoreError } from '@synod/log'
-import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText, invalid } from '../check-arguments.ts'
+import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText } from '../check-arguments.ts'
+import { invalid, EventStoreError, tombstoned, UnfinishedReadError, readFailure } from '../event-store-error.ts'
 import { checkFilter } from './event-filter.ts'
 import type { ScanPage } from './event-reader.ts'
 import type {
@@ -17,11 +17,9 @@ import type {
   StreamInfoOptions,
   StreamPage,
 } from '../event-store.ts'
-import { EventStoreError, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import { linearize } from './linearize.ts'
-import { ReadSideError } from '../read-side/read-side.ts'
-import type { StoreParts } from '../store-parts.ts'
+import type { StoreParts } from '../open-event-store.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { parseChangePlace, StreamList } from './stream-list.ts'
 import { sizeCost, TurnBudget } from '../turn-budget.ts'
@@ -241,12 +239,4 @@ function pageRange(
   const start = backward ? Math.min(last, from ?? last) : Math.max(first, from ?? first)
   const range = backward ? { from: Math.max(first, start - limit + 1), to: start } : { from: start, to: Math.min(last, start + limit - 1) }
   return range.from > range.to || start < first ? undefined : range
-}
-
-/** Translates storage errors into errors for callers. */
-export function readFailure(error: unknown): unknown {
-  if (error instanceof EventStoreError) return error
-  if (error instanceof ReadSideError || error instanceof StoreError)
-    return new EventStoreError('unavailable', `this node cannot read: ${error.message}`, { cause: error })
-  return error
 }

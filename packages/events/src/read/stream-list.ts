@@ -9,14 +9,13 @@
 import { unlessMalformed } from '@synod/codec'
 import { recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
-import { invalid } from '../check-arguments.ts'
+import { invalid } from '../event-store-error.ts'
 import type { ListStreamsOptions, StreamPage } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { ReadSideError, rebuildHint, type StreamName } from '../read-side/read-side.ts'
 import type { Found } from './event-payloads.ts'
 import { checkAborted, type EventReader } from './event-reader.ts'
 import { lastChanges } from './last-changes.ts'
-import { compareNames, streamNames } from './stream-names.ts'
 
 /**
  * The maximum number of steps per page when listing by last change. Steps measure the cost of walking through the log
@@ -196,4 +195,68 @@ export function parseChangePlace(cursor: string): ChangePlace {
   throw invalid(
     `cursor is ${JSON.stringify(cursor.slice(0, 64))}, but must come from the previous page of a list with the same order and prefix`,
   )
+}
+
+/**
+ * Returns the first `limit` streams whose names begin with `prefix` and sort after `after`. The read side has an index
+ * on names. The newest streams are not in that index yet, so the streams in memory are searched too. Names are sorted by
+ * their UTF-8 bytes, as in the read side.
+ */
+async function streamNames(
+  { streams, readSide }: Pick<EventIndex, 'streams' | 'readSide'>,
+  prefix: string,
+  after: string,
+  limit: number,
+): Promise<readonly StreamName[]> {
+  // Look in memory first. That way, a stream that is flushed between the two lookups is found twice instead of being
+  // missed.
+  const recent = new FirstNames(limit)
+  for (const stream of streams.unflushed())
+    if (stream.name.startsWith(prefix) && compareNames(stream.name, after) > 0) recent.add({ number: stream.number, name: stream.name })
+  const flushed = await readSide.streamsWith(prefix, after, limit)
+  const all = new Map([...flushed, ...recent.take()].map((stream) => [stream.number, stream]))
+  return all.size === flushed.length ? flushed : [...all.values()].toSorted(byName).slice(0, limit)
+}
+
+/** Keeps the names that sort first. It avoids sorting all names, since there may be a hundred thousand. */
+class FirstNames {
+  readonly #limit: number
+  #first: StreamName[] = []
+  /** The cutoff: a name that sorts after it cannot be among the first `limit` names. */
+  #last: string | undefined
+
+  constructor(limit: number) {
+    this.#limit = limit
+  }
+
+  add(stream: StreamName): void {
+    if (this.#last !== undefined && compareNames(stream.name, this.#last) > 0) return
+    this.#first.push(stream)
+    if (this.#first.length < 2 * this.#limit) return
+    this.#first = this.take()
+    this.#last = this.#first.at(-1)?.name
+  }
+
+  take(): StreamName[] {
+    return this.#first.toSorted(byName).slice(0, this.#limit)
+  }
+}
+
+function byName(left: StreamName, right: StreamName): number {
+  return compareNames(left.name, right.name)
+}
+
+/** Compares two strings by their UTF-8 bytes without encoding them. */
+export function compareNames(left: string, right: string): number {
+  const length = Math.min(left.length, right.length)
+  for (let at = 0; at < length; at++) {
+    const [one, other] = [left.charCodeAt(at), right.charCodeAt(at)]
+    if (one !== other) return rank(one) - rank(other)
+  }
+  return left.length - right.length
+}
+
+/** Ranks surrogates above all other UTF-16 code units, because they encode the highest code points. */
+function rank(code: number): number {
+  return code >= 0xd800 && code < 0xe000 ? code + 0x1_0000 : code
 }

@@ -8,7 +8,7 @@
  */
 import type { ByteReader } from '@synod/codec'
 import type { Envelope, Slot } from '@synod/log'
-import type { CommandPart } from '../machine/command-part.ts'
+import type { CommandPart } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import { cellsWith, decodeCell, encodeCell, readCell } from '../read-side/cells.ts'
 import type { ReadSide } from '../read-side/read-side.ts'

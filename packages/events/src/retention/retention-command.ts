@@ -1,7 +1,7 @@
 /**
  * The command that changes a stream's retention.
  *
- *   change = op u8 (1 metadata, 2 delete, 3 tombstone) · stream string · metadata (retention-metadata.ts) if op is 1
+ *   change = op u8 (1 metadata, 2 delete, 3 tombstone) · stream string · metadata (stream-metadata.ts) if op is 1
  *            · expected (append-command.ts) if op is 2 or 3
  */
 import { MalformedError, type ByteReader, type Bytes } from '@synod/codec'
@@ -9,7 +9,7 @@ import type { Expected, StreamMetadataState } from '@synod/event-record'
 import { readExpected, writeExpected } from '../append/append-command.ts'
 import { kindWriter } from '../machine/command-kinds.ts'
 import { formatLimits } from '../limits/event-limits.ts'
-import { readMetadata, writeMetadata, type StoredMetadata } from './retention-metadata.ts'
+import { readMetadata, writeMetadata, type StoredMetadata } from './stream-metadata.ts'
 
 export type RetentionCommand =
   | { readonly op: 'setMetadata'; readonly stream: string; readonly metadata: StoredMetadata }

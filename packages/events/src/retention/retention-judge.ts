@@ -9,7 +9,7 @@
  */
 import type { ByteReader } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
-import type { CommandPart } from '../machine/command-part.ts'
+import type { CommandPart } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import { encodeCell, readCell } from '../read-side/cells.ts'
 import type { ReadSide, ReadSideMark } from '../read-side/read-side.ts'
@@ -19,7 +19,7 @@ import type { StreamTable } from '../machine/stream-table.ts'
 import { isAsExpected, type Hidden, type Visibility } from '../machine/visibility.ts'
 import type { RetentionClock } from './retention-clock.ts'
 import { readRetentionCommand, type RetentionCommand, type RetentionVerdict, type StreamCondition } from './retention-command.ts'
-import { noMetadata, type StoredMetadata } from './retention-metadata.ts'
+import { noMetadata, type StoredMetadata } from './stream-metadata.ts'
 import { encodeRetentionState, keepsEverything, retentionCell, type RetentionState } from './retention-state.ts'
 
 /** The state that determines whether a node ticks, and how often (start-ticking.ts). */

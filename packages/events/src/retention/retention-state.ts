@@ -8,11 +8,11 @@
  * the old metadata has hidden.
  *
  *   cell = version u53 · belowRevision u53 · throughPosition u53 · deletedRevision + 1 u53 · isTombstoned u8
- *          · metadata (retention-metadata.ts)
+ *          · metadata (stream-metadata.ts)
  */
 import type { Bytes } from '@synod/codec'
 import { decodeCell, encodeCell } from '../read-side/cells.ts'
-import { noMetadata, readMetadata, writeMetadata, type StoredMetadata } from './retention-metadata.ts'
+import { noMetadata, readMetadata, writeMetadata, type StoredMetadata } from './stream-metadata.ts'
 
 export interface RetentionState {
   readonly metadata: StoredMetadata

@@ -1,15 +1,13 @@
 /** Changes the retention of streams: validates the caller's request, proposes it, and translates the verdict. */
 import type { Consistency, Expected, StreamMetadata, StreamMetadataState } from '@synod/event-record'
-import { checkConsistency, checkExpected, checkPrincipal, checkStreamName, invalid, refuseSystemName } from '../check-arguments.ts'
+import { checkConsistency, checkExpected, checkPrincipal, checkStreamName, refuseSystemName } from '../check-arguments.ts'
+import { invalid, EventStoreError, tombstoned, WrongExpectedRevisionError, readFailure } from '../event-store-error.ts'
 import type { ChangeOptions, StreamRetention } from '../event-store.ts'
-import { EventStoreError, tombstoned, WrongExpectedRevisionError } from '../event-store-error.ts'
 import { linearize } from '../read/linearize.ts'
-import type { StoreParts } from '../store-parts.ts'
-import { readFailure } from '../read/store-reads.ts'
-import { checkMetadata } from './check-metadata.ts'
+import type { StoreParts } from '../open-event-store.ts'
+import { checkMetadata, toStreamMetadata } from './stream-metadata.ts'
 import { encodeRetentionCommand, type RetentionCommand, type RetentionVerdict } from './retention-command.ts'
 import { conditionOf } from './retention-judge.ts'
-import { toStreamMetadata } from './retention-metadata.ts'
 
 type Changed = Extract<RetentionVerdict, { outcome: 'changed' }>
 

@@ -1,6 +1,8 @@
 /** The pages in which a tree of keys is sent to peers and stored in snapshots. */
 import { bytes, decode, encode, hex, list, optional, record, u32, type Bytes } from '@synod/codec'
+import type { MachineSnapshots } from '@synod/log'
 import { KeyTree } from './key-tree.ts'
+import type { NodeKeys } from './node-keys.ts'
 
 export const treeIdBytes = 16
 /** The target size of a page. Parts of the tree are added to a page until it reaches this size. */
@@ -56,4 +58,45 @@ export function decodeKeyPage(page: Bytes): TreePage {
 
 export function isKeyPage(page: Bytes): boolean {
   return page[0] === pageMark
+}
+
+/**
+ * Adds the encryption keys for personal data to a machine's snapshots. The keys are read after the machine's own pages.
+ * So if those pages record a subject as forgotten, its key is already gone, and cannot get into the snapshot.
+ */
+export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKeys, 'pages' | 'addPage'>): MachineSnapshots {
+  return {
+    async take(onPage) {
+      let count = 0
+      const taken = await snapshots.take((page) => {
+        count++
+        return onPage(page)
+      })
+      const keyPages: Bytes[] = []
+      try {
+        for (const page of keys.pages()) {
+          keyPages.push(page)
+          await onPage(page)
+        }
+      } catch (error) {
+        await taken.release()
+        throw error
+      }
+      return {
+        slot: taken.slot,
+        header: taken.header,
+        page: async (place) => (place < count ? taken.page(place) : keyPages[place - count]!),
+        release: () => taken.release(),
+      }
+    },
+    async restore(name, header) {
+      const restoration = await snapshots.restore(name, header)
+      return {
+        pages: restoration.pages,
+        add: (page: Bytes) => (isKeyPage(page) ? keys.addPage(page) : restoration.add(page)),
+        finish: () => restoration.finish(),
+        close: () => restoration.close(),
+      }
+    },
+  }
 }

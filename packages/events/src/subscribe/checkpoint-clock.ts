@@ -13,7 +13,7 @@ const roundsPerInterval = 32
  */
 const countedPerInterval = 8
 
-export interface Checkpointed {
+interface Checkpointed {
   /**
    * The position of the last checkpoint that was sent. The next checkpoint is sent early if enough events have been
    * appended after this position.

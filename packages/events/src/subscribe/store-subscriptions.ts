@@ -1,18 +1,16 @@
 /** Keeps track of the open subscriptions, and works out where each new one starts. */
-import type { EventFilter } from '@synod/event-record'
-import { shuttingDown } from '../append/store-proposing.ts'
-import { checkInteger, checkStreamName, invalid } from '../check-arguments.ts'
+import { fingerprintOf, type EventFilter } from '@synod/event-record'
+import { shuttingDown, invalid, EventStoreError, readFailure } from '../event-store-error.ts'
+import { checkInteger, checkStreamName } from '../check-arguments.ts'
 import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
-import type { SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
-import { EventStoreError } from '../event-store-error.ts'
-import { Fingerprints } from './fingerprints.ts'
+import type { SubscribeOptions, SubscriptionMessage, RecordedEvent } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
-import { PageBudget } from '../read/page-budget.ts'
-import type { StoreParts } from '../store-parts.ts'
-import { readFailure } from '../read/store-reads.ts'
+import { PageBudget } from './page-budget.ts'
+import type { StoreParts } from '../open-event-store.ts'
 import { Subscription, type SubscriptionParts, type SubscriptionRange } from './subscription.ts'
 import { deliveriesPerTurn, sizeCost, TurnBudget } from '../turn-budget.ts'
+import type { EventReader } from '../read/event-reader.ts'
 
 /** The default `room` function. It reports room for one byte, so the reader gets one event at a time. */
 const oneEvent = (): number => 1
@@ -133,4 +131,50 @@ export class StoreSubscriptions {
     const state = await index.streams.find(stream)
     return { stream, from: state === undefined ? 0 : await reader.revisionAfter(state, after.position), considered: after.position }
   }
+}
+
+/**
+ * If a cluster loses its last events, new events take their positions. A subscriber that had saved one of those
+ * positions would then skip new events. So a checkpoint also contains the fingerprint of the event at its position, and
+ * a subscription resumes only if that event is still there (docs/decisions/0084).
+ *
+ * This class finds the fingerprints for one subscription, in ascending order of positions. It remembers the last one,
+ * because a notice usually has the same position as the message before it.
+ */
+class Fingerprints {
+  readonly #reader: EventReader
+  #position = 0
+  #fingerprint: string | undefined
+
+  constructor(reader: EventReader) {
+    this.#reader = reader
+  }
+
+  onDelivered({ position, record }: RecordedEvent): void {
+    this.#position = position
+    this.#fingerprint = fingerprintOf(record)
+  }
+
+  /** Returns undefined for position 0, and if the node no longer has the event. */
+  async at(position: number): Promise<string | undefined> {
+    // @fault fingerprint-of-an-earlier-event
+    if (position !== this.#position) this.#fingerprint = await this.#reader.fingerprint(position)
+    this.#position = position
+    return this.#fingerprint
+  }
+
+  /** Rejects with an EventStoreError `unknown_position` if the event at this position has a different fingerprint. */
+  async require(position: number, saved: string): Promise<void> {
+    const found = await this.at(position)
+    // @fault fingerprint-ignored
+    if (found !== undefined && found !== saved) throw replacedEvent(position)
+  }
+}
+
+/** The error for a checkpoint whose event is no longer the one at its position. */
+function replacedEvent(position: number): EventStoreError {
+  return new EventStoreError(
+    'unknown_position',
+    `the cluster has lost the checkpoint's event, and a different event now has position ${position}: start again from the beginning, and rebuild whatever was built from the events`,
+  )
 }

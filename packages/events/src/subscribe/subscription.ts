@@ -1,9 +1,9 @@
 /**
  * A subscription reads pages from its cursor to the end, and then waits for new events. Past and new events are read in
  * the same way, so there is no switch-over at which events could be lost. Pages of recent events are read from memory
- * (tail.ts), and older pages from storage. The next page from storage is read ahead (page-ahead.ts). So a slow reader
+ * (tail.ts), and older pages from storage. The next page from storage is read ahead (`PageAhead`). So a slow reader
  * holds at most two pages in memory. Even these are dropped if the pages of all subscriptions take too much memory
- * (PageBudget).
+ * (page-budget.ts).
  *
  * A subscription works in rounds: find the current end; read pages up to there and deliver them; send the notices that
  * are due (`caughtUp`, `checkpoint`); wait. Before it looks for the end, it takes a ticket, which fires when an event
@@ -20,17 +20,16 @@
  */
 import type { EventFilter } from '@synod/event-record'
 import type { Ticket } from '../machine/advance.ts'
-import type { CheckpointClock, Checkpointed } from './checkpoint-clock.ts'
+import type { CheckpointClock } from './checkpoint-clock.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventReader, Scanned } from '../read/event-reader.ts'
 import type { RecordedEvent, SubscriptionMessage } from '../event-store.ts'
 import { tombstoned } from '../event-store-error.ts'
-import type { PageBudget, PageSource } from '../read/page-budget.ts'
+import { PageAhead, type PageBudget, type PageSource, type Delivery } from './page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
-import { untilAborted } from '../read/until-aborted.ts'
+import { untilAborted } from '../interruptible.ts'
 import { pageCost, type TurnBudget } from '../turn-budget.ts'
-import { PageAhead, type Delivery } from './page-ahead.ts'
 
 export interface SubscriptionRange {
   /** If undefined, the subscription is for all streams. */
@@ -71,7 +70,7 @@ interface End {
 
 const nothing: readonly RecordedEvent[] = []
 
-export class Subscription implements Checkpointed {
+export class Subscription {
   readonly #parts: SubscriptionParts
   readonly #range: SubscriptionRange
   readonly #room: () => number | Promise<number>
@@ -283,7 +282,7 @@ export class Subscription implements Checkpointed {
     // Wait until the reader has room before reading the page. This avoids holding a page for a reader that is not
     // consuming events.
     const room = this.#room()
-    const bytesMax = typeof room === 'number' ? room : await untilAborted(this.#signal, () => room, 0)
+    const bytesMax = typeof room === 'number' ? room : await untilAborted(this.#signal, room, 0)
     if (this.#signal.aborted) return nothing
     const state = stream === undefined ? undefined : (this.#known(stream) ?? (await index.streams.find(stream)))
     // At the end of the log, no page is read ahead. `reading` is then undefined, which saves an `await`.
@@ -313,7 +312,7 @@ export class Subscription implements Checkpointed {
   /** Returns the next events of the page, once the reader has room for them. */
   async #more({ held }: Delivery, room: Promise<number>): Promise<readonly RecordedEvent[]> {
     held.finishTaken()
-    const bytesMax = await untilAborted(this.#signal, () => room, 0)
+    const bytesMax = await untilAborted(this.#signal, room, 0)
     this.#asked = undefined
     return this.#signal.aborted ? nothing : this.#taken(held.take(bytesMax))
   }
