@@ -11,9 +11,9 @@ import { StoreSubjects } from './subjects/store-subjects.ts'
 import { StoreGroups } from './groups/store-groups.ts'
 import { StoreLimits } from './limits/cluster-limits.ts'
 import { StoreRetention } from './retention/store-retention.ts'
-import { KnownPlaces } from './read/known-places.ts'
+import { ReadBarrier } from './read/read-barrier.ts'
 import { StoreAppends } from './append/store-appends.ts'
-import { StoreProposing } from './append/store-proposing.ts'
+import { Proposer } from './proposer.ts'
 import { StoreReads } from './read/store-reads.ts'
 import { StoreSubscriptions } from './subscribe/store-subscriptions.ts'
 import type { Verdict } from './machine/verdict.ts'
@@ -48,8 +48,8 @@ export interface StoreParts {
   /** The limits that currently apply on this node. They change when the cluster's limits change. */
   readonly limits: EventLimits
   readonly reader: EventReader
-  readonly proposing: StoreProposing
-  readonly places: KnownPlaces
+  readonly proposer: Proposer
+  readonly barrier: ReadBarrier
   readonly subjects: StoreSubjects
 }
 
@@ -61,21 +61,21 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
   const { log, machine, now = () => Date.now(), drawId = drawUuid, node = '' } = options
   const limits = machine.index.limits.effective({ ...eventLimits, ...options.limits })
   const reader = new EventReader(machine.index, log)
-  const proposing = new StoreProposing(log)
-  const places = new KnownPlaces(log, machine, limits)
-  const subjects = new StoreSubjects({ log, machine, proposing })
-  const parts: StoreParts = { log, machine, limits, reader, proposing, places, subjects }
+  const proposer = new Proposer(log)
+  const barrier = new ReadBarrier(log, machine, limits)
+  const subjects = new StoreSubjects({ log, machine, proposer })
+  const parts: StoreParts = { log, machine, limits, reader, proposer, barrier, subjects }
   const appends = new StoreAppends(parts, now, drawId)
   const reads = new StoreReads(parts)
   const subscriptions = new StoreSubscriptions(parts)
   const groups = new StoreGroups({ ...parts, node, instance: formatUuid(drawId()) })
   const close = async (): Promise<void> => {
-    places.close()
+    barrier.close()
     subscriptions.close()
     const left = groups.close()
     // Wait until the consumers have left, because they may still have acknowledgements to propose.
     if (!groups.isIdle) await left
-    proposing.close()
+    proposer.close()
   }
   let closing: Promise<void> | undefined
   // @fault event-store
@@ -92,7 +92,7 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
     limits: new StoreLimits(parts),
     subjects,
     position: () => machine.position(),
-    counters: () => ({ ...subscriptions.counters(), ...places.counters(), ...groups.counters() }),
+    counters: () => ({ ...subscriptions.counters(), ...barrier.counters(), ...groups.counters() }),
     close: () => (closing ??= close()),
   }
   return openedEvents(store, subjects)

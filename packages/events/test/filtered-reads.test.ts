@@ -354,9 +354,8 @@ describe('hidden events', () => {
     const it = await world({})
     await it.append(streams.map((stream) => ({ stream, type: 'one', tags: [] })))
     it.hiding.hide('a-1', { belowRevision: 1 })
-    it.hiding.hide('a-2', { belowRevision: 1 })
-    it.hiding.deleted.add('a-2')
-    it.hiding.tombstoned.add('b')
+    await it.node.store.retention.delete('a-2', {})
+    await it.node.store.retention.delete('b', { isHard: true })
     const options = { limit: 5, consistency: local } as const
     expect(await it.node.store.readStream('a-1', options)).toEqual([])
     expect(await it.node.store.streamInfo('a-1', options)).toEqual({ stream: 'a-1', firstRevision: 1, lastRevision: 0, length: 0 })

@@ -10,14 +10,10 @@ const nothing: Hidden = { belowRevision: 0, throughPosition: 0 }
 /** Stands in for retention, so that a test can choose which events are hidden. Hidden events stay hidden. */
 export class Hiding {
   readonly #hidden = new Map<string, Hidden>()
-  readonly deleted = new Set<string>()
-  readonly tombstoned = new Set<string>()
   hidesNothing = true
 
   constructor(machine: EventMachine) {
     const visibility: EventMachine['index']['visibility'] = {
-      isTombstoned: ({ name }) => this.tombstoned.has(name),
-      lastRevision: ({ name, revision }) => (this.deleted.has(name) || this.tombstoned.has(name) ? -1 : revision),
       hiddenIn: ({ name, revision }) => {
         const { belowRevision, throughPosition } = this.of(name)
         return { belowRevision: Math.min(belowRevision, revision + 1), throughPosition }

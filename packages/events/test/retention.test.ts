@@ -15,7 +15,7 @@ async function hidden({ machine }: TestNode, stream: string) {
 }
 
 async function lastRevision({ machine }: TestNode, stream: string): Promise<number> {
-  return machine.index.visibility.lastRevision(await machine.index.streams.findAny(stream))
+  return (await machine.index.streams.findAny(stream)).actualRevision
 }
 
 test('metadata is replaced as a whole, has a version, and can be set before the stream exists', async () => {

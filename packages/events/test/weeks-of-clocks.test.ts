@@ -86,12 +86,12 @@ class Weeks {
 
   #check(shown: readonly number[]): void {
     for (const [revision, { now, served, restarts }] of this.#appended.entries()) {
-      const isShown = shown.includes(revision)
+      const isVisible = shown.includes(revision)
       // Allow an error of a thousandth of the maximum age, because the list of ticks is only that accurate.
-      if (this.#now - now < keptMs * 0.999) expect(isShown, `event ${revision} is hidden, ${(this.#now - now) / day} days old`).toBe(true)
+      if (this.#now - now < keptMs * 0.999) expect(isVisible, `event ${revision} is hidden, ${(this.#now - now) / day} days old`).toBe(true)
       const slackMs = 3 * timerStepMs * (1 + this.#restarts - restarts)
       if (this.#served - served > keptMs + slackMs)
-        expect(isShown, `event ${revision} is there after ${(this.#served - served) / day} days of service`).toBe(false)
+        expect(isVisible, `event ${revision} is there after ${(this.#served - served) / day} days of service`).toBe(false)
     }
   }
 }

@@ -29,7 +29,7 @@ import type { StreamState } from '../machine/stream-state.ts'
 import type { StreamTable } from '../machine/stream-table.ts'
 import type { SubjectsPart } from '../subjects/subjects-part.ts'
 import { appendVerdicts, type AppendVerdict, type Verdict } from '../machine/verdict.ts'
-import { isAsExpected, isShown, type Visibility } from '../machine/visibility.ts'
+import { isVisible, type Visibility } from '../machine/visibility.ts'
 
 type Violation = Extract<Verdict, { kind: 'violated' }>['revisions'][number]
 
@@ -132,7 +132,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     // @fault repeated-append
     const before = this.#appendedBefore(append, blobs, states)
     if (before !== undefined) return before
-    const tombstoned = this.#visibility.hidesNothing ? -1 : states.findIndex((state) => this.#visibility.isTombstoned(state))
+    const tombstoned = this.#visibility.hidesNothing ? -1 : states.findIndex((state) => state.isTombstoned)
     if (tombstoned >= 0) return { kind: 'streamTombstoned', write: tombstoned }
     if (!sealed.every((data) => this.#subjects.isCurrent(data))) return { kind: 'keyOutdated' }
     return this.#refusal(append, states) ?? this.#append(append.writes, blobs, states, sealed)
@@ -190,7 +190,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     // when the batch was prefetched. A command that has changed this stream's retention since then would have loaded
     // the stream. So a stream without a loaded state has no hidden events.
     const state = this.#streams.get(stream)
-    return state !== undefined && !isShown(this.#visibility.hiddenIn(state), revision, position)
+    return state !== undefined && !isVisible(this.#visibility.hiddenIn(state), revision, position)
   }
 
   /**
@@ -266,9 +266,9 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   ): readonly Violation[] {
     const violations: Violation[] = []
     for (let at = 0; at < expectations.length; at++) {
-      const actual = this.#visibility.lastRevision(states[at]!)
+      const state = states[at]!
       // @fault expected-checked-before-ordering
-      if (!isAsExpected(expectations[at]!.expected, states[at]!, actual)) violations.push({ place: first + at, actual })
+      if (!state.isAsExpected(expectations[at]!.expected)) violations.push({ place: first + at, actual: state.actualRevision })
     }
     return violations
   }

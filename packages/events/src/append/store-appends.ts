@@ -53,7 +53,7 @@ export class StoreAppends {
   }
 
   async append(request: AppendRequest, options: Signalled): Promise<Appended> {
-    this.#parts.proposing.checkOpen()
+    this.#parts.proposer.checkOpen()
     const recordedAt = Math.max(0, Math.floor(this.#now()))
     const checked = checkAppend(request, this.#parts.limits, { recordedAt, drawId: this.#drawId })
     const verdict =
@@ -66,7 +66,7 @@ export class StoreAppends {
   #propose(append: CheckedAppend, options: Signalled): Promise<Verdict> {
     return append.records.some(hasSubject)
       ? this.#proposeSealed(append, options)
-      : this.#parts.proposing.propose(envelopeOf(append), options)
+      : this.#parts.proposer.propose(envelopeOf(append), options)
   }
 
   /**
@@ -76,7 +76,7 @@ export class StoreAppends {
   async #proposeSealed(append: CheckedAppend, options: Signalled): Promise<Verdict> {
     for (let attempts = 0; attempts < attemptsMax; attempts++) {
       const records = await this.#parts.subjects.seal(append.records, options)
-      const verdict = await this.#parts.proposing.propose(envelopeOf({ ...append, records }), options)
+      const verdict = await this.#parts.proposer.propose(envelopeOf({ ...append, records }), options)
       if (verdict.kind !== 'keyOutdated') return verdict
     }
     throw new EventStoreError('busy', `a subject was forgotten during each of ${attemptsMax} attempts: nothing was written; try again`)

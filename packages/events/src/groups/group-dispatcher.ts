@@ -1,7 +1,7 @@
 /**
  * Runs a group on one node: delivers events to its local consumers, and reports to the log how far they have got. Every
  * node with consumers of the group has a dispatcher. The dispatchers do not talk to each other. Each learns from the
- * replicated state who is a member, which generation is current and whether the group still exists (`#look`). It cannot
+ * replicated state who is a member, which generation is current and whether the group still exists (`#reconcile`). It cannot
  * rely on verdicts for this, because a verdict may come late or never. State that lasts for only one generation is in
  * local-group.ts.
  *
@@ -13,28 +13,25 @@
  * `StoreGroups` removes such members.
  */
 import type { Rejection } from '@synod/event-record'
-import type { Scheduler } from '@synod/scheduler'
+import { pause, type Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import type { ConsumeOptions, GroupEvent } from './consumer-groups.ts'
 import { DeliveryDeadlines } from './delivery-deadlines.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
 import { LocalGroup, type LocalPartition } from './local-group.ts'
-import { asStoreError, groupPump, type Step } from './group-pump.ts'
 import type { GroupPages } from './group-pages.ts'
 import { GroupScan } from './group-scan.ts'
 import { GroupSettlement } from './group-settlement.ts'
 import { memberId, type GroupView } from './group-state.ts'
-import { LocalConsumer, type EventSource } from './local-consumer.ts'
+import { LocalConsumer } from './local-consumer.ts'
 import type { PartitionFeed } from './partition-feed.ts'
-
-type GroupDispatchLimits = Pick<EventLimits, 'groupWindowMax' | 'groupProgressMs'>
 
 interface GroupDispatcherOptions {
   readonly group: string
   readonly instance: string
   readonly node: string
-  readonly limits: GroupDispatchLimits
+  readonly limits: Pick<EventLimits, 'groupWindowMax' | 'groupProgressMs'>
   readonly scheduler: Scheduler
   readonly pages: GroupPages
   /** Returns the group's state as this node has applied it. */
@@ -50,17 +47,25 @@ interface GroupDispatcherOptions {
 }
 
 const joinMs = 5000
+/** How long to pause after a command whose outcome is unknown. The pause doubles each time. */
+const backoffMs = { min: 50, max: 1000 }
 
-export class GroupDispatcher implements EventSource {
+/** A command, with a callback for its verdict, and optionally one that is called if its outcome is unknown. */
+interface Step {
+  readonly command: GroupCommand
+  readonly onVerdict: (verdict: GroupVerdict) => void
+  readonly onUnknown?: () => void
+}
+
+export class GroupDispatcher {
   readonly #options: GroupDispatcherOptions
   readonly #consumers = new Set<LocalConsumer>()
   readonly #scan: GroupScan
   readonly #deadlines: DeliveryDeadlines
   /** The local state of the current generation. Undefined until the first consumer has become a member. */
   #local: LocalGroup | undefined
-  /** Proposes the next command. Must be called whenever there may be something to propose. */
-  readonly #pump: () => void
-  #isLooking = false
+  #isProposing = false
+  #isReconcileDue = false
   #isProgressDue = false
   /**
    * While this is true, joins and leaves are proposed before the next settlement. The flag is set when a settlement
@@ -79,7 +84,6 @@ export class GroupDispatcher implements EventSource {
       deadlineMs: () => this.#local?.view.definition.ackDeadlineMs ?? 0,
       onLate: (consumer, position, now) => this.#onLate(consumer, position, now),
     })
-    this.#pump = groupPump({ scheduler, propose: options.propose, next: () => this.#next(), onUnknown: (error) => this.#giveUp(error) })
     this.#scan = new GroupScan({
       pages,
       scheduler,
@@ -105,7 +109,7 @@ export class GroupDispatcher implements EventSource {
   remove(consumer: LocalConsumer, error?: EventStoreError): void {
     if (!this.#consumers.has(consumer)) return
     consumer.end(error)
-    if (consumer.hasLeft) failBegun(consumer)
+    if (consumer.hasLeft) consumer.failBegun()
     consumer.clear()
     if (consumer.number === 0) this.#forget(consumer)
     else consumer.state = 'leaving'
@@ -188,11 +192,11 @@ export class GroupDispatcher implements EventSource {
    * event loop, so that it can handle many changes together.
    */
   onApplied(): void {
-    if (this.#isLooking) return
-    this.#isLooking = true
+    if (this.#isReconcileDue) return
+    this.#isReconcileDue = true
     this.#options.scheduler.defer(() => {
-      this.#isLooking = false
-      this.#look()
+      this.#isReconcileDue = false
+      this.#reconcile()
     })
   }
 
@@ -202,7 +206,7 @@ export class GroupDispatcher implements EventSource {
   }
 
   /** Brings the consumers and their feeds into line with the replicated state. */
-  #look(): void {
+  #reconcile(): void {
     const { instance, localGroupCount } = this.#options
     const view = this.#options.view()
     if (view !== undefined) for (const consumer of this.#consumers) consumer.follow(view.members.has(memberId(instance, consumer.number)))
@@ -215,7 +219,7 @@ export class GroupDispatcher implements EventSource {
       this.#local = new LocalGroup(view, this.#consumers, instance, localGroupCount)
       this.#scan.wake()
     }
-    for (const consumer of this.#consumers) this.#local.tellAssigned(consumer)
+    for (const consumer of this.#consumers) this.#local.notifyAssigned(consumer)
     this.#local.resumeStopped()
     this.#deadlines.update()
     this.#pump()
@@ -231,7 +235,7 @@ export class GroupDispatcher implements EventSource {
     const error = new EventStoreError('group_not_found', `group ${JSON.stringify(this.#options.group)} was deleted`)
     for (const consumer of ended) consumer.number = 0
     for (const consumer of ended) this.remove(consumer, error)
-    this.#look()
+    this.#reconcile()
   }
 
   #armProgress(): void {
@@ -243,6 +247,30 @@ export class GroupDispatcher implements EventSource {
       this.#pump()
       this.#armProgress()
     })
+  }
+
+  /** Must be called whenever there may be something to propose. */
+  #pump(): void {
+    if (!this.#isProposing) void this.#proposeAll()
+  }
+
+  async #proposeAll(): Promise<void> {
+    const { propose, scheduler } = this.#options
+    this.#isProposing = true
+    let ms = backoffMs.min
+    for (let step = this.#next(); step !== undefined; step = this.#next()) {
+      const outcome = await propose(step.command).catch(asStoreError)
+      if (outcome instanceof EventStoreError) {
+        step.onUnknown?.()
+        this.#giveUp(outcome)
+        await pause(scheduler, ms)
+        ms = Math.min(backoffMs.max, ms * 2)
+      } else {
+        step.onVerdict(outcome)
+        ms = backoffMs.min
+      }
+    }
+    this.#isProposing = false
   }
 
   /** Returns the next command, or undefined if there is nothing to propose. */
@@ -290,7 +318,7 @@ export class GroupDispatcher implements EventSource {
     else this.#scan.wake()
     // A `stale` verdict means that this node has applied a newer generation in the meantime. In that case, the
     // dispatcher has to switch to that generation.
-    this.#look()
+    this.#reconcile()
   }
 
   #leaving(): Step | undefined {
@@ -315,9 +343,9 @@ export class GroupDispatcher implements EventSource {
       command: { kind: 'join', group, instance, node, number, consumer: name },
       onVerdict: (verdict) => {
         if (verdict.result !== 'done') return this.#onRefused(consumer, verdict)
-        // The member or its group may have been removed in the meantime. `#look` checks for that.
+        // The member or its group may have been removed in the meantime. `#reconcile` checks for that.
         consumer.follow(true)
-        this.#look()
+        this.#reconcile()
       },
     }
   }
@@ -356,13 +384,11 @@ export class GroupDispatcher implements EventSource {
   }
 }
 
-/**
- * Records a failed attempt for each event whose handler had started. This happens whatever the reason why the consumer
- * went away, because handling one of these events may have crashed the consumer. No attempt is counted for events that
- * were still waiting.
- */
-function failBegun({ inFlight }: LocalConsumer): void {
-  for (const [position, { feed, begunAt }] of inFlight)
-    // @fault waiting-events-fail-with-their-consumer
-    if (begunAt !== undefined) feed.reject(position, false, 'its consumer went away before it answered')
+/** Returns the error for a consumer whose node can no longer serve the group. */
+function asStoreError(error: unknown): EventStoreError {
+  if (error instanceof EventStoreError) return error
+  const message = error instanceof Error ? error.message : String(error)
+  return new EventStoreError('unavailable', `this node can no longer serve the group: ${message}. Consume at another node`, {
+    cause: error,
+  })
 }

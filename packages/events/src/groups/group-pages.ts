@@ -9,8 +9,10 @@ import type { EventReader } from '../read/event-reader.ts'
 import type { RecordedEvent } from '../event-store.ts'
 import type { Ticket } from '../machine/advance.ts'
 import { readFailure } from '../event-store-error.ts'
-import { isShown } from '../machine/visibility.ts'
+import { isVisible } from '../machine/visibility.ts'
 import { deliveriesPerTurn, pageCost, sizeCost, TurnBudget } from '../turn-budget.ts'
+import type { ParkedEvent } from './consumer-groups.ts'
+import type { GroupView } from './group-state.ts'
 
 export class GroupPages {
   readonly #index: Pick<EventIndex, 'tail' | 'advance' | 'streams' | 'visibility'>
@@ -50,13 +52,35 @@ export class GroupPages {
     }
   }
 
+  /**
+   * Returns up to `limit` of a group's parked events after the position `after`, in order. The page only exceeds
+   * `pageBytesMax` if its first event alone is larger. Leaves out events that retention has hidden since they were
+   * parked, because they can no longer be read.
+   */
+  async parked(view: GroupView, after: number, limit: number): Promise<readonly ParkedEvent[]> {
+    const found: ParkedEvent[] = []
+    let bytes = 0
+    const parked = [...view.parked()].filter(({ position }) => position > after).toSorted((a, b) => a.position - b.position)
+    for (const { position, partition, attempts, reason } of parked) {
+      const event = await this.at(position)
+      if (event === undefined) continue
+      bytes += event.record.length
+      if (found.length > 0 && bytes > this.#limits.pageBytesMax) break
+      found.push({ event, partition, attempts, reason })
+      if (found.length >= limit) break
+    }
+    return found
+  }
+
   /** Checks the given events, and returns the positions of those that retention has hidden. */
   async hidden(places: Iterable<EventPlace>): Promise<readonly number[]> {
     const { visibility } = this.#index
     if (visibility.hidesNothing) return []
     const all = [...places]
     const hidden = await visibility.hiddenInNamed(new Set(all.map(({ stream }) => stream)))
-    return all.filter(({ stream, revision, position }) => !isShown(hidden.get(stream), revision, position)).map(({ position }) => position)
+    return all
+      .filter(({ stream, revision, position }) => !isVisible(hidden.get(stream), revision, position))
+      .map(({ position }) => position)
   }
 
   /**
@@ -66,7 +90,7 @@ export class GroupPages {
   isKnownHidden({ stream, revision, position }: EventPlace): boolean {
     const { streams, visibility } = this.#index
     const state = visibility.hidesNothing ? undefined : streams.get(stream)
-    return state !== undefined && !isShown(visibility.hiddenIn(state), revision, position)
+    return state !== undefined && !isVisible(visibility.hiddenIn(state), revision, position)
   }
 
   head(): number {

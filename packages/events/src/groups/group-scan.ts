@@ -11,7 +11,7 @@ import { keyOf } from './partition-key.ts'
 import type { FeedShare, PartitionFeed } from './partition-feed.ts'
 
 /** The feeds of the partitions that are assigned to this node's consumers in one generation. */
-export interface FeedSet {
+interface FeedSet {
   readonly definition: Required<GroupDefinition>
   readonly feeds: ReadonlyMap<number, PartitionFeed>
   readonly share: () => FeedShare

@@ -50,6 +50,8 @@ export interface GroupView {
   /** How many events are parked, or were replayed and have not been settled since. `parkedMax` limits this number. */
   readonly setAside: number
   partition(partition: number): PartitionView
+  /** Yields every parked event of the group, in no particular order. */
+  parked(): Iterable<Parked & { readonly position: number; readonly partition: number }>
 }
 
 export class GroupState implements GroupView {
@@ -83,6 +85,10 @@ export class GroupState implements GroupView {
 
   partition(partition: number): PartitionView {
     return this.#partitions[partition] ?? this.#unreported
+  }
+
+  *parked(): ReturnType<GroupView['parked']> {
+    for (const [partition, { parked }] of this.partitions()) for (const [position, event] of parked) yield { ...event, position, partition }
   }
 
   /** The partitions for which a report has been received. */

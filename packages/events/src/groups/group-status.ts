@@ -6,6 +6,11 @@ import type { GroupView } from './group-state.ts'
 import type { DeliveredEvent } from './local-consumer.ts'
 import type { PartitionView } from './partition-state.ts'
 
+/**
+ * If a partition's consumer is on another node, the partition is reported as stuck after this long without progress.
+ */
+const stuckAfterMs = 10_000
+
 interface StatusAt {
   /** The position of the last applied event. */
   readonly head: number
@@ -13,10 +18,6 @@ interface StatusAt {
   readonly now: number
   readonly instances: ReadonlyMap<string, GroupInstance>
   readonly progress: Pick<ProgressWatch, 'since'>
-  /**
-   * If a partition's consumer is on another node, the partition is reported as stuck after this long without progress.
-   */
-  readonly stillMs: number
   /**
    * The positions of parked events that retention has since hidden. They can no longer be read, so the status does not
    * count them as parked.
@@ -64,11 +65,11 @@ function partitionStatus(
   const held = known?.feed.oldest
   // If another node delivers this partition's events, this node only knows about the events that were replayed or that
   // have failed before.
-  const position = held?.event.position ?? least(reopened.keys()) ?? least(attempts.keys())
+  const position = held?.event.position ?? lowest(reopened.keys()) ?? lowest(attempts.keys())
   const why = whyStuck(view, partition, known, at)
   return {
     partition,
-    settled: reopened.size === 0 ? settled : Math.min(settled, least(reopened.keys())! - 1),
+    settled: reopened.size === 0 ? settled : Math.min(settled, lowest(reopened.keys())! - 1),
     ...(consumer !== undefined && { consumer }),
     inFlight: known?.inFlight ?? 0,
     parked: at.hidden.size === 0 ? parked.size : [...parked.keys()].filter((position) => !at.hidden.has(position)).length,
@@ -107,9 +108,9 @@ function whyStuckAtConsumer(position: number, { at, begunAt }: DeliveredEvent, n
   return `waiting for the answer to position ${position}, whose handler started ${Math.round(now - begunAt)} ms ago`
 }
 
-function whyStuckElsewhere(view: GroupView, partition: number, { progress, now, stillMs, instances }: StatusAt): string | undefined {
+function whyStuckElsewhere(view: GroupView, partition: number, { progress, now, instances }: StatusAt): string | undefined {
   const since = progress.since(view.name, partition, view.partition(partition).settled)
-  if (since === undefined || now - since < stillMs) return undefined
+  if (since === undefined || now - since < stuckAfterMs) return undefined
   const member = view.members.get(view.owners[partition] ?? '')
   const node = instances.get(member?.instance ?? '')?.node ?? ''
   return `no progress for ${Math.round((now - since) / 1000)} s: its consumer is on node ${node}, so ask that node for the reason`
@@ -123,7 +124,7 @@ function slowest(partitions: readonly PartitionStatus[]): PartitionStatus | unde
   return partitions.filter(({ why }) => why !== undefined).toSorted((a, b) => a.settled - b.settled)[0]
 }
 
-function least(positions: Iterable<number>): number | undefined {
+function lowest(positions: Iterable<number>): number | undefined {
   let found: number | undefined
   for (const position of positions) if (found === undefined || position < found) found = position
   return found

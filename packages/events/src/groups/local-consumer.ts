@@ -22,7 +22,7 @@ export interface DeliveredEvent {
 const windowFirst = 8
 
 /** The part of the dispatcher that a consumer uses. */
-export interface EventSource {
+interface EventSource {
   hasEvents(consumer: LocalConsumer): boolean
   /**
    * Returns events with a total size of up to `bytesMax`. If any visible events are waiting, returns at least one, even
@@ -102,6 +102,17 @@ export class LocalConsumer {
       this.number = 0
       this.assignedGeneration = undefined
     }
+  }
+
+  /**
+   * Records a failed attempt for each event whose handler had started. This happens whatever the reason why the consumer
+   * went away, because handling one of these events may have crashed the consumer. No attempt is counted for events that
+   * were still waiting.
+   */
+  failBegun(): void {
+    for (const [position, { feed, begunAt }] of this.inFlight)
+      // @fault waiting-events-fail-with-their-consumer
+      if (begunAt !== undefined) feed.reject(position, false, 'its consumer went away before it answered')
   }
 
   /** Forgets all events that were delivered to the consumer and have not been answered. */

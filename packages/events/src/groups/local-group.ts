@@ -4,7 +4,6 @@
  */
 import type { GroupEvent } from './consumer-groups.ts'
 import type { GroupPages } from './group-pages.ts'
-import type { FeedSet } from './group-scan.ts'
 import { memberId, type GroupView } from './group-state.ts'
 import type { DeliveredEvent, LocalConsumer } from './local-consumer.ts'
 import { PartitionFeed, type FeedShare } from './partition-feed.ts'
@@ -36,7 +35,7 @@ interface LocalMember {
   readonly feeds: PartitionFeed[]
 }
 
-export class LocalGroup implements FeedSet {
+export class LocalGroup {
   readonly view: GroupView
   readonly definition: GroupView['definition']
   readonly generation: number
@@ -90,7 +89,7 @@ export class LocalGroup implements FeedSet {
   }
 
   /** Tells a member which partitions it has in this generation, unless it already knows. */
-  tellAssigned(consumer: LocalConsumer): void {
+  notifyAssigned(consumer: LocalConsumer): void {
     const { generation } = this
     if (consumer.state !== 'member' || consumer.assignedGeneration === generation) return
     consumer.notify({ kind: 'assigned', generation, partitions: this.feedsOf(consumer).map(({ partition }) => partition) })

@@ -9,7 +9,6 @@ import { invalid, EventStoreError, shuttingDown, readFailure } from '../event-st
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
-import { linearize } from '../read/linearize.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { checkDefinition } from './group-definition.ts'
 import { checkGroupName, shortReason, groupFormat } from './group-format.ts'
@@ -21,7 +20,6 @@ import { GroupPages } from './group-pages.ts'
 import { replayFilter, type GroupView } from './group-state.ts'
 import { ProgressWatch, groupStatus } from './group-status.ts'
 import type { LocalConsumer } from './local-consumer.ts'
-import { parkedEvents, parkedPlaces } from './parked-events.ts'
 
 interface StoreGroupsOptions extends StoreParts {
   /** This node's name, as shown in a group's status. */
@@ -35,10 +33,6 @@ interface StoreGroupsOptions extends StoreParts {
 
 /** How long a call waits for the log to answer. */
 const answerMs = 3000
-/**
- * If a partition's consumer is on another node, the partition is reported as stuck after this long without progress.
- */
-const stillMs = 10_000
 /** How long a closing store waits for its consumers to leave. */
 const leaveMs = 1000
 /** The maximum number of group consumers on this node. Any further consumer is refused as `busy`. */
@@ -147,7 +141,7 @@ export class StoreGroups implements ConsumerGroups {
     checkReadLimit(limit)
     await this.#reach('linearizable')
     await this.#requirePosition(after)
-    return parkedEvents(this.#view(group), this.#pages, { after, limit, bytesMax: this.#options.limits.pageBytesMax })
+    return this.#pages.parked(this.#view(group), after, limit)
   }
 
   async replay(
@@ -162,7 +156,7 @@ export class StoreGroups implements ConsumerGroups {
     }
     const view = this.#index.groups.get(group)
     const isWanted = replayFilter(positions)
-    const parked = view === undefined ? [] : [...parkedPlaces(view)].filter(({ position }) => isWanted(position))
+    const parked = view === undefined ? [] : [...view.parked()].filter(({ position }) => isWanted(position))
     const verdict = found(group, await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal))
     if (verdict.result !== 'done') return { replayed: 0 }
     // The verdict also counts hidden events, which are not delivered again, so subtract them. The difference can be
@@ -301,14 +295,13 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   async #status(view: GroupView): Promise<GroupStatus> {
-    const hidden = await this.#hidden(parkedPlaces(view))
+    const hidden = await this.#hidden(view.parked())
     const at = {
       hidden: new Set(hidden),
       head: this.#options.machine.position(),
       now: this.#scheduler.now(),
       instances: this.#index.groups.instances(),
       progress: this.#progress,
-      stillMs,
     }
     return groupStatus(view, this.#dispatchers.get(view.name), at)
   }
@@ -326,7 +319,7 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   #checkOpen(): void {
-    this.#options.proposing.checkOpen()
+    this.#options.proposer.checkOpen()
     if (this.#closed) throw shuttingDown()
   }
 
@@ -338,16 +331,16 @@ export class StoreGroups implements ConsumerGroups {
 
   async #reach(consistency: Consistency): Promise<void> {
     if (consistency === 'local') return
-    await this.#within((signal) => linearize(this.#options.log, consistency, signal))
+    await this.#within((signal) => this.#options.barrier.linearize(consistency, signal))
   }
 
   async #requirePosition(position: number): Promise<void> {
-    await this.#within((signal) => this.#options.places.requirePosition(position, signal))
+    await this.#within((signal) => this.#options.barrier.requirePosition(position, signal))
   }
 
   async #propose(command: GroupCommand, principal = ''): Promise<GroupVerdict> {
     const body = encodeGroupCommand(command)
-    const verdict = await this.#within((signal) => this.#options.proposing.change(body, { signal, principal }))
+    const verdict = await this.#within((signal) => this.#options.proposer.change(body, { signal, principal }))
     if (verdict.kind === 'group') return verdict.group
     throw new EventStoreError('invalid_argument', `nothing was changed: ${verdict.kind === 'malformed' ? verdict.why : verdict.kind}`)
   }

@@ -16,7 +16,6 @@ import type { ReadSide } from '../read-side/read-side.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { checkPrincipal } from '../check-arguments.ts'
 import { invalid } from '../event-store-error.ts'
-import { linearize } from '../read/linearize.ts'
 import type { StoreParts } from '../open-event-store.ts'
 
 const cell = 'limits'
@@ -108,18 +107,18 @@ export class StoreLimits implements ClusterLimitsControl {
   }
 
   async get({ signal }: Pick<ChangeOptions, 'signal'> = {}): Promise<ClusterLimits> {
-    this.#parts.proposing.checkOpen()
-    await linearize(this.#parts.log, 'linearizable', signal)
+    this.#parts.proposer.checkOpen()
+    await this.#parts.barrier.linearize('linearizable', signal)
     return this.#now()
   }
 
   async set(limits: Partial<ClusterLimits>, options: ChangeOptions = {}): Promise<ClusterLimits> {
-    const { proposing } = this.#parts
-    proposing.checkOpen()
+    const { proposer } = this.#parts
+    proposer.checkOpen()
     checkPrincipal(options.principal ?? '')
     const problem = problemWith(limits)
     if (problem !== undefined) throw invalid(problem)
-    const verdict = await proposing.change(writeLimits(kindWriter('limits'), limits).finish(), options)
+    const verdict = await proposer.change(writeLimits(kindWriter('limits'), limits).finish(), options)
     if (verdict.kind !== 'limitsSet') throw new Error(`a change to the limits was answered with ${verdict.kind}`)
     return this.#now()
   }

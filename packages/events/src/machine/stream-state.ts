@@ -1,3 +1,4 @@
+import type { Expected, StreamMetadataState } from '@synod/event-record'
 import type { RecentTerm } from '../read-side/postings-index.ts'
 import { keepsEverything, type RetentionState } from '../retention/retention-state.ts'
 
@@ -38,6 +39,40 @@ export class StreamState {
     this.number = number
     this.revision = revision
     this.retention = retention
+  }
+
+  get status(): StreamMetadataState['state'] {
+    if (this.retention.isTombstoned) return 'tombstoned'
+    if (this.revision < 0) return 'absent'
+    return this.revision === this.retention.deletedRevision ? 'deleted' : 'open'
+  }
+
+  /** True if nothing can ever be appended to the stream again. */
+  get isTombstoned(): boolean {
+    return this.retention.isTombstoned
+  }
+
+  /** The last revision as callers see it: -1 if there is no such stream, or if it was deleted and not used since. */
+  get actualRevision(): number {
+    return this.revision === this.retention.deletedRevision ? -1 : this.revision
+  }
+
+  /**
+   * Checks the expected revision of an append or a deletion. A deleted stream counts as nonexistent until it is used
+   * again. But revision numbers continue after a deletion, so an append may also expect the revision that the stream had
+   * when it was deleted.
+   */
+  isAsExpected(expected: Expected): boolean {
+    switch (expected) {
+      case 'any':
+        return true
+      case 'noStream':
+        return this.actualRevision < 0
+      case 'streamExists':
+        return this.actualRevision >= 0
+      default:
+        return this.revision === (expected satisfies number)
+    }
   }
 
   get recentCount(): number {

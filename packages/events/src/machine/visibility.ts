@@ -3,7 +3,6 @@
  * revision and a position. An event is visible if it comes after both. A command sees what was visible at its own place
  * in the log, and a reader sees what is visible now. Hidden events never come back.
  */
-import type { Expected } from '@synod/event-record'
 import type { StreamState } from './stream-state.ts'
 
 export interface Hidden {
@@ -14,7 +13,7 @@ export interface Hidden {
 }
 
 /** Returns true if the event is visible. If `hidden` is undefined, nothing is hidden. */
-export function isShown(hidden: Hidden | undefined, revision: number, position: number): boolean {
+export function isVisible(hidden: Hidden | undefined, revision: number, position: number): boolean {
   return hidden === undefined || (revision >= hidden.belowRevision && position > hidden.throughPosition)
 }
 
@@ -30,26 +29,4 @@ export interface Visibility {
    * that have no hidden events.
    */
   hiddenInNamed(streams: ReadonlySet<string>): Promise<ReadonlyMap<string, Hidden>>
-  /** The last revision as callers see it: -1 if there is no such stream, or if it was deleted and not used since. */
-  lastRevision(stream: StreamState): number
-  /** Returns true if nothing can ever be appended to the stream again. */
-  isTombstoned(stream: StreamState): boolean
-}
-
-/**
- * Checks the expected revision of an append or a deletion. `lastRevision` is the result of `Visibility.lastRevision`,
- * so a deleted stream counts as nonexistent until it is used again. But revision numbers continue after a deletion, so
- * an append may also expect the revision that the stream had when it was deleted.
- */
-export function isAsExpected(expected: Expected, { revision }: { readonly revision: number }, lastRevision: number): boolean {
-  switch (expected) {
-    case 'any':
-      return true
-    case 'noStream':
-      return lastRevision < 0
-    case 'streamExists':
-      return lastRevision >= 0
-    default:
-      return revision === (expected satisfies number)
-  }
 }

@@ -18,7 +18,7 @@ import { FilteredPositions } from './filtered-positions.ts'
 import { ReadSideError, slotsAtMax, type SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex, type SlotIndex } from '../read-side/slot-index.ts'
 import type { StreamState } from '../machine/stream-state.ts'
-import { isShown } from '../machine/visibility.ts'
+import { isVisible } from '../machine/visibility.ts'
 import { TurnBudget } from '../turn-budget.ts'
 
 interface Page {
@@ -264,7 +264,7 @@ export class EventReader {
     if (visibility.hidesNothing || found.length === 0) return found
     const hidden = await visibility.hiddenInNamed(new Set(found.map(({ stream }) => stream)))
     if (hidden.size === 0) return found
-    return found.filter(({ stream, revision, position }) => isShown(hidden.get(stream), revision, position))
+    return found.filter(({ stream, revision, position }) => isVisible(hidden.get(stream), revision, position))
   }
 
   /**

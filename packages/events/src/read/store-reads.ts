@@ -18,7 +18,6 @@ import type {
   StreamPage,
 } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
-import { linearize } from './linearize.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { parseChangePlace, StreamList } from './stream-list.ts'
@@ -55,7 +54,7 @@ export class StoreReads {
       // The revision just before `from` has to exist. `from` itself need not exist yet, because a reader that has
       // reached the end of the stream continues at the next revision.
       if (from - 1 > state.revision) {
-        await this.#parts.places.requireRevision(stream, from - 1, signal)
+        await this.#parts.barrier.requireRevision(stream, from - 1, signal)
         state = await this.#stream(stream)
       }
       return this.#inTurn(await this.#streamPage(state, isBackward, options), options)
@@ -145,10 +144,9 @@ export class StoreReads {
   }
 
   async #stream(stream: string): Promise<StreamState> {
-    const { streams, visibility } = this.#parts.machine.index
-    const state = await streams.find(stream)
-    if (state !== undefined && visibility.isTombstoned(state)) throw tombstoned(stream)
-    if (state === undefined || visibility.lastRevision(state) < 0)
+    const state = await this.#parts.machine.index.streams.find(stream)
+    if (state?.isTombstoned === true) throw tombstoned(stream)
+    if (state === undefined || state.actualRevision < 0)
       throw new EventStoreError('stream_not_found', `there is no stream ${JSON.stringify(stream)}`)
     return state
   }
@@ -185,7 +183,7 @@ export class StoreReads {
 
   /** Throws if an option is invalid. Returns true if the read goes backward. */
   #checkRead({ from, direction = 'forward', limit, consistency, atLeast, signal }: ReadOptions): boolean {
-    this.#parts.proposing.checkOpen()
+    this.#parts.proposer.checkOpen()
     checkReadLimit(limit)
     if (from !== undefined) checkInteger('from', from)
     if (atLeast !== undefined) checkInteger('atLeast', atLeast)
@@ -198,9 +196,9 @@ export class StoreReads {
 
   /** Waits until everything that the read has to see is applied here. */
   async #reach({ consistency, atLeast = 0, signal }: StreamInfoOptions): Promise<void> {
-    await linearize(this.#parts.log, consistency, signal)
+    await this.#parts.barrier.linearize(consistency, signal)
     // @fault at-least-does-not-wait
-    await this.#parts.places.requirePosition(atLeast, signal)
+    await this.#parts.barrier.requirePosition(atLeast, signal)
   }
 
   /**

@@ -6,7 +6,7 @@ import type { KeptSlot, Slot } from '@synod/log'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { ReadSideError, rebuildHint, type SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex, type SlotIndex } from '../read-side/slot-index.ts'
-import { isShown, type Hidden } from '../machine/visibility.ts'
+import { isVisible, type Hidden } from '../machine/visibility.ts'
 
 /** The maximum number of slot rows that one step looks at. */
 const stepRows = 32
@@ -107,7 +107,7 @@ function partsOfSlot(
   for (let event = 0; event < count; event++) {
     const [offset = 0, length = 0] = [offsets[event], lengths[event]]
     // @fault reclaim-drops-what-is-visible
-    if (!isShown(hidden.get(streamNumbers[event] ?? 0), revisions[event] ?? 0, firstPosition + event)) {
+    if (!isVisible(hidden.get(streamNumbers[event] ?? 0), revisions[event] ?? 0, firstPosition + event)) {
       sum.hiddenBytes += length
       continue
     }

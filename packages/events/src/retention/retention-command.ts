@@ -18,12 +18,10 @@ export type RetentionCommand =
 /** The machine's answer to a retention command or a tick. */
 export type RetentionVerdict =
   /** The command was applied, or the stream was already deleted. */
-  | { readonly kind: 'retention'; readonly outcome: 'changed'; readonly version: number; readonly state: StreamCondition }
+  | { readonly kind: 'retention'; readonly outcome: 'changed'; readonly version: number; readonly state: StreamMetadataState['state'] }
   /** `actual` is the last revision, or -1 if there is none. */
   | { readonly kind: 'retention'; readonly outcome: 'wrongExpectedRevision'; readonly actual: number }
   | { readonly kind: 'retention'; readonly outcome: 'streamNotFound' | 'streamTombstoned' | 'ticked' }
-
-export type StreamCondition = StreamMetadataState['state']
 
 /** Encodes a command, including its kind. */
 export function encodeRetentionCommand(command: RetentionCommand): Bytes {

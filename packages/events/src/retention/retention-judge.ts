@@ -16,9 +16,9 @@ import type { ReadSide, ReadSideMark } from '../read-side/read-side.ts'
 import type { SlotBuilder } from '../machine/slot-builder.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import type { StreamTable } from '../machine/stream-table.ts'
-import { isAsExpected, type Hidden, type Visibility } from '../machine/visibility.ts'
+import type { Hidden, Visibility } from '../machine/visibility.ts'
 import type { RetentionClock } from './retention-clock.ts'
-import { readRetentionCommand, type RetentionCommand, type RetentionVerdict, type StreamCondition } from './retention-command.ts'
+import { readRetentionCommand, type RetentionCommand, type RetentionVerdict } from './retention-command.ts'
 import { noMetadata, type StoredMetadata } from './stream-metadata.ts'
 import { encodeRetentionState, keepsEverything, retentionCell, type RetentionState } from './retention-state.ts'
 
@@ -119,14 +119,6 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     return new Map(found.entries().map(([name, state]) => [name, this.hiddenIn(state)]))
   }
 
-  lastRevision({ revision, retention }: StreamState): number {
-    return revision === retention.deletedRevision ? -1 : revision
-  }
-
-  isTombstoned({ retention }: StreamState): boolean {
-    return retention.isTombstoned
-  }
-
   #setMetadata(state: StreamState, { metadata }: Extract<RetentionCommand, { op: 'setMetadata' }>, at: CommandAt): RetentionVerdict {
     const { retention } = state
     if (retention.isTombstoned) return refused('streamTombstoned')
@@ -143,9 +135,9 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     const isTombstone = op === 'tombstone'
     if (retention.isTombstoned) return isTombstone ? changed(state) : refused('streamTombstoned')
     if (revision < 0) return refused('streamNotFound')
-    const last = this.lastRevision(state)
+    const last = state.actualRevision
     if (!isTombstone && last < 0 && retention.metadata === noMetadata) return changed(state)
-    if (!isAsExpected(expected, state, last)) return { kind: 'retention', outcome: 'wrongExpectedRevision', actual: last }
+    if (!state.isAsExpected(expected)) return { kind: 'retention', outcome: 'wrongExpectedRevision', actual: last }
     const { throughPosition } = this.hiddenIn(state)
     const deleted = { belowRevision: revision + 1, throughPosition, deletedRevision: revision, isTombstoned: isTombstone }
     const verdict = this.#change(state, { ...retention, ...deleted, metadata: noMetadata }, at)
@@ -175,15 +167,8 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
   }
 }
 
-/** Returns whether the stream is absent, open, deleted or tombstoned. */
-export function conditionOf({ revision, retention }: StreamState): StreamCondition {
-  if (retention.isTombstoned) return 'tombstoned'
-  if (revision < 0) return 'absent'
-  return revision === retention.deletedRevision ? 'deleted' : 'open'
-}
-
 function changed(state: StreamState): RetentionVerdict {
-  return { kind: 'retention', outcome: 'changed', version: state.retention.version, state: conditionOf(state) }
+  return { kind: 'retention', outcome: 'changed', version: state.retention.version, state: state.status }
 }
 
 function refused(outcome: 'streamNotFound' | 'streamTombstoned'): RetentionVerdict {

@@ -3,11 +3,9 @@ import type { Consistency, Expected, StreamMetadata, StreamMetadataState } from 
 import { checkConsistency, checkExpected, checkPrincipal, checkStreamName, refuseSystemName } from '../check-arguments.ts'
 import { invalid, EventStoreError, tombstoned, WrongExpectedRevisionError, readFailure } from '../event-store-error.ts'
 import type { ChangeOptions, StreamRetention } from '../event-store.ts'
-import { linearize } from '../read/linearize.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { checkMetadata, toStreamMetadata } from './stream-metadata.ts'
 import { encodeRetentionCommand, type RetentionCommand, type RetentionVerdict } from './retention-command.ts'
-import { conditionOf } from './retention-judge.ts'
 
 type Changed = Extract<RetentionVerdict, { outcome: 'changed' }>
 
@@ -29,16 +27,16 @@ export class StoreRetention implements StreamRetention {
     stream: string,
     { consistency, signal }: { readonly consistency: Consistency; readonly signal?: AbortSignal },
   ): Promise<StreamMetadataState> {
-    const { proposing, log, machine, limits } = this.#parts
-    proposing.checkOpen()
+    const { proposer, barrier, machine, limits } = this.#parts
+    proposer.checkOpen()
     checkStreamName(stream, limits)
     checkConsistency(consistency)
     if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted before it began')
-    await linearize(log, consistency, signal)
+    await barrier.linearize(consistency, signal)
     try {
       const state = await machine.index.streams.findAny(stream)
       const { metadata, version } = state.retention
-      return { stream, metadata: toStreamMetadata(metadata), version, state: conditionOf(state) }
+      return { stream, metadata: toStreamMetadata(metadata), version, state: state.status }
     } catch (error) {
       throw readFailure(error)
     }
@@ -55,8 +53,8 @@ export class StoreRetention implements StreamRetention {
   }
 
   #check(stream: string, { principal = '', signal }: ChangeOptions): void {
-    const { proposing, limits } = this.#parts
-    proposing.checkOpen()
+    const { proposer, limits } = this.#parts
+    proposer.checkOpen()
     checkStreamName(stream, limits)
     refuseSystemName('stream', stream)
     checkPrincipal(principal)
@@ -64,7 +62,7 @@ export class StoreRetention implements StreamRetention {
   }
 
   async #change(command: RetentionCommand, options: ChangeOptions): Promise<Changed> {
-    const verdict = await this.#parts.proposing.change(encodeRetentionCommand(command), options)
+    const verdict = await this.#parts.proposer.change(encodeRetentionCommand(command), options)
     if (verdict.kind === 'malformed') throw invalid(`nothing was changed: ${verdict.why}`)
     if (verdict.kind !== 'retention') throw new Error(`a retention command was answered with ${verdict.kind}`)
     if (verdict.outcome !== 'changed') throw refusal(verdict, command)

@@ -46,20 +46,20 @@ export interface Subjects {
 }
 
 export class StoreSubjects implements Subjects {
-  readonly #parts: Pick<StoreParts, 'log' | 'machine' | 'proposing'>
+  readonly #parts: Pick<StoreParts, 'log' | 'machine' | 'proposer'>
   // Separate budgets keep appends from waiting behind readers.
   readonly #encrypting: TurnBudget
   readonly #decrypting: TurnBudget
   #founding: Promise<void> | undefined
 
-  constructor(parts: Pick<StoreParts, 'log' | 'machine' | 'proposing'>) {
+  constructor(parts: Pick<StoreParts, 'log' | 'machine' | 'proposer'>) {
     this.#parts = parts
     this.#encrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
     this.#decrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
   }
 
   async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenData> {
-    this.#parts.proposing.checkOpen()
+    this.#parts.proposer.checkOpen()
     checkPrincipal(options.principal ?? '')
     checkText('subject', subject, formatLimits.subjectBytesMax)
     if (subject === '') throw invalid('subject must not be empty')
@@ -138,7 +138,7 @@ export class StoreSubjects implements Subjects {
   }
 
   async #change(command: SubjectCommand, options: ChangeOptions): Promise<number> {
-    const verdict = await this.#parts.proposing.change(encodeSubjectCommand(command), options)
+    const verdict = await this.#parts.proposer.change(encodeSubjectCommand(command), options)
     if (verdict.kind === 'tooManySubjects')
       throw new EventStoreError(
         'too_large',

@@ -21,7 +21,7 @@ const ended = new Error('the subscription has ended')
 
 export class StoreSubscriptions {
   readonly #parts: SubscriptionParts
-  readonly #places: StoreParts['places']
+  readonly #barrier: StoreParts['barrier']
   readonly #opening: TurnBudget
   /** Delivering has its own budget, because pages that were read in different turns may all get room at once. */
   readonly #delivering: TurnBudget
@@ -29,11 +29,11 @@ export class StoreSubscriptions {
   readonly #subscriptions = new Set<AbortController>()
   #isClosed = false
 
-  constructor({ machine: { index }, limits, reader, places }: StoreParts) {
+  constructor({ machine: { index }, limits, reader, barrier }: StoreParts) {
     const clock = new CheckpointClock(index.scheduler, () => index.tail.head, limits)
     const turns = new TurnBudget(index.scheduler, deliveriesPerTurn)
     this.#parts = { index, reader, limits, clock, turns, budget: new PageBudget(limits.subscriptionBytesMax) }
-    this.#places = places
+    this.#barrier = barrier
     this.#opening = new TurnBudget(index.scheduler, subscriptionsOpenedPerTurn)
     this.#delivering = new TurnBudget(index.scheduler, deliveriesPerTurn)
   }
@@ -86,7 +86,7 @@ export class StoreSubscriptions {
     let subscription: Subscription | undefined
     try {
       await this.#opening.spend(1, ending.signal)
-      const isCurrent = this.#places.isCurrent(ending.signal)
+      const isCurrent = this.#barrier.isCurrent(ending.signal)
       const range = { ...(await this.#rangeOf(options, ending.signal)), filter }
       const fingerprints = new Fingerprints(this.#parts.reader)
       if (after?.fingerprint !== undefined) await fingerprints.require(after.position, after.fingerprint)
@@ -119,14 +119,14 @@ export class StoreSubscriptions {
   async #rangeOf({ stream, from = 0, after }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
     if (stream === undefined) {
       const first = after === undefined ? Math.max(1, from) : /* @fault subscription-resumes-one-late */ after.position + 1
-      await this.#places.requirePosition(first - 1, signal)
+      await this.#barrier.requirePosition(first - 1, signal)
       return { stream, from: first, considered: first - 1 }
     }
     if (after === undefined) {
-      await this.#places.requireRevision(stream, from - 1, signal)
+      await this.#barrier.requireRevision(stream, from - 1, signal)
       return { stream, from, considered: 0 }
     }
-    await this.#places.requirePosition(after.position, signal)
+    await this.#barrier.requirePosition(after.position, signal)
     const { index, reader } = this.#parts
     const state = await index.streams.find(stream)
     return { stream, from: state === undefined ? 0 : await reader.revisionAfter(state, after.position), considered: after.position }

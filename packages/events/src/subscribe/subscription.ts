@@ -229,7 +229,7 @@ export class Subscription {
     // it is not wrongly marked as considered.
     const { head } = this.#parts.index.tail
     const state = stream === undefined ? undefined : (this.#known(stream) ?? (await this.#parts.index.streams.find(stream)))
-    if (state !== undefined && this.#parts.index.visibility.isTombstoned(state)) throw tombstoned(state.name)
+    if (state?.isTombstoned === true) throw tombstoned(state.name)
     const last = stream === undefined ? head : (state?.revision ?? -1)
     if (state !== undefined && !this.#parts.index.visibility.hidesNothing) await this.#passHidden(state, last)
     this.#end = { last, /* @fault subscription-claims-what-it-has-not-seen */ head }

@@ -1,4 +1,6 @@
 /**
+ * Makes a read wait until this node has applied everything that the read has to see.
+ *
  * Callers begin or resume at a place that they have saved: a position, or a revision of a stream. That place may not
  * exist in this log: it may come from another cluster, or this cluster may have been re-created or restored from a
  * backup since the place was saved. If the reader simply waited until this log reached the place, it would silently
@@ -11,13 +13,14 @@
  */
 import { LogError, type OrderedLog } from '@synod/log'
 import { pause } from '@synod/scheduler'
+import type { Consistency } from '@synod/event-record'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventMachine } from '../machine/event-machine.ts'
 import { EventStoreError, unknownPosition, unknownRevision, shuttingDown } from '../event-store-error.ts'
 import { untilAborted } from '../interruptible.ts'
 
 /** How long to wait before the next linearizable read if the last one was not possible. */
-const lookAgainMs = 1000
+const retryMs = 1000
 /**
  * A node counts as cut off if it has had no quorum and no new events for this long. This gives a restarted node time to
  * connect to its peers, and gives a client time to move to another node.
@@ -33,7 +36,7 @@ interface Place {
   refusal(last: number): EventStoreError
 }
 
-export class KnownPlaces {
+export class ReadBarrier {
   readonly #log: Pick<OrderedLog<unknown>, 'read' | 'status'>
   readonly #machine: Pick<EventMachine, 'index' | 'position'>
   readonly #limits: EventLimits
@@ -53,6 +56,25 @@ export class KnownPlaces {
   /** Ends all waiting, because this node is shutting down. */
   close(): void {
     this.#closing.abort()
+  }
+
+  /**
+   * Waits until this node has applied everything that a read with this consistency must see. Rejects with an
+   * EventStoreError.
+   */
+  async linearize(consistency: Consistency, signal: AbortSignal | undefined): Promise<void> {
+    if (consistency === 'local') return
+    try {
+      await this.#log.read(signal === undefined ? {} : { signal })
+    } catch (error) {
+      if (!(error instanceof LogError)) throw error
+      if (error.code === 'aborted') throw new EventStoreError('aborted', 'the read was aborted', { cause: error })
+      throw new EventStoreError(
+        error.code === 'busy' ? 'busy' : 'unavailable',
+        `a linearizable read is not possible now: ${error.message}. Try again, or read with consistency local`,
+        { cause: error },
+      )
+    }
   }
 
   /**
@@ -83,11 +105,11 @@ export class KnownPlaces {
     const ending = AbortSignal.any([this.#closing.signal, signal])
     const { scheduler } = this.#machine.index
     let progress = { position: this.#machine.position(), at: scheduler.now() }
-    while (!ending.aborted && !(await this.#look(ending))) {
+    while (!ending.aborted && !(await this.#tryToLinearize(ending))) {
       const position = this.#machine.position()
       if (position !== progress.position || statesWorthWaitingIn.has(this.#log.status().state)) progress = { position, at: scheduler.now() }
       if (scheduler.now() - progress.at >= cutOffMs) return
-      await pause(scheduler, lookAgainMs, ending)
+      await pause(scheduler, retryMs, ending)
     }
   }
 
@@ -109,22 +131,22 @@ export class KnownPlaces {
 
   async #reach(place: Place, ending: AbortSignal): Promise<void> {
     const { scheduler } = this.#machine.index
-    for (let lookAt = scheduler.now(); ;) {
-      const mayLook = scheduler.now() >= lookAt
+    for (let askAt = scheduler.now(); ;) {
+      const mayAsk = scheduler.now() >= askAt
       // @fault position-refused-without-a-look
-      const hasLooked = mayLook && (await this.#look(ending))
-      if (mayLook) lookAt = scheduler.now() + lookAgainMs
+      const hasAsked = mayAsk && (await this.#tryToLinearize(ending))
+      if (mayAsk) askAt = scheduler.now() + retryMs
       const last = await place.last()
       if (last >= place.number) return
       // @fault unknown-position-waited-for
-      if (hasLooked) throw place.refusal(last)
+      if (hasAsked) throw place.refusal(last)
       // @fault waiting-read-goes-round
-      if (ending.aborted) throw this.#ended(place, last)
-      await this.#advance(lookAt, ending)
+      if (ending.aborted) throw this.#abortError(place, last)
+      await this.#nextEvent(askAt, ending)
     }
   }
 
-  async #look(ending: AbortSignal): Promise<boolean> {
+  async #tryToLinearize(ending: AbortSignal): Promise<boolean> {
     const looking = this.#log.read({ signal: ending }).then(
       () => true,
       (error: unknown) => {
@@ -136,7 +158,7 @@ export class KnownPlaces {
   }
 
   /** Waits until another event is applied, or until the time `until`, whichever comes first. */
-  async #advance(until: number, ending: AbortSignal): Promise<void> {
+  async #nextEvent(until: number, ending: AbortSignal): Promise<void> {
     const { advance, scheduler } = this.#machine.index
     const { promise, resolve } = Promise.withResolvers<void>()
     const ticket = advance.ticket({}, resolve)
@@ -146,7 +168,7 @@ export class KnownPlaces {
     ticket.cancel()
   }
 
-  #ended({ number }: Place, last: number): EventStoreError {
+  #abortError({ number }: Place, last: number): EventStoreError {
     if (this.#closing.signal.aborted) return shuttingDown()
     return new EventStoreError(
       'aborted',

@@ -1,12 +1,12 @@
-/** Proposes commands, and reports the outcome of each. */
+/** Proposes the commands of all operations to the log, and turns a missing verdict into an error for the caller. */
 import type { Bytes } from '@synod/codec'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
-import { EventStoreError, shuttingDown } from '../event-store-error.ts'
-import { commandVersion } from '../machine/command-kinds.ts'
-import type { Verdict } from '../machine/verdict.ts'
-import type { ChangeOptions } from '../event-store.ts'
+import { EventStoreError, shuttingDown } from './event-store-error.ts'
+import { commandVersion } from './machine/command-kinds.ts'
+import type { Verdict } from './machine/verdict.ts'
+import type { ChangeOptions } from './event-store.ts'
 
-export class StoreProposing {
+export class Proposer {
   readonly #log: OrderedLog<Verdict>
   #closed = false
 
