@@ -6,7 +6,6 @@ import { eventLimits, type EventLimits } from './limits/event-limits.ts'
 import type { EventMachine } from './machine/event-machine.ts'
 import { EventReader } from './read/event-reader.ts'
 import type { EventStore } from './event-store.ts'
-import { openedEvents } from './subjects/opened-events.ts'
 import { StoreSubjects } from './subjects/store-subjects.ts'
 import { StoreGroups } from './groups/store-groups.ts'
 import { StoreLimits } from './limits/cluster-limits.ts'
@@ -79,7 +78,7 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
   }
   let closing: Promise<void> | undefined
   // @fault event-store
-  const store: OpenedEventStore = {
+  return {
     append: (request, signalled = {}) => appends.append(request, signalled),
     readStream: (stream, range) => reads.readStream(stream, range),
     readAll: (range) => reads.readAll(range),
@@ -95,5 +94,4 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
     counters: () => ({ ...subscriptions.counters(), ...barrier.counters(), ...groups.counters() }),
     close: () => (closing ??= close()),
   }
-  return openedEvents(store, subjects)
 }

@@ -65,7 +65,7 @@ export class StoreAppends {
 
   #propose(append: CheckedAppend, options: Signalled): Promise<Verdict> {
     return append.records.some(hasSubject)
-      ? this.#proposeSealed(append, options)
+      ? this.#proposeEncrypted(append, options)
       : this.#parts.proposer.propose(envelopeOf(append), options)
   }
 
@@ -73,9 +73,9 @@ export class StoreAppends {
    * Encrypts personal data and proposes the append. If a subject is forgotten before the append is applied, retries
    * with that subject's next encryption key.
    */
-  async #proposeSealed(append: CheckedAppend, options: Signalled): Promise<Verdict> {
+  async #proposeEncrypted(append: CheckedAppend, options: Signalled): Promise<Verdict> {
     for (let attempts = 0; attempts < attemptsMax; attempts++) {
-      const records = await this.#parts.subjects.seal(append.records, options)
+      const records = await this.#parts.subjects.encrypt(append.records, options)
       const verdict = await this.#parts.proposer.propose(envelopeOf({ ...append, records }), options)
       if (verdict.kind !== 'keyOutdated') return verdict
     }

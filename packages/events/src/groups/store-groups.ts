@@ -141,7 +141,9 @@ export class StoreGroups implements ConsumerGroups {
     checkReadLimit(limit)
     await this.#reach('linearizable')
     await this.#requirePosition(after)
-    return this.#pages.parked(this.#view(group), after, limit)
+    const parked = await this.#pages.parked(this.#view(group), after, limit)
+    const events = await this.#options.subjects.decryptPage(parked.map(({ event }) => event))
+    return parked.map((each, at) => ({ ...each, event: events[at]! }))
   }
 
   async replay(
@@ -241,7 +243,8 @@ export class StoreGroups implements ConsumerGroups {
     signal?.addEventListener('abort', abort)
     onJoin({ dispatcher, consumer })
     try {
-      yield* consumer.messages(dispatcher)
+      for await (const message of consumer.messages(dispatcher))
+        yield message.kind === 'events' ? this.#options.subjects.decryptMessage(message) : message
     } finally {
       this.#consumers--
       signal?.removeEventListener('abort', abort)

@@ -1,6 +1,6 @@
 /**
  * Reads a stream, all events, or the events that pass a filter, with the consistency that the caller asks for. Hidden
- * events are left out.
+ * events are left out, and personal data is decrypted.
  */
 import { streamOrders } from '@synod/event-record'
 import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText } from '../check-arguments.ts'
@@ -49,7 +49,7 @@ export class StoreReads {
     await this.#reach(options)
     await this.#turnToBuild(options)
     const { from = 0, signal } = options
-    return this.#reading(async () => {
+    const events = await this.#reading(async () => {
       let state = await this.#stream(stream)
       // The revision just before `from` has to exist. `from` itself need not exist yet, because a reader that has
       // reached the end of the stream continues at the next revision.
@@ -59,30 +59,11 @@ export class StoreReads {
       }
       return this.#inTurn(await this.#streamPage(state, isBackward, options), options)
     })
+    return this.#parts.subjects.decryptPage(events, signal)
   }
 
   async readAll(options: ReadOptions): Promise<readonly RecordedEvent[]> {
-    const backward = this.#checkRead(options)
-    await this.#reachAll(options)
-    await this.#turnToBuild(options)
-    let range = allRange(this.#parts.machine.position(), backward, options)
-    const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
-    let considered: number | undefined
-    try {
-      while (range.from <= range.to) {
-        const { events, next } = await this.#parts.reader.all({ ...range, ...page })
-        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (events.length > 0) return await this.#inTurn(events, options)
-        range = backward ? { ...range, to: next } : { ...range, from: next }
-        considered = backward ? next + 1 : next - 1
-      }
-      return []
-    } catch (error) {
-      // Say how far the read got. A plain retry would run out of time at the same position again.
-      throw considered !== undefined && options.signal?.aborted === true
-        ? new UnfinishedReadError(considered, backward)
-        : readFailure(error)
-    }
+    return this.#parts.subjects.decryptPage(await this.#allPage(options), options.signal)
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {
@@ -98,7 +79,7 @@ export class StoreReads {
       this.#parts.reader.filtered(filter, { ...range, ...this.#page(backward, options), scanMax }),
     )
     return {
-      events: await this.#inTurn(events, options),
+      events: await this.#parts.subjects.decryptPage(await this.#inTurn(events, options), options.signal),
       considered: backward ? next + 1 : next - 1,
       isEnd: next < range.from || next > range.to,
     }
@@ -108,7 +89,8 @@ export class StoreReads {
     checkStreamName(stream, this.#parts.limits)
     this.#checkRead({ ...options, limit: 1 })
     await this.#reach(options)
-    return this.#reading(() => this.#info(stream, options))
+    const { lastEvent, ...info } = await this.#reading(() => this.#info(stream, options))
+    return lastEvent === undefined ? info : { ...info, lastEvent: (await this.#parts.subjects.decryptPage([lastEvent]))[0]! }
   }
 
   async listStreams(options: ListStreamsOptions): Promise<StreamPage> {
@@ -149,6 +131,30 @@ export class StoreReads {
     if (state === undefined || state.actualRevision < 0)
       throw new EventStoreError('stream_not_found', `there is no stream ${JSON.stringify(stream)}`)
     return state
+  }
+
+  async #allPage(options: ReadOptions): Promise<readonly RecordedEvent[]> {
+    const backward = this.#checkRead(options)
+    await this.#reachAll(options)
+    await this.#turnToBuild(options)
+    let range = allRange(this.#parts.machine.position(), backward, options)
+    const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
+    let considered: number | undefined
+    try {
+      while (range.from <= range.to) {
+        const { events, next } = await this.#parts.reader.all({ ...range, ...page })
+        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
+        if (events.length > 0) return await this.#inTurn(events, options)
+        range = backward ? { ...range, to: next } : { ...range, from: next }
+        considered = backward ? next + 1 : next - 1
+      }
+      return []
+    } catch (error) {
+      // Say how far the read got. A plain retry would run out of time at the same position again.
+      throw considered !== undefined && options.signal?.aborted === true
+        ? new UnfinishedReadError(considered, backward)
+        : readFailure(error)
+    }
   }
 
   async #streamPage(state: StreamState, backward: boolean, options: ReadOptions): Promise<readonly RecordedEvent[]> {

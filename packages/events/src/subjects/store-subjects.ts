@@ -50,7 +50,7 @@ export class StoreSubjects implements Subjects {
   // Separate budgets keep appends from waiting behind readers.
   readonly #encrypting: TurnBudget
   readonly #decrypting: TurnBudget
-  #founding: Promise<void> | undefined
+  #creatingKeys: Promise<void> | undefined
 
   constructor(parts: Pick<StoreParts, 'log' | 'machine' | 'proposer'>) {
     this.#parts = parts
@@ -70,47 +70,58 @@ export class StoreSubjects implements Subjects {
    * Returns the records with their personal data encrypted, ready for the log. Call it only if at least one of the
    * events has a subject, because it creates the cluster's keys if there are none yet.
    */
-  async seal(records: readonly Bytes[], options: ChangeOptions): Promise<readonly Bytes[]> {
-    if (!this.#parts.machine.index.subjects.hasKeys) await (this.#founding ??= this.#found().finally(() => (this.#founding = undefined)))
+  async encrypt(records: readonly Bytes[], options: ChangeOptions): Promise<readonly Bytes[]> {
+    if (!this.#parts.machine.index.subjects.hasKeys)
+      await (this.#creatingKeys ??= this.#createKeys().finally(() => (this.#creatingKeys = undefined)))
     const sealed: Bytes[] = []
     while (sealed.length < records.length) {
       const batch = records.slice(sealed.length, sealed.length + eventsPerTurn)
       await this.#encrypting.spend(batch.filter(hasSubject).length, options.signal)
-      for (const record of batch) sealed.push(hasSubject(record) ? await this.#seal(record, options) : record)
+      for (const record of batch) sealed.push(hasSubject(record) ? await this.#encrypt(record, options) : record)
     }
     return sealed
+  }
+
+  /**
+   * Decrypts the events of a subscriber's or a consumer's message. Call it just before the message is delivered, because
+   * events that were read ahead may wait a long time for a slow reader. If their subject is forgotten in that time, they
+   * must be delivered without their data.
+   */
+  decryptMessage<M extends { readonly events: readonly RecordedEvent[] }>(message: M): M | Promise<M> {
+    const events = this.#decryptBatch(message.events)
+    return events instanceof Promise ? events.then((decrypted) => ({ ...message, events: decrypted })) : { ...message, events }
+  }
+
+  /** Decrypts the result of a read. Spreads a large page over several turns. */
+  decryptPage<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
+    if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.#decryptBatch(events, signal)
+    return this.#decryptInTurns(events, signal)
+  }
+
+  async #decryptInTurns<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
+    const decrypted: E[] = []
+    while (decrypted.length < events.length)
+      decrypted.push(...(await this.#decryptBatch(events.slice(decrypted.length, decrypted.length + eventsPerTurn), signal)))
+    return decrypted
   }
 
   /**
    * Decrypts the data of events, taking turns with all other readers. Events of forgotten subjects have no data, even if
    * the subject is forgotten while this call waits for its turn.
    */
-  openBatch<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
+  #decryptBatch<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
     const count = events.reduce((sum, { record }) => sum + Number(hasSubject(record)), 0)
     if (count === 0) return events
-    const open = (): readonly E[] =>
-      events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#open(event.record) } : event))
-    return this.#decrypting.spend(count, signal)?.then(open) ?? open()
-  }
-
-  /** Like `openBatch`, but spreads a large page over several turns. */
-  openPage<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
-    if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.openBatch(events, signal)
-    return this.#openInTurns(events, signal)
-  }
-
-  async #openInTurns<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
-    const opened: E[] = []
-    while (opened.length < events.length)
-      opened.push(...(await this.openBatch(events.slice(opened.length, opened.length + eventsPerTurn), signal)))
-    return opened
+    const run = (): readonly E[] =>
+      events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#decrypt(event.record) } : event))
+    return this.#decrypting.spend(count, signal)?.then(run) ?? run()
   }
 
   /**
    * Creates the cluster's keys. A single call serves all appends that are waiting for the keys, so it ignores their
    * abort signals.
    */
-  async #found(): Promise<void> {
+  async #createKeys(): Promise<void> {
     const { machine, log } = this.#parts
     const { keys, scheduler } = machine.index
     const configuration = log.configuration()
@@ -119,7 +130,7 @@ export class StoreSubjects implements Subjects {
     await within(scheduler, answerMs, (signal) => this.#change({ op: 'use', tree }, { signal }))
   }
 
-  async #seal(record: Bytes, options: ChangeOptions): Promise<Bytes> {
+  async #encrypt(record: Bytes, options: ChangeOptions): Promise<Bytes> {
     const { subjects, keys } = this.#parts.machine.index
     const subject = subjectOf(record, recordTagsAt(record))
     const generation = subjects.generationOf(subject)
@@ -128,10 +139,10 @@ export class StoreSubjects implements Subjects {
     // The key is gone, but this node does not know that the subject was forgotten. This happens if the node got its
     // keys from a backup, or from another node that had already forgotten the subject.
     await this.#change({ op: 'renew', subject, generation }, options)
-    return this.#seal(record, options)
+    return this.#encrypt(record, options)
   }
 
-  #open(record: Bytes): Bytes {
+  #decrypt(record: Bytes): Bytes {
     const { subject, generation, encrypted } = sealedData(record, recordTagsAt(record))
     const key = this.#parts.machine.index.keys.key(subject, generation)
     return openData(record, key && decrypt(key, encrypted, idOf(record)))

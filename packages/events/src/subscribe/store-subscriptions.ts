@@ -22,6 +22,7 @@ const ended = new Error('the subscription has ended')
 export class StoreSubscriptions {
   readonly #parts: SubscriptionParts
   readonly #barrier: StoreParts['barrier']
+  readonly #subjects: StoreParts['subjects']
   readonly #opening: TurnBudget
   /** Delivering has its own budget, because pages that were read in different turns may all get room at once. */
   readonly #delivering: TurnBudget
@@ -29,11 +30,12 @@ export class StoreSubscriptions {
   readonly #subscriptions = new Set<AbortController>()
   #isClosed = false
 
-  constructor({ machine: { index }, limits, reader, barrier }: StoreParts) {
+  constructor({ machine: { index }, limits, reader, barrier, subjects }: StoreParts) {
     const clock = new CheckpointClock(index.scheduler, () => index.tail.head, limits)
     const turns = new TurnBudget(index.scheduler, deliveriesPerTurn)
     this.#parts = { index, reader, limits, clock, turns, budget: new PageBudget(limits.subscriptionBytesMax) }
     this.#barrier = barrier
+    this.#subjects = subjects
     this.#opening = new TurnBudget(index.scheduler, subscriptionsOpenedPerTurn)
     this.#delivering = new TurnBudget(index.scheduler, deliveriesPerTurn)
   }
@@ -99,8 +101,10 @@ export class StoreSubscriptions {
         )
         if (turn !== undefined) await turn
         if (message === undefined || ending.signal.aborted) return
-        if (message.kind === 'events') fingerprints.onDelivered(message.events.at(-1)!)
-        yield message.kind === 'events' ? message : { ...message, fingerprint: await fingerprints.at(message.position) }
+        if (message.kind === 'events') {
+          fingerprints.onDelivered(message.events.at(-1)!)
+          yield this.#subjects.decryptMessage(message)
+        } else yield { ...message, fingerprint: await fingerprints.at(message.position) }
       }
     } catch (error) {
       if (!ending.signal.aborted) throw readFailure(error)
