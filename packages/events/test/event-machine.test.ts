@@ -78,16 +78,14 @@ describe('the machine', () => {
     expect(restarted.flushedHash()).toEqual(Uint8Array.of(4))
   })
 
-  test('has no hash of the log if the last flush came from a build that stores none', async () => {
+  test('has no hash of the log if its read side has none', async () => {
     const storage = memoryReadSideStorage()
     const machine = createEventMachine({ readSide: memoryReadSide({ storage }) })
     await machine.open()
     machine.slotApplied(1, Uint8Array.of(1))
-    await machine.flush()
-    const stale = storage.cells.get('log-point')!
     machine.slotApplied(2, Uint8Array.of(2))
     await machine.close()
-    storage.cells.set('log-point', stale)
+    storage.cells.delete('log-hash')
     const restarted = createEventMachine({ readSide: memoryReadSide({ storage }) })
     expect(await restarted.open()).toBe(2)
     expect(restarted.flushedHash()).toBeUndefined()

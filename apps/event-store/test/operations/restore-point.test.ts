@@ -44,7 +44,7 @@ async function backUp(node: SoloNode, chain?: EpochChain): Promise<Backup> {
 async function state({ machine }: SoloNode, { storage }: SoloMemory): Promise<object> {
   await machine.flush()
   const { names, numbers, events, keys, postings, cells } = storage
-  return structuredClone({ names, numbers, events, keys, postings, cells: new Map([...cells].filter(([key]) => key !== 'log-point')) })
+  return structuredClone({ names, numbers, events, keys, postings, cells: new Map([...cells].filter(([key]) => key !== 'log-hash')) })
 }
 
 async function restore(

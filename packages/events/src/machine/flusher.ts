@@ -21,8 +21,8 @@ import { recordBytes, type Tail } from './tail.ts'
  */
 const idleSlots = 4096
 
-/** The cell that holds the slot of the mark, and the hash of the log up to that slot. */
-const pointCell = 'log-point'
+/** The cell that holds the hash of the log up to the mark's slot. Every flush updates it. */
+const hashCell = 'log-hash'
 
 /** A slot, and the hash of the log up to that slot. */
 interface LogPoint {
@@ -101,9 +101,7 @@ export class Flusher {
 
   async open(mark: ReadSideMark): Promise<void> {
     this.#mark = mark
-    const point = await readCell(this.#options.readSide, pointCell, (reader) => ({ slot: reader.u53(), hash: reader.bytes() }))
-    // Use the hash only if the cell is for the mark's slot. Older builds advance the mark without updating the cell.
-    this.#hash = point?.slot === mark.slot ? point.hash : undefined
+    this.#hash = await readCell(this.#options.readSide, hashCell, (reader) => reader.bytes())
     this.#applied = { slot: mark.slot, hash: this.#hash ?? new Uint8Array(0) }
   }
 
@@ -202,7 +200,7 @@ export class Flusher {
       keys: batch.flatMap((applied) => applied.keys),
       keysForgotten: last?.keysForgotten ?? 0,
       postings: postings(from.position + 1, to.position),
-      cells: [...lastCells(batch), { key: pointCell, value: encodeCell((writer) => writer.u53(slot).bytes(hash)) }],
+      cells: [...lastCells(batch), { key: hashCell, value: encodeCell((writer) => writer.bytes(hash)) }],
     })
     this.#mark = to
     this.#hash = hash
