@@ -4,7 +4,7 @@
  */
 import type { Consistency, Expected } from '@synod/event-record'
 import { principalBytesMax } from '@synod/log'
-import { tooLarge, invalid } from './event-store-error.ts'
+import { invalid, tooLarge } from './event-store-error.ts'
 import type { EventLimits } from './limits/event-limits.ts'
 
 /** Validates a stream name. Accepts names that begin with `$`, because callers may read such system streams. */

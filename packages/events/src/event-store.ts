@@ -10,16 +10,16 @@ import type {
   Direction,
   EventFilter,
   EventPlace,
+  Expected,
   Fingerprinted,
   StreamCheck,
   StreamInfo as StreamInfoOf,
+  StreamMetadata,
+  StreamMetadataState,
   StreamOrder,
   StreamPage as StreamPageOf,
   StreamWrite,
   SubscriptionNotice,
-  StreamMetadata,
-  StreamMetadataState,
-  Expected,
 } from '@synod/event-record'
 import type { ConsumerGroups } from './groups/consumer-groups.ts'
 import type { ClusterLimitsControl } from './limits/cluster-limits.ts'

@@ -31,12 +31,12 @@ export class Proposer {
   async propose(command: Envelope, options: { readonly signal?: AbortSignal }): Promise<Verdict> {
     this.checkOpen()
     const outcome = await this.#log.propose(command, options)
-    if (outcome.fate !== 'answered') throw noAnswer(outcome)
+    if (outcome.fate !== 'answered') throw outcomeError(outcome)
     return outcome.output
   }
 }
 
-function noAnswer(outcome: Exclude<Outcome<Verdict>, { fate: 'answered' }>): EventStoreError {
+function outcomeError(outcome: Exclude<Outcome<Verdict>, { fate: 'answered' }>): EventStoreError {
   if (outcome.fate === 'unknown') {
     return new EventStoreError(
       'unavailable',

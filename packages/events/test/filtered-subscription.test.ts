@@ -229,7 +229,7 @@ describe('a filtered subscription', () => {
       { items: [{ tags: ['common'] }], prefixes: ['p-1'] },
     ]
     const fired: number[][] = filters.map(() => [])
-    const watches = filters.map((filter, at) => node.machine.index.advance.ticket({ filter }, () => fired[at]?.push(node.store.position())))
+    const watches = filters.map((filter, at) => node.machine.index.wakeups.ticket({ filter }, () => fired[at]?.push(node.store.position())))
     const rounds: DrawnEvent[] = [
       { stream: 'x', type: 'y', tags: ['common'] },
       { stream: 'c-1', type: 'y', tags: ['other'] },
@@ -252,7 +252,7 @@ describe('a filtered subscription', () => {
     let looks = 0
     const counted = (item: QueryItem): QueryItem => new Proxy(item, { get: (own, field) => (looks++, own[field as keyof QueryItem]) })
     const filters = [{ items: [counted({ tags: ['common', 'mine'] })] }, { items: [counted({ tags: ['common'] })], prefixes: ['none'] }]
-    const tickets = filters.map((filter) => node.machine.index.advance.ticket({ filter }, () => {}))
+    const tickets = filters.map((filter) => node.machine.index.wakeups.ticket({ filter }, () => {}))
     await append(node, 1000, ['common'])
     expect(looks).toBeLessThan(100)
     await append(node, 1, ['common', 'mine'])
@@ -263,7 +263,7 @@ describe('a filtered subscription', () => {
     const node = await openNode()
     const filter = { items: [{ tags: ['one', 'other'] }] }
     const reading = take(node.store.subscribe({ filter }), ({ kind }) => kind === 'events')
-    const ticket = node.machine.index.advance.ticket({ filter }, () => {})
+    const ticket = node.machine.index.wakeups.ticket({ filter }, () => {})
     await wait(2)
     const events = Array.from({ length: 1000 }, (_, at) => event('x', {}, { tags: [at % 2 === 0 ? 'one' : 'other'] }))
     await appendEvents(node.store, { stream: 's', events })
@@ -274,7 +274,7 @@ describe('a filtered subscription', () => {
 
   test('is woken early if one slot moves too many filters, but not again and again', async () => {
     const node = await openNode()
-    const ticket = () => node.machine.index.advance.ticket({ filter: { items: [{ tags: ['one', 'other'] }] } }, () => {})
+    const ticket = () => node.machine.index.wakeups.ticket({ filter: { items: [{ tags: ['one', 'other'] }] } }, () => {})
     const tickets = Array.from({ length: 3000 }, ticket)
     const events = Array.from({ length: 40 }, (_, at) => event('x', {}, { tags: [at % 2 === 0 ? 'one' : 'other'] }))
     await appendEvents(node.store, { stream: 's', events })

@@ -19,7 +19,7 @@ test('a forgotten key is gone, and all others stay the same', () => {
   fc.assert(
     fc.property(fc.uniqueArray(leaf, { maxLength: 12 }), fc.uniqueArray(leaf, { maxLength: 12 }), (forgotten, asked) => {
       const root = randomBytes(32)
-      const [tree, whole] = [KeyTree.grow(root), KeyTree.grow(root)]
+      const [tree, whole] = [KeyTree.fromRoot(root), KeyTree.fromRoot(root)]
       for (const gone of forgotten) {
         expect(tree.forget(gone).length).toBeGreaterThan(0)
         expect(tree.forget(gone)).toEqual([])
@@ -32,7 +32,7 @@ test('a forgotten key is gone, and all others stay the same', () => {
 })
 
 test('no secret above a forgotten key is left, so it cannot be computed', () => {
-  const tree = KeyTree.grow(randomBytes(32))
+  const tree = KeyTree.fromRoot(randomBytes(32))
   const gone = leafOf('customer-7', 0)
   // Before the first subject is forgotten, the trunk has only the secret of the root.
   const [root] = secretsIn(tree)
@@ -46,7 +46,7 @@ test('no secret above a forgotten key is left, so it cannot be computed', () => 
 
 test('the order in which subjects are forgotten does not matter', () => {
   const root = randomBytes(32)
-  const [one, other] = [KeyTree.grow(root), KeyTree.grow(root)]
+  const [one, other] = [KeyTree.fromRoot(root), KeyTree.fromRoot(root)]
   const leaves = Array.from({ length: 300 }, (_, subject) => leafOf(`customer-${subject}`, 0))
   for (const gone of leaves) one.forget(gone)
   for (const gone of leaves.toReversed()) other.forget(gone)
@@ -54,7 +54,7 @@ test('the order in which subjects are forgotten does not matter', () => {
 })
 
 test('a crash between saving a new part and the trunk brings no key back', () => {
-  const tree = KeyTree.grow(randomBytes(32))
+  const tree = KeyTree.fromRoot(randomBytes(32))
   const before = new Map(tree.parts)
   const gone = leafOf('customer-7', 0)
   const [part, trunk] = tree.forget(gone)
@@ -65,7 +65,7 @@ test('a crash between saving a new part and the trunk brings no key back', () =>
 })
 
 test('forgetting a key that is already gone reads little of its part, so rebuilding a read side is not quadratic', () => {
-  const tree = KeyTree.grow(randomBytes(32))
+  const tree = KeyTree.fromRoot(randomBytes(32))
   const [part] = tree.forget(7n)
   const nodes = tree.parts.get(part!)!
   let bytesRead = 0
@@ -79,7 +79,7 @@ test('forgetting a key that is already gone reads little of its part, so rebuild
 })
 
 test('a part is not read as a whole until it is saved, so that forgetting many keys does not block the node', () => {
-  const tree = KeyTree.grow(randomBytes(32))
+  const tree = KeyTree.fromRoot(randomBytes(32))
   const leaves = Array.from({ length: 60 }, (_, subject) => leafOf(`customer-${subject}`, 0) >> 8n)
   tree.forgetAll(leaves.slice(4))
   const nodes = tree.parts.get(1)!
@@ -96,9 +96,9 @@ test('a part is not read as a whole until it is saved, so that forgetting many k
 })
 
 test('a tree is not whole if the disk has swapped the contents of two parts', () => {
-  const tree = KeyTree.grow(randomBytes(32))
+  const tree = KeyTree.fromRoot(randomBytes(32))
   tree.forgetAll([0n, 2n ** 56n])
   const contents = contentsOf(tree)
-  expect(new KeyTree(contents).isWhole).toBe(true)
-  expect(new KeyTree([...contents, [1, contents.get(2)!], [2, contents.get(1)!]]).isWhole).toBe(false)
+  expect(new KeyTree(contents).isComplete).toBe(true)
+  expect(new KeyTree([...contents, [1, contents.get(2)!], [2, contents.get(1)!]]).isComplete).toBe(false)
 })

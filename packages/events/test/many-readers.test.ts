@@ -167,7 +167,7 @@ test('readers with long filters are woken over several turns, because each has t
   onTestFinished(() => store.close())
   const filter = { items: [{ types: Array.from({ length: 255 }, (_, at) => `T${at}`) }] }
   let woken = 0
-  const tickets = Array.from({ length: 600 }, () => machine.index.advance.ticket({ filter }, () => woken++))
+  const tickets = Array.from({ length: 600 }, () => machine.index.wakeups.ticket({ filter }, () => woken++))
   void appendEvents(store, { stream: 's', events: [event('T0'), event('T1')] })
   expect(await largestShare(() => woken, 600)).toBeLessThan(0.25)
   await turns()

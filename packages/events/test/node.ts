@@ -2,10 +2,10 @@ import {
   createEventMachine,
   memoryKeyStore,
   openEventStore,
+  type AppendRequest,
   type EventLimits,
   type EventMachine,
   type EventMachineLimits,
-  type AppendRequest,
   type EventStore,
   type KeyStore,
   type ReadSide,
@@ -15,7 +15,7 @@ import {
 } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'
 import type { Bytes } from '@synod/codec'
-import { encodeRecord, parseUuid, type EventToRecord, type Appended, type StreamWrite } from '@synod/event-record'
+import { encodeRecord, parseUuid, type Appended, type EventToRecord, type StreamWrite } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
 import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { SequentialLog } from './sequential-log.ts'

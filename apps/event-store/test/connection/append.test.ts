@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { decodeRecord, type EventToRecord, type Appended } from '@synod/event-record'
+import { decodeRecord, type Appended, type EventToRecord } from '@synod/event-record'
 import { EventStoreError, WrongExpectedRevisionError } from '@synod/events'
 import { appendedAt, post, ScriptedStore, serve, type Served } from '../http/served.ts'
 import { FrameClient } from './frame-client.ts'

@@ -3,7 +3,7 @@
  * healthy cluster does not show on demand.
  */
 import { pino } from 'pino'
-import { encodeRecord, parseUuid, type EventPayload, type Appended } from '@synod/event-record'
+import { encodeRecord, parseUuid, type Appended, type EventPayload } from '@synod/event-record'
 import { firstFormats, LogError, type Change } from '@synod/log'
 import {
   clusterLimitsMax,

@@ -15,7 +15,7 @@
  *   expected  = u8 (0 any, 1 noStream, 2 streamExists, 3 revision) · revision u53 if 3
  */
 import { ByteWriter, MalformedError, type ByteReader, type Bytes } from '@synod/codec'
-import type { EventPlace, Expected, StreamCheck, AllLists, QueryItem } from '@synod/event-record'
+import type { AllLists, EventPlace, Expected, QueryItem, StreamCheck } from '@synod/event-record'
 import { commandKinds } from '../machine/command-kinds.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 

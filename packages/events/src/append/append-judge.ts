@@ -15,8 +15,8 @@
  * 9. Did the lookup of the condition hit its limit without reaching a definite result?
  * 10. Would the cluster have too many streams?
  */
-import { unlessMalformed, u32At, type ByteReader, type Bytes } from '@synod/codec'
-import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type SealedData, type EventPlace } from '@synod/event-record'
+import { u32At, unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
+import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type EventPlace, type SealedData } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
 import { readAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
 import type { CommandPart } from '../machine/command-kinds.ts'

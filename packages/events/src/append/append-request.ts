@@ -6,15 +6,15 @@ import { createHash } from 'node:crypto'
 import { MalformedError, type Bytes } from '@synod/codec'
 import {
   decodeRecordBody,
+  hasSubject,
   recordIdOffset,
   stampRecord,
-  hasSubject,
   subjectFormOf,
   withoutData,
   withPrincipal,
-  type RecordBody,
   type AppendCondition,
   type EventPlace,
+  type RecordBody,
   type StreamCheck,
   type StreamWrite,
 } from '@synod/event-record'
@@ -36,7 +36,7 @@ import { formatLimits, type EventLimits } from '../limits/event-limits.ts'
 import type { AppendRequest } from '../event-store.ts'
 
 /** Values that this node adds to a request. */
-interface Added {
+interface NodeValues {
   readonly recordedAt: number
   readonly drawId: () => Bytes
 }
@@ -58,7 +58,7 @@ const json = /^application\/json *(;|$)/i
  * Throws an EventStoreError `invalid_argument` or `too_large`. If the request has a principal, the result contains
  * copies of the records with the principal added.
  */
-export function checkAppend(request: AppendRequest, limits: EventLimits, { recordedAt, drawId }: Added): CheckedAppend {
+export function checkAppend(request: AppendRequest, limits: EventLimits, { recordedAt, drawId }: NodeValues): CheckedAppend {
   const { writes, checks, condition, visible, idempotencyKey, principal = '' } = request
   checkPrincipal(principal)
   if (!Array.isArray(writes) || writes.length === 0) throw invalid('writes must be a list of at least one write')

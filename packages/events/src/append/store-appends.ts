@@ -1,15 +1,15 @@
 /**
- * Handles an append on the node that receives it. This node validates the append (append-request.ts), looks for an event
- * that matches its condition, and proposes the append. Every node then reaches the same verdict (append-judge.ts), and
- * this node converts the verdict into a result or an error.
+ * Handles an append on the node that receives it. This node validates the append (append-request.ts), looks for an
+ * event that matches its condition, and proposes the append. Every node then reaches the same verdict
+ * (append-judge.ts), and this node converts the verdict into a result or an error.
  */
 import type { Bytes } from '@synod/codec'
-import { hasSubject, formatUuid, type Appended, type AppendViolation } from '@synod/event-record'
+import { formatUuid, hasSubject, type Appended, type AppendViolation } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
 import { checkAppend, type CheckedAppend } from './append-request.ts'
 import { encodeAppendCommand, type Condition } from './append-command.ts'
 import type { AppendRequest } from '../event-store.ts'
-import { EventStoreError, ConditionFailedError, unknownPosition, WrongExpectedRevisionError, readFailure } from '../event-store-error.ts'
+import { ConditionFailedError, EventStoreError, readFailure, unknownPosition, WrongExpectedRevisionError } from '../event-store-error.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { commandVersion } from '../machine/command-kinds.ts'
@@ -35,7 +35,7 @@ const comparedMax = 1024
  */
 const lookupsAtOnceMax = 256
 
-interface Signalled {
+interface AppendOptions {
   readonly signal?: AbortSignal
 }
 
@@ -52,7 +52,7 @@ export class StoreAppends {
     this.#drawId = drawId
   }
 
-  async append(request: AppendRequest, options: Signalled): Promise<Appended> {
+  async append(request: AppendRequest, options: AppendOptions): Promise<Appended> {
     this.#parts.proposer.checkOpen()
     const recordedAt = Math.max(0, Math.floor(this.#now()))
     const checked = checkAppend(request, this.#parts.limits, { recordedAt, drawId: this.#drawId })
@@ -63,7 +63,7 @@ export class StoreAppends {
     return appendAnswer(verdict, request)
   }
 
-  #propose(append: CheckedAppend, options: Signalled): Promise<Verdict> {
+  #propose(append: CheckedAppend, options: AppendOptions): Promise<Verdict> {
     return append.records.some(hasSubject)
       ? this.#proposeEncrypted(append, options)
       : this.#parts.proposer.propose(envelopeOf(append), options)
@@ -73,7 +73,7 @@ export class StoreAppends {
    * Encrypts personal data and proposes the append. If a subject is forgotten before the append is applied, retries
    * with that subject's next encryption key.
    */
-  async #proposeEncrypted(append: CheckedAppend, options: Signalled): Promise<Verdict> {
+  async #proposeEncrypted(append: CheckedAppend, options: AppendOptions): Promise<Verdict> {
     for (let attempts = 0; attempts < attemptsMax; attempts++) {
       const records = await this.#parts.subjects.encrypt(append.records, options)
       const verdict = await this.#parts.proposer.propose(envelopeOf({ ...append, records }), options)
@@ -86,7 +86,7 @@ export class StoreAppends {
    * Looks for an event that matches the condition, and then proposes the append. Between the lookup and the verdict,
    * another append may add an event that could match. In that case, the lookup is repeated.
    */
-  async #proposeOnCondition({ command, ...append }: CheckedAppend, given: Condition, options: Signalled): Promise<Verdict> {
+  async #proposeOnCondition({ command, ...append }: CheckedAppend, given: Condition, options: AppendOptions): Promise<Verdict> {
     let condition = given
     for (let lookups = 0; lookups < lookupsMax; lookups++) {
       condition = await this.#conditions.lookUp(condition, options.signal)
@@ -138,7 +138,8 @@ class ConditionLookup {
     const { after, items, found } = condition
     // An item without types and tags matches every event, which makes the other items irrelevant.
     const filter = items.every(({ types, tags }) => types.length + tags.length > 0) ? { items } : {}
-    // Every term costs steps, even in an empty store. So a condition gets more steps if it is longer than the default limit.
+    // Every term costs steps, even in an empty store. So a condition gets more steps if it is longer than the default
+    // limit.
     const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, termCount(items) / eventLimits.conditionTermsMax)
     const page = { backward: true, limit: 1, bytesMax: 1, scanMax, signal }
     for (let from = found === undefined ? Math.max(after, condition.through) : after; ;) {

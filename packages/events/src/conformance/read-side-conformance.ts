@@ -4,10 +4,11 @@
  */
 import { seededDice } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
-import type { SlotToFlush, EventRow } from '../read-side/read-side.ts'
+import type { EventRow, SlotToFlush } from '../read-side/read-side.ts'
 import { cellsConformance } from './cells-conformance.ts'
 import { postingsConformance } from './postings-conformance.ts'
-import { sampleName, SideUnderTest, SampleFlushes, type ReadSideUnderTest } from './side-under-test.ts'
+import type { SampleFlushes } from './side-under-test.ts'
+import { sampleName, SideUnderTest, type ReadSideUnderTest } from './side-under-test.ts'
 import { snapshotConformance } from './snapshot-conformance.ts'
 
 export function readSideConformance(name: string, make: () => Promise<ReadSideUnderTest>): void {

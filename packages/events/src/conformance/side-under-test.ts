@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect } from 'vitest'
 import type {
-  Flush,
-  PostingsQuestion,
-  ReadSide,
   Cell,
+  Flush,
   KeyRow,
   Postings,
+  PostingsQuestion,
+  ReadSide,
   ReadSideMark,
   SlotToFlush,
   StreamName,

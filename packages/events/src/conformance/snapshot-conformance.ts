@@ -5,7 +5,7 @@ import type { Bytes } from '@synod/codec'
 import type { MachineSnapshot } from '@synod/log'
 import { describe, expect, test } from 'vitest'
 import type { Cell, SlotRow } from '../read-side/read-side.ts'
-import { SampleFlushes, sampleName, positionsOf, sampleSettings, SideUnderTest, type ReadSideUnderTest } from './side-under-test.ts'
+import { positionsOf, SampleFlushes, sampleName, sampleSettings, SideUnderTest, type ReadSideUnderTest } from './side-under-test.ts'
 
 interface Taken {
   readonly snapshot: MachineSnapshot

@@ -3,8 +3,8 @@
  * the same key are delivered in order. The keys are spread over partitions, and each partition is assigned to one
  * consumer. This assignment, the progress of each partition and the parked events are replicated.
  */
-import type { GroupDefinition, GroupNotice, GroupStatus, ParkedEvent as ParkedEventOf, Rejection, Consistency } from '@synod/event-record'
-import type { RecordedEvent, ChangeOptions } from '../event-store.ts'
+import type { Consistency, GroupDefinition, GroupNotice, GroupStatus, ParkedEvent as ParkedEventOf, Rejection } from '@synod/event-record'
+import type { ChangeOptions, RecordedEvent } from '../event-store.ts'
 
 export type ParkedEvent = ParkedEventOf<RecordedEvent>
 

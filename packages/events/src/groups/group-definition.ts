@@ -3,7 +3,7 @@
  * text. The rest may change. An existing group accepts a new definition only if the fixed part is unchanged.
  */
 import { checked, MalformedError, record, u53, text } from '@synod/codec'
-import type { AllLists, EventFilter, QueryItem, GroupDefinition } from '@synod/event-record'
+import type { AllLists, EventFilter, GroupDefinition, QueryItem } from '@synod/event-record'
 import { groupFormat } from './group-format.ts'
 import { checkText } from '../check-arguments.ts'
 import { invalid, tooLarge } from '../event-store-error.ts'
@@ -51,7 +51,7 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
   const { filter = {}, from = 1, partitionBy = 'stream', partitions = 64 } = definition
   const { ackDeadlineMs = 30_000, attemptsMax = 10, parkedMax = 1000 } = definition
   const by = partitionBy === 'stream' ? partitionBy : { tagPrefix: partitionBy.tagPrefix }
-  const fixed: Fixed = { filter: plain(filter), from: from === 0 ? 1 : from, partitionBy: by, partitions }
+  const fixed: Fixed = { filter: normalise(filter), from: from === 0 ? 1 : from, partitionBy: by, partitions }
   return { fixed: JSON.stringify(fixed), ackDeadlineMs, attemptsMax, parkedMax }
 }
 
@@ -59,7 +59,7 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
  * Normalises a filter, so that its JSON can be compared. Puts the fields, the items and their lists into a fixed order.
  * Leaves out repeated items and empty lists, which do not change the filter.
  */
-function plain({ items = [], prefixes = [], categories = [] }: EventFilter): EventFilter {
+function normalise({ items = [], prefixes = [], categories = [] }: EventFilter): EventFilter {
   const texts = items.map(({ types = [], tags = [] }) => JSON.stringify(withoutEmpty({ types: types.toSorted(), tags: tags.toSorted() })))
   const sorted = [...new Set(texts)].toSorted().map((item) => JSON.parse(item) as QueryItem)
   return withoutEmpty<AllLists<EventFilter>>({ items: sorted, prefixes: prefixes.toSorted(), categories: categories.toSorted() })

@@ -1,9 +1,9 @@
 /**
  * Runs a group on one node: delivers events to its local consumers, and reports to the log how far they have got. Every
  * node with consumers of the group has a dispatcher. The dispatchers do not talk to each other. Each learns from the
- * replicated state who is a member, which generation is current and whether the group still exists (`#reconcile`). It cannot
- * rely on verdicts for this, because a verdict may come late or never. State that lasts for only one generation is in
- * local-group.ts.
+ * replicated state who is a member, which generation is current and whether the group still exists (`#reconcile`). It
+ * cannot rely on verdicts for this, because a verdict may come late or never. State that lasts for only one generation
+ * is in local-group.ts.
  *
  * A dispatcher proposes only one command at a time. Acknowledgements that arrive in the meantime go into the next
  * command. `#next` and `#giveUp` ensure that one kind of command cannot keep the others waiting forever.

@@ -26,7 +26,7 @@ interface GroupLivenessOptions {
   /** Called when none of this node's heartbeats has been decided for more than `groupMemberSilenceMs`. */
   readonly onSilent: () => void
   /** Called at each periodic check of the other nodes. These checks only run while some node has consumers. */
-  readonly onLook: (now: number) => void
+  readonly onCheck: (now: number) => void
 }
 
 export class GroupLiveness {
@@ -34,8 +34,8 @@ export class GroupLiveness {
   /** The last known heartbeat of each instance, and when it was first seen. */
   readonly #heard = new Map<string, { readonly seen: number; readonly at: number }>()
   readonly #stopListening: () => void
-  #isBeating = false
-  #beatenAt: number | undefined
+  #isSending = false
+  #lastHeartbeatAt: number | undefined
   #cancelTimer: (() => void) | undefined
   #isStopped = false
 
@@ -58,46 +58,46 @@ export class GroupLiveness {
     if (this.#isStopped || this.#cancelTimer !== undefined || groups.instances().size === 0) return
     this.#cancelTimer = scheduler.at(scheduler.now() + limits.groupHeartbeatMs, () => {
       this.#cancelTimer = undefined
-      this.#beat()
+      this.#sendHeartbeat()
       this.#expireOthers()
       this.#arm()
     })
   }
 
-  #beat(): void {
+  #sendHeartbeat(): void {
     const { instance, groups, scheduler, limits, onSilent } = this.#options
     if (!groups.instances().has(instance)) {
-      this.#beatenAt = undefined
+      this.#lastHeartbeatAt = undefined
       return
     }
     const now = scheduler.now()
-    this.#beatenAt ??= now
-    if (now - this.#beatenAt > limits.groupMemberSilenceMs) {
-      this.#beatenAt = now
+    this.#lastHeartbeatAt ??= now
+    if (now - this.#lastHeartbeatAt > limits.groupMemberSilenceMs) {
+      this.#lastHeartbeatAt = now
       onSilent()
     }
-    if (!this.#isBeating) void this.#propose()
+    if (!this.#isSending) void this.#propose()
   }
 
   async #propose(): Promise<void> {
     const { instance, propose, scheduler } = this.#options
-    this.#isBeating = true
+    this.#isSending = true
     try {
       await propose({ kind: 'heartbeat', instance })
-      this.#beatenAt = scheduler.now()
+      this.#lastHeartbeatAt = scheduler.now()
     } catch {
       // Ignore the failure, because the next heartbeat is due soon. If no heartbeat succeeds for a long time,
       // `onSilent` is called.
     } finally {
-      this.#isBeating = false
+      this.#isSending = false
     }
   }
 
   #expireOthers(): void {
     if (this.#isStopped) return
-    const { instance: self, node: ownNode, groups, scheduler, limits, propose, onLook } = this.#options
+    const { instance: self, node: ownNode, groups, scheduler, limits, propose, onCheck } = this.#options
     const now = scheduler.now()
-    onLook(now)
+    onCheck(now)
     const instances = groups.instances()
     for (const instance of this.#heard.keys()) if (!instances.has(instance)) this.#heard.delete(instance)
     for (const [instance, { seen, node }] of instances) {

@@ -7,7 +7,7 @@ import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventReader } from '../read/event-reader.ts'
 import type { RecordedEvent } from '../event-store.ts'
-import type { Ticket } from '../machine/advance.ts'
+import type { Ticket } from '../machine/wakeups.ts'
 import { readFailure } from '../event-store-error.ts'
 import { isVisible } from '../machine/visibility.ts'
 import { deliveriesPerTurn, pageCost, sizeCost, TurnBudget } from '../turn-budget.ts'
@@ -15,7 +15,7 @@ import type { ParkedEvent } from './consumer-groups.ts'
 import type { GroupView } from './group-state.ts'
 
 export class GroupPages {
-  readonly #index: Pick<EventIndex, 'tail' | 'advance' | 'streams' | 'visibility'>
+  readonly #index: Pick<EventIndex, 'tail' | 'wakeups' | 'streams' | 'visibility'>
   readonly #reader: EventReader
   readonly #limits: EventLimits
   readonly #turns: TurnBudget
@@ -102,6 +102,6 @@ export class GroupPages {
    * event.
    */
   ticket(filter: EventFilter | undefined, onFired: () => void): Ticket {
-    return this.#index.advance.ticket({ filter }, onFired)
+    return this.#index.wakeups.ticket({ filter }, onFired)
   }
 }

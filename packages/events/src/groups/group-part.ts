@@ -11,7 +11,7 @@
  * This part never reads events. The node that delivers an event checks it against the group's filter and determines its
  * partition.
  */
-import { record, u53, text, type ByteReader } from '@synod/codec'
+import { record, text, u53, type ByteReader } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
 import type { CommandPart } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'

@@ -168,7 +168,7 @@ export class GroupScan {
  */
 function hasRoom(feed: PartitionFeed, share: FeedShare): boolean {
   if (!feed.hasRoom(share)) return false
-  if (feed.isFrozen && (feed.heldCount * 2 > share.events || feed.heldBytes * 2 > share.bytes)) return false
+  if (feed.isFrozen && !feed.isAtMostHalfFull(share)) return false
   feed.isFrozen = false
   return true
 }

@@ -5,7 +5,7 @@
  *
  * Until its first report, a partition counts as settled up to the group's `start`.
  */
-import { firstWhere, list, record, u53, text, type Bytes } from '@synod/codec'
+import { firstWhere, list, record, text, u53, type Bytes } from '@synod/codec'
 import type { GroupDefinition } from '@synod/event-record'
 import { decodeCell, encodeCell } from '../read-side/cells.ts'
 import { assign } from './assignment.ts'

@@ -113,14 +113,6 @@ export class PartitionFeed {
     return this.#group.partition(this.partition)
   }
 
-  get heldCount(): number {
-    return this.#held.size
-  }
-
-  get heldBytes(): number {
-    return this.#bytes
-  }
-
   /** True if an event has to be parked, but the group has reached `parkedMax`. */
   get isStopped(): boolean {
     return this.#parking.waiting.size > 0
@@ -132,8 +124,7 @@ export class PartitionFeed {
 
   /** The oldest event that is not settled. */
   get oldest(): HeldEvent | undefined {
-    const [first] = this.#held.values()
-    return first
+    return this.#held.values().next().value
   }
 
   /** The position of the next replayed event that has not been read yet. Replayed events are read before all others. */
@@ -159,6 +150,10 @@ export class PartitionFeed {
   get hasPending(): boolean {
     const { acknowledged, failures } = this.#pending
     return acknowledged.size > 0 || failures.size > 0 || (this.view.above.size * 2 >= groupFormat.settledAboveMax && this.canAdvance)
+  }
+
+  isAtMostHalfFull({ events, bytes }: FeedShare): boolean {
+    return this.#held.size * 2 <= events && this.#bytes * 2 <= bytes
   }
 
   hasRoom({ events, bytes }: FeedShare): boolean {

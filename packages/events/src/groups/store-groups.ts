@@ -5,13 +5,13 @@
 import type { Consistency, EventPlace, GroupDefinition, GroupStatus, Rejection } from '@synod/event-record'
 import { nextTurn, within, type Scheduler } from '@synod/scheduler'
 import { checkInteger, checkPrincipal, checkReadLimit, checkText } from '../check-arguments.ts'
-import { invalid, EventStoreError, shuttingDown, readFailure } from '../event-store-error.ts'
+import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { checkDefinition } from './group-definition.ts'
-import { checkGroupName, shortReason, groupFormat } from './group-format.ts'
+import { checkGroupName, groupFormat, shortReason } from './group-format.ts'
 import type { ConsumeOptions, ConsumerGroups, GroupConsumer, GroupMessage, ParkedEvent } from './consumer-groups.ts'
 import { encodeGroupCommand, type GroupCommand, type GroupVerdict } from './group-command.ts'
 import { GroupDispatcher } from './group-dispatcher.ts'
@@ -32,7 +32,7 @@ interface StoreGroupsOptions extends StoreParts {
 }
 
 /** How long a call waits for the log to answer. */
-const answerMs = 3000
+const timeoutMs = 3000
 /** How long a closing store waits for its consumers to leave. */
 const leaveMs = 1000
 /** The maximum number of group consumers on this node. Any further consumer is refused as `busy`. */
@@ -73,7 +73,7 @@ export class StoreGroups implements ConsumerGroups {
       scheduler: this.#scheduler,
       limits,
       propose: (command) => this.#propose(command),
-      onLook: (now) => {
+      onCheck: (now) => {
         this.#progress.observe(groups.all(), options.machine.position(), now)
         this.#removeStrays()
       },
@@ -105,20 +105,20 @@ export class StoreGroups implements ConsumerGroups {
 
   async delete(group: string, { principal }: Pick<ChangeOptions, 'principal'> = {}): Promise<void> {
     this.#check(group, principal)
-    found(group, await this.#propose({ kind: 'delete', group }, principal))
+    requireFound(group, await this.#propose({ kind: 'delete', group }, principal))
   }
 
   async get(group: string): Promise<GroupStatus> {
     this.#check(group)
-    await this.#reach('linearizable')
+    await this.#linearize('linearizable')
     return this.#status(this.#view(group))
   }
 
   async list({ consistency = 'linearizable' }: { readonly consistency?: Consistency } = {}): Promise<readonly GroupStatus[]> {
     this.#checkOpen()
-    await this.#reach(consistency)
+    await this.#linearize(consistency)
     // Build only one list at a time, because a list may describe a million partitions.
-    const deadline = this.#scheduler.now() + answerMs
+    const deadline = this.#scheduler.now() + timeoutMs
     const list = this.#listed.then(() => this.#list(deadline))
     this.#listed = Promise.allSettled([list]).then(() => {})
     return list
@@ -139,7 +139,7 @@ export class StoreGroups implements ConsumerGroups {
     this.#check(group)
     checkInteger('after', after)
     checkReadLimit(limit)
-    await this.#reach('linearizable')
+    await this.#linearize('linearizable')
     await this.#requirePosition(after)
     const parked = await this.#pages.parked(this.#view(group), after, limit)
     const events = await this.#options.subjects.decryptPage(parked.map(({ event }) => event))
@@ -159,7 +159,10 @@ export class StoreGroups implements ConsumerGroups {
     const view = this.#index.groups.get(group)
     const isWanted = replayFilter(positions)
     const parked = view === undefined ? [] : [...view.parked()].filter(({ position }) => isWanted(position))
-    const verdict = found(group, await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal))
+    const verdict = requireFound(
+      group,
+      await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal),
+    )
     if (verdict.result !== 'done') return { replayed: 0 }
     // The verdict also counts hidden events, which are not delivered again, so subtract them. The difference can be
     // negative: `parked` was listed before the proposal, and may include events that were no longer parked when the
@@ -332,35 +335,35 @@ export class StoreGroups implements ConsumerGroups {
     checkPrincipal(principal)
   }
 
-  async #reach(consistency: Consistency): Promise<void> {
+  async #linearize(consistency: Consistency): Promise<void> {
     if (consistency === 'local') return
-    await this.#within((signal) => this.#options.barrier.linearize(consistency, signal))
+    await this.#withTimeout((signal) => this.#options.barrier.linearize(consistency, signal))
   }
 
   async #requirePosition(position: number): Promise<void> {
-    await this.#within((signal) => this.#options.barrier.requirePosition(position, signal))
+    await this.#withTimeout((signal) => this.#options.barrier.requirePosition(position, signal))
   }
 
   async #propose(command: GroupCommand, principal = ''): Promise<GroupVerdict> {
     const body = encodeGroupCommand(command)
-    const verdict = await this.#within((signal) => this.#options.proposer.change(body, { signal, principal }))
+    const verdict = await this.#withTimeout((signal) => this.#options.proposer.change(body, { signal, principal }))
     if (verdict.kind === 'group') return verdict.group
     throw new EventStoreError('invalid_argument', `nothing was changed: ${verdict.kind === 'malformed' ? verdict.why : verdict.kind}`)
   }
 
-  async #within<T>(ask: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  async #withTimeout<T>(ask: (signal: AbortSignal) => Promise<T>): Promise<T> {
     try {
-      return await within(this.#scheduler, answerMs, ask)
+      return await within(this.#scheduler, timeoutMs, ask)
     } catch (error) {
       if (!(error instanceof EventStoreError) || error.code !== 'aborted') throw error
-      throw new EventStoreError('unavailable', `no quorum has answered within ${answerMs} ms: try again, here or at another node`, {
+      throw new EventStoreError('unavailable', `no quorum has answered within ${timeoutMs} ms: try again, here or at another node`, {
         cause: error,
       })
     }
   }
 }
 
-function found(group: string, verdict: GroupVerdict): GroupVerdict {
+function requireFound(group: string, verdict: GroupVerdict): GroupVerdict {
   if (verdict.result === 'notFound') throw notFound(group)
   return verdict
 }

@@ -52,7 +52,7 @@ export function readLimits(reader: ByteReader): Partial<ClusterLimits> {
 export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
-  readonly #followers: (() => void)[] = []
+  readonly #listeners: (() => void)[] = []
   #set: Partial<ClusterLimits> = {}
 
   constructor(readSide: ReadSide, builder: SlotBuilder) {
@@ -66,14 +66,14 @@ export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
    */
   effective(own: EventLimits): EventLimits {
     const limits = { ...own }
-    const follow = (): void => void Object.assign(limits, own, this.#set)
-    this.#followers.push(follow)
-    follow()
+    const refresh = (): void => void Object.assign(limits, own, this.#set)
+    this.#listeners.push(refresh)
+    refresh()
     return limits
   }
 
   async open(): Promise<void> {
-    this.#become((await readCell(this.#readSide, cell, readLimits)) ?? {})
+    this.#update((await readCell(this.#readSide, cell, readLimits)) ?? {})
   }
 
   decode(reader: ByteReader): Partial<ClusterLimits> {
@@ -87,13 +87,13 @@ export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
       cell,
       encodeCell((writer) => writeLimits(writer, limits)),
     )
-    this.#become(limits)
+    this.#update(limits)
     return { kind: 'limitsSet' }
   }
 
-  #become(limits: Partial<ClusterLimits>): void {
+  #update(limits: Partial<ClusterLimits>): void {
     this.#set = limits
-    for (const follow of this.#followers) follow()
+    for (const refresh of this.#listeners) refresh()
   }
 }
 
@@ -109,7 +109,7 @@ export class StoreLimits implements ClusterLimitsControl {
   async get({ signal }: Pick<ChangeOptions, 'signal'> = {}): Promise<ClusterLimits> {
     this.#parts.proposer.checkOpen()
     await this.#parts.barrier.linearize('linearizable', signal)
-    return this.#now()
+    return this.#current()
   }
 
   async set(limits: Partial<ClusterLimits>, options: ChangeOptions = {}): Promise<ClusterLimits> {
@@ -120,10 +120,10 @@ export class StoreLimits implements ClusterLimitsControl {
     if (problem !== undefined) throw invalid(problem)
     const verdict = await proposer.change(writeLimits(kindWriter('limits'), limits).finish(), options)
     if (verdict.kind !== 'limitsSet') throw new Error(`a change to the limits was answered with ${verdict.kind}`)
-    return this.#now()
+    return this.#current()
   }
 
-  #now(): ClusterLimits {
+  #current(): ClusterLimits {
     return Object.fromEntries(names.map((name) => [name, this.#parts.limits[name]])) as ClusterLimits
   }
 }
@@ -132,8 +132,8 @@ export class StoreLimits implements ClusterLimitsControl {
 function problemWith(limits: Readonly<Record<string, unknown>>): string | undefined {
   for (const [name, value] of Object.entries(limits)) {
     if (!isClusterLimit(name)) return `${JSON.stringify(name.slice(0, 64))} is not the name of a cluster limit`
-    const most = clusterLimitsMax[name]
-    if (!Number.isInteger(value) || (value as number) < 1 || (value as number) > most) return `${name} must be an integer from 1 to ${most}`
+    const max = clusterLimitsMax[name]
+    if (!Number.isInteger(value) || (value as number) < 1 || (value as number) > max) return `${name} must be an integer from 1 to ${max}`
   }
   return undefined
 }

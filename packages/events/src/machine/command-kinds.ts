@@ -4,7 +4,7 @@
  * command is never skipped.
  */
 import { ByteReader, ByteWriter, MalformedError } from '@synod/codec'
-import type { Envelope, CommandAt } from '@synod/log'
+import type { CommandAt, Envelope } from '@synod/log'
 import type { ReadSideMark } from '../read-side/read-side.ts'
 import type { Verdict } from './verdict.ts'
 

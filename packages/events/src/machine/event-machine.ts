@@ -11,7 +11,7 @@
 import { MalformedError, type Bytes } from '@synod/codec'
 import type { CommandAt, Envelope, MachinePeers, MachineSnapshots, Slot, StateMachine } from '@synod/log'
 import { systemScheduler, type Scheduler } from '@synod/scheduler'
-import { Advance } from './advance.ts'
+import { Wakeups } from './wakeups.ts'
 import { AppendJudge } from '../append/append-judge.ts'
 import { commandKind, commandVersion, kindReader, type CommandKind, type CommandPart } from './command-kinds.ts'
 import { ConditionWindow } from '../append/condition-window.ts'
@@ -64,7 +64,7 @@ interface EventMachineOptions {
 export interface EventIndex {
   readonly streams: StreamTable
   readonly tail: Tail
-  readonly advance: Advance
+  readonly wakeups: Wakeups
   readonly postings: PostingsIndex
   readonly visibility: Visibility
   readonly groups: GroupsView
@@ -148,8 +148,8 @@ class Machine implements EventMachine {
     this.#builder = builder
     const postings = new PostingsIndex(readSide, this.#window)
     this.ticks = new RetentionClock(readSide, builder)
-    const advance = new Advance(scheduler)
-    const visibility = new RetentionJudge(streams, this.ticks, readSide, builder, (stream) => advance.onTombstoned(stream))
+    const wakeups = new Wakeups(scheduler)
+    const visibility = new RetentionJudge(streams, this.ticks, readSide, builder, (stream) => wakeups.onTombstoned(stream))
     this.retention = visibility
     const head = (): number => this.#appends.head
     const subjects = new SubjectsPart(readSide, builder, nodeKeys, forgotten, head)
@@ -174,7 +174,7 @@ class Machine implements EventMachine {
       onFlushed: (mark) => this.#onFlushed(mark),
       onFailure,
     })
-    this.index = { streams, tail, advance, postings, visibility, groups, limits: limitsPart, subjects, keys: nodeKeys, readSide, scheduler }
+    this.index = { streams, tail, wakeups, postings, visibility, groups, limits: limitsPart, subjects, keys: nodeKeys, readSide, scheduler }
   }
 
   connect(peers: MachinePeers): void {
@@ -191,7 +191,7 @@ class Machine implements EventMachine {
     await this.#loadEvents(mark.position)
     await this.#loadKeys()
     for (const part of Object.values(this.#parts)) await part.open?.(mark)
-    void this.index.streams.learnNames().catch((error: unknown) => {
+    void this.index.streams.preloadNames().catch((error: unknown) => {
       // Stop if a stream's row is missing, because the next append would create that stream again. Other errors do no
       // harm, because unknown streams are looked up.
       if (error instanceof ReadSideError && error.code === 'damaged') this.#flusher.fail(error)
@@ -272,7 +272,7 @@ class Machine implements EventMachine {
     if (record.offsets.length > 0) this.index.tail.push(record)
     const [streams, terms] = [this.index.streams.takeCreated(), this.index.postings.takeListed()]
     this.#flusher.onApplied(slot, hash, { ...ended, hash, streams, terms, keysForgotten: this.#keys.forgotten })
-    if (record.offsets.length > 0) this.index.advance.onApplied(record)
+    if (record.offsets.length > 0) this.index.wakeups.onApplied(record)
   }
 
   flush(): Promise<void> {

@@ -59,8 +59,8 @@ export class StreamState {
 
   /**
    * Checks the expected revision of an append or a deletion. A deleted stream counts as nonexistent until it is used
-   * again. But revision numbers continue after a deletion, so an append may also expect the revision that the stream had
-   * when it was deleted.
+   * again. But revision numbers continue after a deletion, so an append may also expect the revision that the stream
+   * had when it was deleted.
    */
   isAsExpected(expected: Expected): boolean {
     switch (expected) {

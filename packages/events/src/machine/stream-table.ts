@@ -80,7 +80,7 @@ export class StreamTable {
    * safely run in the background: unknown streams are loaded on demand, so it does not affect the result of any
    * command. It rejects if the read side is closed or fails.
    */
-  async learnNames(): Promise<void> {
+  async preloadNames(): Promise<void> {
     for (let last = this.#count; last > 0; last -= namesMax) {
       const numbers = Array.from({ length: Math.min(namesMax, last) }, (_, before) => last - before)
       const names = new Map((await this.#readSide.streamsNumbered(numbers)).map(({ number, name }) => [number, name]))
@@ -277,7 +277,7 @@ export class StreamTable {
     return created
   }
 
-  heat(state: StreamState): void {
+  markHot(state: StreamState): void {
     if (state.recentCount > 0) return
     this.#young.delete(state.name)
     this.#old.delete(state.name)
@@ -285,7 +285,7 @@ export class StreamTable {
   }
 
   /** Moves a stream from the hot streams to the cache. Called when the stream's last event has left the tail. */
-  cool(state: StreamState): void {
+  markCold(state: StreamState): void {
     this.#hot.delete(state.name)
     if (state.retention === keepsEverything) /* @fault old-revision-of-a-known-stream */ this.#known.update(state.number, state.revision)
     this.#young.set(state.name, state)

@@ -58,7 +58,7 @@ export class Tail {
 
   push(record: SlotRecord): void {
     record.streams.forEach((state, at) => {
-      this.#streams.heat(state)
+      this.#streams.markHot(state)
       state.pushRecent(record.firstPosition + at)
     })
     this.#records.push(record)
@@ -102,7 +102,7 @@ export class Tail {
         break
       for (const state of record.streams) {
         state.dropRecent()
-        if (state.recentCount === 0) this.#streams.cool(state)
+        if (state.recentCount === 0) this.#streams.markCold(state)
       }
       this.#bytes -= recordBytes(record)
       this.#records[this.#start++] = undefined

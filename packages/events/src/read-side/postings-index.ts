@@ -8,7 +8,7 @@
  * push. A flush only visits the terms that have something to flush: these terms are queued in the order of their first
  * positions. A term that still has positions after a flush is carried over to the next flush.
  */
-import { firstWhere, u32At, fnv1a, type Bytes } from '@synod/codec'
+import { firstWhere, fnv1a, u32At, type Bytes } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'
 import { markOf, type ConditionWindow } from '../append/condition-window.ts'
 import type { Postings, PostingsQuestion, ReadSide } from './read-side.ts'

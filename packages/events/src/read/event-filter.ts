@@ -1,9 +1,9 @@
 /**
- * Validates and simplifies a reader's filter, and the items of an append's condition. After that, a filter is applied in
- * two ways: to single events in memory (`streamMatches` and `contentMatches` in @synod/event-record), and to the indexes
- * over all events (filtered-positions.ts).
+ * Validates and simplifies a reader's filter, and the items of an append's condition. After that, a filter is applied
+ * in two ways: to single events in memory (`streamMatches` and `contentMatches` in @synod/event-record), and to the
+ * indexes over all events (filtered-positions.ts).
  */
-import type { EventFilter, AllLists, QueryItem } from '@synod/event-record'
+import type { AllLists, EventFilter, QueryItem } from '@synod/event-record'
 import { checkText, describe } from '../check-arguments.ts'
 import { invalid, tooLarge } from '../event-store-error.ts'
 import type { EventLimits } from '../limits/event-limits.ts'

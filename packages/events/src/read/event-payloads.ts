@@ -15,7 +15,7 @@ import { rebuildHint, ReadSideError } from '../read-side/read-side.ts'
 const sharedBytesMax = 64 * 1024
 
 /** An event that a read has found. `record` is set only if the event came from the in-memory tail. */
-export interface Found extends EventPlace {
+export interface LocatedEvent extends EventPlace {
   readonly slot: Slot
   readonly offset: number
   readonly length: number
@@ -28,14 +28,14 @@ type SlicedLog = Pick<OrderedLog<unknown>, 'slices'>
  * Returns the events with their records, in the order given. Events whose records were reclaimed are left out. The
  * result is synchronous if all events came from memory.
  */
-export function withRecords(log: SlicedLog, found: readonly Found[]): RecordedEvent[] | Promise<RecordedEvent[]> {
+export function withRecords(log: SlicedLog, found: readonly LocatedEvent[]): RecordedEvent[] | Promise<RecordedEvent[]> {
   const records = found.map(({ record }) => record)
   if (records.every((record) => record !== undefined)) return withPayloads(found, records)
   return fetchRecords(log, found, records).then(() => withPayloads(found, records))
 }
 
 /** Adds the missing records. Those that were reclaimed stay undefined. */
-async function fetchRecords(log: SlicedLog, found: readonly Found[], records: (Bytes | undefined)[]): Promise<void> {
+async function fetchRecords(log: SlicedLog, found: readonly LocatedEvent[], records: (Bytes | undefined)[]): Promise<void> {
   const { slices, sliceOf } = slicesOf(found)
   const parts: readonly (Bytes | undefined)[] = await log.slices(slices)
   // A slice can span several records. If any bytes between them were reclaimed, the log returns nothing for the whole
@@ -57,7 +57,7 @@ async function fetchRecords(log: SlicedLog, found: readonly Found[], records: (B
  * Pairs each event with its record. Events whose records were reclaimed are left out, because they have been hidden in
  * the meantime.
  */
-function withPayloads(found: readonly Found[], records: readonly (Bytes | undefined)[]): RecordedEvent[] {
+function withPayloads(found: readonly LocatedEvent[], records: readonly (Bytes | undefined)[]): RecordedEvent[] {
   // A slow reader may hold a page for a long time. The records are copied, so that they do not keep whole slots in
   // memory.
   const own = copySmallRecords(records)
@@ -76,7 +76,7 @@ interface MergedSlices {
 }
 
 /** Merges neighbouring records in a slot into one slice, so that reading consecutive events takes few slices. */
-function slicesOf(found: readonly Found[]): MergedSlices {
+function slicesOf(found: readonly LocatedEvent[]): MergedSlices {
   const slices: { slot: Slot; offset: number; length: number }[] = []
   const sliceOf = found.map(({ slot, offset, length, record }) => {
     if (record !== undefined) return -1
@@ -93,7 +93,7 @@ function slicesOf(found: readonly Found[]): MergedSlices {
   return { slices, sliceOf }
 }
 
-function recorded({ stream, revision, position, slot, offset, length }: Found, record: Bytes): RecordedEvent {
+function recorded({ stream, revision, position, slot, offset, length }: LocatedEvent, record: Bytes): RecordedEvent {
   if (isRecord(record)) return { stream, revision, position, record }
   throw new ReadSideError('damaged', `event ${position} (${length} bytes) is not at offset ${offset} of slot ${slot}: ${rebuildHint}`)
 }

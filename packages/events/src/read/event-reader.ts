@@ -12,7 +12,7 @@ import { fingerprintedBytes, fingerprintOf, streamMatches, type EventFilter } fr
 import { StoreError, type OrderedLog } from '@synod/log'
 import type { RecordedEvent } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
-import { withRecords, type Found } from './event-payloads.ts'
+import { withRecords, type LocatedEvent } from './event-payloads.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import { FilteredPositions } from './filtered-positions.ts'
 import { ReadSideError, slotsAtMax, type SlotRow } from '../read-side/read-side.ts'
@@ -43,7 +43,7 @@ export interface ScanPage extends Page {
   readonly scanMax: number
 }
 
-export interface Scanned {
+export interface ScanResult {
   readonly events: readonly RecordedEvent[]
   /**
    * The first position that has not been looked at, in the direction of the page. If the whole range was looked at,
@@ -77,7 +77,7 @@ export class EventReader {
    * Returns the visible events of a range of revisions, which must lie within the stream. In the result, `next` is a
    * revision rather than a position.
    */
-  async stream(state: StreamState, page: Page): Promise<Scanned> {
+  async stream(state: StreamState, page: Page): Promise<ScanResult> {
     const { from, to, backward } = page
     const first = state.firstRecentRevision
     const upper = this.#fromTail(page, Math.max(from, first), (revision) => state.recentPosition(revision))
@@ -114,9 +114,9 @@ export class EventReader {
   }
 
   /** Returns the visible events of a range, which must lie between 1 and the head. */
-  async all(page: ScanPage): Promise<Scanned> {
+  async all(page: ScanPage): Promise<ScanResult> {
     const { from, to, backward, limit, bytesMax, scanMax } = page
-    let found: Found[] = []
+    let found: LocatedEvent[] = []
     for (let [left, next, least] = [scanMax, backward ? to : from, 1]; ; least = 1024) {
       const count = Math.min(left, chunkEvents, Math.max(limit - found.length, least))
       const chunk = backward
@@ -137,18 +137,18 @@ export class EventReader {
   }
 
   /** Returns the events of a range that pass a filter and are visible. The range must lie between 1 and the head. */
-  async filtered(filter: EventFilter, page: ScanPage): Promise<Scanned> {
+  async filtered(filter: EventFilter, page: ScanPage): Promise<ScanResult> {
     const { found, next } = await this.find(filter, page)
     return this.#cut(found, next, page)
   }
 
   /** Like `filtered`, but does not add the records, and may return more events than the page can hold. */
-  async find(filter: EventFilter, page: ScanPage): Promise<{ readonly found: Found[]; readonly next: number }> {
+  async find(filter: EventFilter, page: ScanPage): Promise<{ readonly found: LocatedEvent[]; readonly next: number }> {
     const { from, to, backward, limit, scanMax } = page
     const { postings, scheduler, visibility } = this.#index
     const positions = new FilteredPositions({ postings, scheduler, filter, range: { from, to, backward }, stepsMax: scanMax })
-    const passes = filter.prefixes === undefined ? undefined : ({ stream }: Found): boolean => streamMatches(filter, stream)
-    let found: Found[] = []
+    const passes = filter.prefixes === undefined ? undefined : ({ stream }: LocatedEvent): boolean => streamMatches(filter, stream)
+    let found: LocatedEvent[] = []
     for (let wanted = limit; ;) {
       const places = await this.#places(await positions.take(wanted), backward)
       const shown = await this.#visible(passes === undefined ? places : places.filter(passes))
@@ -179,7 +179,7 @@ export class EventReader {
    * the log repair the first visible one and returns true. The caller must then read the records again. Throws if the
    * record cannot be restored, because readers would see a gap.
    */
-  async repairMissing(missing: Found[]): Promise<boolean> {
+  async repairMissing(missing: LocatedEvent[]): Promise<boolean> {
     const [gone] = await this.#visible(missing)
     if (gone === undefined) return false
     const [record] = await this.#log.slices([gone], { mustExist: true })
@@ -205,8 +205,8 @@ export class EventReader {
   }
 
   /** Returns events from memory in ascending order, and stops when the page is full. */
-  #fromTail({ to, backward, bytesMax }: Page, from: number, positionOf: (at: number) => number): Found[] {
-    const found: Found[] = []
+  #fromTail({ to, backward, bytesMax }: Page, from: number, positionOf: (at: number) => number): LocatedEvent[] {
+    const found: LocatedEvent[] = []
     let bytes = 0
     const step = backward ? -1 : 1
     for (let at = backward ? to : from; at >= from && at <= to && bytes <= bytesMax; at += step) {
@@ -227,7 +227,7 @@ export class EventReader {
    * Returns the events of a page's range in ascending order. If the page fills up, the result may cover only part of
    * the range.
    */
-  #range(page: Page): Found[] | Promise<Found[]> {
+  #range(page: Page): LocatedEvent[] | Promise<LocatedEvent[]> {
     const { from, to, backward } = page
     const { first } = this.#index.tail
     const upper = this.#fromTail(page, Math.max(from, first), (position) => position)
@@ -241,13 +241,15 @@ export class EventReader {
    * Locates the events at these positions. The result is in the same order as `positions`: ascending, or descending for
    * a backward page.
    */
-  async #places(positions: readonly number[], backward: boolean): Promise<Found[]> {
+  async #places(positions: readonly number[], backward: boolean): Promise<LocatedEvent[]> {
     const { first: firstRecent } = this.#index.tail
-    const upper: Found[] = positions.filter((position) => position >= firstRecent).map((position) => this.#index.tail.event(position))
+    const upper: LocatedEvent[] = positions
+      .filter((position) => position >= firstRecent)
+      .map((position) => this.#index.tail.event(position))
     if (upper.length === positions.length) return upper
     const below = positions.filter((position) => /* @fault filtered-hand-over */ position < firstRecent)
     const ascending = backward ? below.toReversed() : below
-    const lower: Found[] = []
+    const lower: LocatedEvent[] = []
     for (let at = 0; at < ascending.length; at += slotsAtMax) {
       const wanted = ascending.slice(at, at + slotsAtMax)
       const [first, last] = [wanted[0]!, wanted.at(-1)!]
@@ -259,7 +261,7 @@ export class EventReader {
   }
 
   /** Removes the events that are currently hidden by retention. */
-  async #visible(found: Found[]): Promise<Found[]> {
+  async #visible(found: LocatedEvent[]): Promise<LocatedEvent[]> {
     const { visibility } = this.#index
     if (visibility.hidesNothing || found.length === 0) return found
     const hidden = await visibility.hiddenInNamed(new Set(found.map(({ stream }) => stream)))
@@ -271,7 +273,12 @@ export class EventReader {
    * Truncates the found events to fit the page's `limit` and `bytesMax`, and adds their records. `found` must be sorted
    * in the direction of the page. It must contain all visible events that the scan passed before it reached `next`.
    */
-  #cut(found: Found[], next: number, page: Page & { readonly limit?: number }, placeOf = positionOf): Scanned | Promise<Scanned> {
+  #cut(
+    found: LocatedEvent[],
+    next: number,
+    page: Page & { readonly limit?: number },
+    placeOf = positionOf,
+  ): ScanResult | Promise<ScanResult> {
     const { limit = Infinity, bytesMax, backward } = page
     const kept = cut(found.length > limit ? found.slice(0, limit) : found, bytesMax)
     const last = kept.at(-1)
@@ -281,20 +288,20 @@ export class EventReader {
     return turn?.then(() => this.#fill(kept, end)) ?? this.#fill(kept, end)
   }
 
-  #fill(found: readonly Found[], next: number): Scanned | Promise<Scanned> {
+  #fill(found: readonly LocatedEvent[], next: number): ScanResult | Promise<ScanResult> {
     const events = withRecords(this.#log, found)
     return Array.isArray(events) ? { events, next } : this.#fetched(found, events, next)
   }
 
   /** Waits for the records to be fetched. A record may be missing only if its event is now hidden. */
-  async #fetched(found: readonly Found[], fetching: Promise<RecordedEvent[]>, next: number): Promise<Scanned> {
+  async #fetched(found: readonly LocatedEvent[], fetching: Promise<RecordedEvent[]>, next: number): Promise<ScanResult> {
     const events = await fetching
     if (events.length === found.length) return { events, next }
     const here = new Set(events.map(({ position }) => position))
     return (await this.repairMissing(found.filter(({ position }) => !here.has(position)))) ? this.#fill(found, next) : { events, next }
   }
 
-  async #streamRows(state: StreamState, from: number, to: number): Promise<Found[]> {
+  async #streamRows(state: StreamState, from: number, to: number): Promise<LocatedEvent[]> {
     const rows = await this.#index.readSide.streamEvents(state.number, from, to)
     return rows.map((row) => ({ ...row, stream: state.name }))
   }
@@ -303,12 +310,12 @@ export class EventReader {
    * Returns the flushed events from the page's `from` up to the argument `to`, in ascending order. Stops early if the
    * page is full.
    */
-  async #positions({ from, backward, bytesMax }: Page, to: number): Promise<Found[]> {
+  async #positions({ from, backward, bytesMax }: Page, to: number): Promise<LocatedEvent[]> {
     const rows = await this.#index.readSide.slotsHolding(from, to)
     return this.#named(placesBetween(rows, { from, to, backward, bytesMax }))
   }
 
-  async #named(places: Place[]): Promise<Found[]> {
+  async #named(places: Place[]): Promise<LocatedEvent[]> {
     const names = await this.#index.streams.namesOf(new Set(places.map(({ number }) => number)))
     for (const place of places) place.stream = names.get(place.number) ?? ''
     return places
@@ -316,7 +323,7 @@ export class EventReader {
 }
 
 /** An event whose stream name has not been looked up yet. Only the stream's number is known. */
-type Place = Omit<Found, 'stream'> & { readonly number: number; stream: string }
+type Place = Omit<LocatedEvent, 'stream'> & { readonly number: number; stream: string }
 
 /** Returns the events of a range in ascending order, and stops when the page is full. */
 function placesBetween(rows: readonly SlotRow[], { from, to, backward, bytesMax }: Page): Place[] {
@@ -359,18 +366,18 @@ function placeOf({ slot, firstPosition }: SlotRow, { streamNumbers, revisions, o
   }
 }
 
-const positionOf = ({ position }: Found): number => position
+const positionOf = ({ position }: LocatedEvent): number => position
 
 /** Throws an EventStoreError `aborted` if the read was aborted. */
 export function checkAborted({ signal }: Pick<ScanPage, 'signal'>): void {
   if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted')
 }
 
-function fills(found: readonly Found[], { bytesMax }: Pick<Page, 'bytesMax'>): boolean {
+function fills(found: readonly LocatedEvent[], { bytesMax }: Pick<Page, 'bytesMax'>): boolean {
   return found.reduce((sum, { length }) => sum + length, 0) > bytesMax
 }
 
-function cut(found: Found[], bytesMax: number): Found[] {
+function cut(found: LocatedEvent[], bytesMax: number): LocatedEvent[] {
   let bytes = 0
   const end = found.findIndex(({ length }) => (bytes += length) > bytesMax)
   return end < 0 ? found : found.slice(0, Math.max(1, end))

@@ -1,6 +1,6 @@
 /**
- * Finds the positions of the events that match a filter's types, tags and categories, in order. In this file, a *key* is
- * a position or, in a backward scan, its negative. So keys always ascend.
+ * Finds the positions of the events that match a filter's types, tags and categories, in order. In this file, a *key*
+ * is a position or, in a backward scan, its negative. So keys always ascend.
  *
  * Each type, tag and category has a list of postings. To *seek* a key in a list is to find the first key in the list at
  * or after it. Unions and intersections of lists support seeking too. The lists of an intersection skip ahead to each
@@ -30,10 +30,10 @@ const [firstFetch, lastFetch] = [64, 1024]
 const pointsMax = 64
 /**
  * Decides how a list fetches missing postings. Suppose that its last run of postings covered 1,000 positions. If the
- * keys that will be sought next are spread over more than `pointsStretches` × 1,000 positions, the list looks up just
- * those keys. Otherwise it fetches another run of consecutive postings.
+ * keys that will be sought next are spread over more than `pointsSpreadFactor` × 1,000 positions, the list looks up
+ * just those keys. Otherwise it fetches another run of consecutive postings.
  */
-const pointsStretches = 4
+const pointsSpreadFactor = 4
 /** The maximum number of postings lookups (`PostingsQuestion`) in one call to the read side. */
 const questionsMax = 1024
 
@@ -43,19 +43,19 @@ const missing = 'missing'
  * The result of seeking a key. The seek has moved from the requested key to `at`, and all the keys that it skipped fail
  * the filter. If `isHit` is true, `at` passes the filter. Otherwise, `at` is the next key to seek.
  */
-interface Reached {
+interface SeekResult {
   readonly at: number
   readonly isHit: boolean
 }
 
-const nowhere: Reached = { at: Infinity, isHit: false }
+const nowhere: SeekResult = { at: Infinity, isHit: false }
 
 /** Returns the keys that the caller will seek next, beginning with the current one. The list may be incomplete. */
 type UpcomingKeys = () => readonly number[]
 
 interface Seek {
   /** Seeks the first match at or after `key`. `key` must not decrease from one call to the next. */
-  seek(key: number, upcoming?: UpcomingKeys): Reached | typeof missing
+  seek(key: number, upcoming?: UpcomingKeys): SeekResult | typeof missing
   /** Returns this list's next keys, as far as they are known. Some of them may turn out not to pass the filter. */
   upcoming(): readonly number[]
   /** The number of posting lists that a seek has to consult. It serves as a measure of the seek's cost. */
@@ -129,19 +129,19 @@ export class FilteredPositions {
   async take(count: number): Promise<number[]> {
     const found: number[] = []
     while (found.length < count && !this.isOver) {
-      const reached = this.#look()
-      if (reached === missing) this.#steps += fetchSteps * (await this.#lists.fetch())
-      else if (reached.at > this.#last) this.#key = this.#last + 1
+      const result = this.#seekNext()
+      if (result === missing) this.#steps += fetchSteps * (await this.#lists.fetch())
+      else if (result.at > this.#last) this.#key = this.#last + 1
       else {
-        this.#key = reached.at
-        if (reached.isHit) found.push(this.#key++ * this.#sign)
+        this.#key = result.at
+        if (result.isHit) found.push(this.#key++ * this.#sign)
       }
       if (this.#steps >= this.#turnAt) await this.#turn()
     }
     return found
   }
 
-  #look(): Reached | typeof missing {
+  #seekNext(): SeekResult | typeof missing {
     if (this.#seek === undefined) {
       this.#steps++
       return { at: this.#key, isHit: true }
@@ -242,13 +242,13 @@ class TermList implements Seek {
     this.#onLacking = onLacking
   }
 
-  seek(key: number, upcoming?: UpcomingKeys): Reached | typeof missing {
+  seek(key: number, upcoming?: UpcomingKeys): SeekResult | typeof missing {
     if (key < this.#first || key > this.#last) {
       const point = this.#points.get(key)
       if (point === undefined) return this.#lack(key, upcoming)
       return point ? { at: key, isHit: true } : { at: key + 1, isHit: false }
     }
-    this.#at = leap(this.#keys, this.#at, key)
+    this.#at = gallop(this.#keys, this.#at, key)
     const at = this.#keys[this.#at]
     // `#last` is normally the run's last key, so a key is found. If none is found, `#last` is Infinity: the run extends
     // to the end of the scan, and the list has no more keys.
@@ -289,7 +289,7 @@ class TermList implements Seek {
     this.#wanted = [key]
     if (length > 0 && upcoming !== undefined) {
       const points = upcoming().filter((point) => point >= key)
-      if (points[0] === key && points.at(-1)! - key > pointsStretches * length) this.#wanted = points
+      if (points[0] === key && points.at(-1)! - key > pointsSpreadFactor * length) this.#wanted = points
     }
     this.#onLacking()
     return missing
@@ -303,10 +303,10 @@ function union(parts: readonly Seek[]): Seek {
     seek(key, upcoming) {
       let [at, isHit, lacks] = [Infinity, false, false]
       for (const part of parts) {
-        const reached = part.seek(key, upcoming)
-        if (reached === missing) lacks = true
-        else if (reached.at < at) ({ at, isHit } = reached)
-        else if (reached.at === at) isHit ||= reached.isHit
+        const result = part.seek(key, upcoming)
+        if (result === missing) lacks = true
+        else if (result.at < at) ({ at, isHit } = result)
+        else if (result.at === at) isHit ||= result.isHit
       }
       return lacks ? missing : { at, isHit }
     },
@@ -323,13 +323,13 @@ function intersection(given: readonly Seek[]): Seek {
     seek(key, upcoming) {
       let lacks = false
       for (const [place, part] of parts.entries()) {
-        const reached = part.seek(key, place === 0 || lacks ? upcoming : () => parts[0]!.upcoming())
+        const result = part.seek(key, place === 0 || lacks ? upcoming : () => parts[0]!.upcoming())
         // If postings are missing, still seek in the remaining parts, so that all missing postings are fetched
         // together.
-        if (reached === missing) lacks = true
-        else if (reached.at > key) {
-          if (place > 0 && reached.isHit) parts.unshift(...parts.splice(place, 1))
-          return { at: reached.at, isHit: false }
+        if (result === missing) lacks = true
+        else if (result.at > key) {
+          if (place > 0 && result.isHit) parts.unshift(...parts.splice(place, 1))
+          return { at: result.at, isHit: false }
         }
       }
       return lacks ? missing : { at: key, isHit: true }
@@ -351,7 +351,7 @@ function sum(parts: readonly Seek[]): number {
  * Returns the index of the first element that is at or above `key`, searching from index `start`. A nearby element is
  * found immediately. To reach a distant one, the search keeps doubling its step size.
  */
-function leap(keys: readonly number[], start: number, key: number): number {
+function gallop(keys: readonly number[], start: number, key: number): number {
   let [low, step] = [start, 1]
   while (low + step < keys.length && keys[low + step]! < key) {
     low += step

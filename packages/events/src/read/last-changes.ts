@@ -13,7 +13,7 @@ import type { SlotRecord } from '../machine/slot-builder.ts'
 import { eventOf } from '../machine/tail.ts'
 import type { SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex } from '../read-side/slot-index.ts'
-import type { Found } from './event-payloads.ts'
+import type { LocatedEvent } from './event-payloads.ts'
 
 /** How many flushed positions are read in one chunk. Chunks start at `firstChunk` and grow to `lastChunk`. */
 const [firstChunk, lastChunk] = [512, 2048]
@@ -39,7 +39,7 @@ const lookupSteps = 8
 
 interface LastChanges {
   /** The last event of each stream that was found, newest first. */
-  readonly events: readonly Found[]
+  readonly events: readonly LocatedEvent[]
   /** The position at which the walk continues, or 0 if the walk is finished. */
   readonly next: number
 }
@@ -49,14 +49,14 @@ export async function* lastChanges(
   { head, through, stepsMax }: LastChangesOptions,
 ): AsyncGenerator<LastChanges, void, undefined> {
   /** The numbers of the streams that the walk has already seen. */
-  const met = new Set<number>()
+  const seen = new Set<number>()
   const [recent, firstRecent] = [tail.slots(), tail.first]
-  yield* recentChanges(recent, head, through, met)
+  yield* recentChanges(recent, head, through, seen)
   const last = Math.min(through, firstRecent - 1)
   const hasGap = last < Math.min(head, firstRecent - 1)
   for (let [next, steps, count] = [last, 0, firstChunk]; next > 0 && steps < stepsMax; count = Math.min(lastChunk, count * 4)) {
     const from = Math.max(1, next - count + 1)
-    let found = newestOf(await readSide.slotsHolding(from, next), from, next, met)
+    let found = newestOf(await readSide.slotsHolding(from, next), from, next, seen)
     steps += next - from + 1 + found.length * lookupSteps * (hasGap ? 2 : 1)
     if (hasGap && found.length > 0) {
       // Look up each stream's next event. If there is none, `lastEvents` returns the event that the walk has just
@@ -74,16 +74,16 @@ export async function* lastChanges(
 
 /**
  * Walks backward over the events in memory, and yields the last event of each stream. If that event is above `through`,
- * it is not yielded, but its stream is still added to `met`, the set of streams already seen.
+ * it is not yielded, but its stream is still added to `seen`.
  */
-function* recentChanges(slots: readonly SlotRecord[], head: number, through: number, met: Set<number>): Generator<LastChanges> {
-  let events: Found[] = []
+function* recentChanges(slots: readonly SlotRecord[], head: number, through: number, seen: Set<number>): Generator<LastChanges> {
+  let events: LocatedEvent[] = []
   for (const slot of slots.toReversed()) {
     for (let event = slot.offsets.length - 1; event >= 0; event--) {
       const position = slot.firstPosition + event
       const { number } = slot.streams[event]!
-      if (position > head || met.has(number)) continue
-      met.add(number)
+      if (position > head || seen.has(number)) continue
+      seen.add(number)
       if (position > through) continue
       events.push(eventOf(slot, event))
       if (events.length < recentMax) continue
@@ -95,18 +95,18 @@ function* recentChanges(slots: readonly SlotRecord[], head: number, through: num
   if (first !== undefined && first <= through) yield { events, next: first - 1 }
 }
 
-type Numbered = Omit<Found, 'stream'> & { readonly number: number }
+type Numbered = Omit<LocatedEvent, 'stream'> & { readonly number: number }
 
 /** Returns the newest event of each stream in the range, skipping streams that the walk has already seen. */
-function newestOf(rows: readonly SlotRow[], from: number, to: number, met: Set<number>): readonly Numbered[] {
+function newestOf(rows: readonly SlotRow[], from: number, to: number, seen: Set<number>): readonly Numbered[] {
   const found: Numbered[] = []
   for (const row of rows.toReversed()) {
     const { slot, firstPosition, count } = row
     const { streamNumbers, revisions, offsets, lengths } = decodeSlotIndex(row)
     for (let event = Math.min(count - 1, to - firstPosition); event >= 0 && firstPosition + event >= from; event--) {
       const number = streamNumbers[event]!
-      if (met.has(number)) continue
-      met.add(number)
+      if (seen.has(number)) continue
+      seen.add(number)
       const [revision, offset, length] = [revisions[event]!, offsets[event]!, lengths[event]!]
       found.push({ number, revision, position: firstPosition + event, slot, offset, length })
     }

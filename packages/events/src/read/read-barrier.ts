@@ -16,7 +16,7 @@ import { pause } from '@synod/scheduler'
 import type { Consistency } from '@synod/event-record'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventMachine } from '../machine/event-machine.ts'
-import { EventStoreError, unknownPosition, unknownRevision, shuttingDown } from '../event-store-error.ts'
+import { EventStoreError, shuttingDown, unknownPosition, unknownRevision } from '../event-store-error.ts'
 import { untilAborted } from '../interruptible.ts'
 
 /** How long to wait before the next linearizable read if the last one was not possible. */
@@ -159,9 +159,9 @@ export class ReadBarrier {
 
   /** Waits until another event is applied, or until the time `until`, whichever comes first. */
   async #nextEvent(until: number, ending: AbortSignal): Promise<void> {
-    const { advance, scheduler } = this.#machine.index
+    const { wakeups, scheduler } = this.#machine.index
     const { promise, resolve } = Promise.withResolvers<void>()
-    const ticket = advance.ticket({}, resolve)
+    const ticket = wakeups.ticket({}, resolve)
     const cancel = scheduler.at(until, resolve)
     await untilAborted(ending, promise, undefined)
     cancel()

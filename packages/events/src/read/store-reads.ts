@@ -4,7 +4,7 @@
  */
 import { streamOrders } from '@synod/event-record'
 import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText } from '../check-arguments.ts'
-import { invalid, EventStoreError, tombstoned, UnfinishedReadError, readFailure } from '../event-store-error.ts'
+import { EventStoreError, invalid, readFailure, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { checkFilter } from './event-filter.ts'
 import type { ScanPage } from './event-reader.ts'
 import type {
@@ -20,7 +20,7 @@ import type {
 import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import type { StreamState } from '../machine/stream-state.ts'
-import { parseChangePlace, StreamList } from './stream-list.ts'
+import { parseChangeCursor, StreamList } from './stream-list.ts'
 import { sizeCost, TurnBudget } from '../turn-budget.ts'
 
 /** The maximum number of streams in a page of the list. The last event of each has to be looked up. */
@@ -46,7 +46,7 @@ export class StoreReads {
   async readStream(stream: string, options: ReadOptions): Promise<readonly RecordedEvent[]> {
     checkStreamName(stream, this.#parts.limits)
     const isBackward = this.#checkRead(options)
-    await this.#reach(options)
+    await this.#waitForState(options)
     await this.#turnToBuild(options)
     const { from = 0, signal } = options
     const events = await this.#reading(async () => {
@@ -57,7 +57,7 @@ export class StoreReads {
         await this.#parts.barrier.requireRevision(stream, from - 1, signal)
         state = await this.#stream(stream)
       }
-      return this.#inTurn(await this.#streamPage(state, isBackward, options), options)
+      return this.#paced(await this.#streamPage(state, isBackward, options), options)
     })
     return this.#parts.subjects.decryptPage(events, signal)
   }
@@ -69,7 +69,7 @@ export class StoreReads {
   async query(options: QueryOptions): Promise<QueryPage> {
     const backward = this.#checkRead(options)
     const filter = checkFilter(options.filter, this.#parts.limits)
-    await this.#reachAll(options)
+    await this.#waitForStart(options)
     await this.#turnToBuild(options)
     const head = this.#parts.machine.position()
     const range = allRange(head, backward, options)
@@ -79,7 +79,7 @@ export class StoreReads {
       this.#parts.reader.filtered(filter, { ...range, ...this.#page(backward, options), scanMax }),
     )
     return {
-      events: await this.#parts.subjects.decryptPage(await this.#inTurn(events, options), options.signal),
+      events: await this.#parts.subjects.decryptPage(await this.#paced(events, options), options.signal),
       considered: backward ? next + 1 : next - 1,
       isEnd: next < range.from || next > range.to,
     }
@@ -88,7 +88,7 @@ export class StoreReads {
   async streamInfo(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
     checkStreamName(stream, this.#parts.limits)
     this.#checkRead({ ...options, limit: 1 })
-    await this.#reach(options)
+    await this.#waitForState(options)
     const { lastEvent, ...info } = await this.#reading(() => this.#info(stream, options))
     return lastEvent === undefined ? info : { ...info, lastEvent: (await this.#parts.subjects.decryptPage([lastEvent]))[0]! }
   }
@@ -104,11 +104,11 @@ export class StoreReads {
     if (!streamOrders.includes(order)) throw invalid(`order must be ${streamOrders.join(' or ')}, not ${String(order)}`)
     const page = { prefixes: prefixes.length === 0 ? [''] : prefixes, limit, ...(signal !== undefined && { signal }) }
     if (order === 'name') {
-      await this.#reach(options)
+      await this.#waitForState(options)
       return this.#reading(() => this.#list.byName(cursor ?? '', page))
     }
-    const place = cursor === undefined ? undefined : parseChangePlace(cursor)
-    await this.#reach({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
+    const place = cursor === undefined ? undefined : parseChangeCursor(cursor)
+    await this.#waitForState({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
     return this.#reading(() => this.#list.byLastChange(place, page))
   }
 
@@ -135,7 +135,7 @@ export class StoreReads {
 
   async #allPage(options: ReadOptions): Promise<readonly RecordedEvent[]> {
     const backward = this.#checkRead(options)
-    await this.#reachAll(options)
+    await this.#waitForStart(options)
     await this.#turnToBuild(options)
     let range = allRange(this.#parts.machine.position(), backward, options)
     const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
@@ -144,7 +144,7 @@ export class StoreReads {
       while (range.from <= range.to) {
         const { events, next } = await this.#parts.reader.all({ ...range, ...page })
         // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (events.length > 0) return await this.#inTurn(events, options)
+        if (events.length > 0) return await this.#paced(events, options)
         range = backward ? { ...range, to: next } : { ...range, from: next }
         considered = backward ? next + 1 : next - 1
       }
@@ -178,7 +178,7 @@ export class StoreReads {
     return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
   }
 
-  async #inTurn(events: readonly RecordedEvent[], { signal }: ReadOptions): Promise<readonly RecordedEvent[]> {
+  async #paced(events: readonly RecordedEvent[], { signal }: ReadOptions): Promise<readonly RecordedEvent[]> {
     await this.#answering.spend(events.length + sizeCost(events), signal)
     return events
   }
@@ -201,19 +201,19 @@ export class StoreReads {
   }
 
   /** Waits until everything that the read has to see is applied here. */
-  async #reach({ consistency, atLeast = 0, signal }: StreamInfoOptions): Promise<void> {
+  async #waitForState({ consistency, atLeast = 0, signal }: StreamInfoOptions): Promise<void> {
     await this.#parts.barrier.linearize(consistency, signal)
     // @fault at-least-does-not-wait
     await this.#parts.barrier.requirePosition(atLeast, signal)
   }
 
   /**
-   * Like `#reach`, but for a read of all events. Also waits for the position just before `from`. The position `from`
-   * itself need not exist yet, because a reader that has reached the end continues at the next position.
+   * Like `#waitForState`, but for a read of all events. Also waits for the position just before `from`. The position
+   * `from` itself need not exist yet, because a reader that has reached the end continues at the next position.
    */
-  async #reachAll(options: ReadOptions): Promise<void> {
+  async #waitForStart(options: ReadOptions): Promise<void> {
     const { from = 0, atLeast = 0 } = options
-    await this.#reach({ ...options, atLeast: Math.max(atLeast, from - 1) })
+    await this.#waitForState({ ...options, atLeast: Math.max(atLeast, from - 1) })
   }
 
   async #reading<T>(read: () => Promise<T>): Promise<T> {

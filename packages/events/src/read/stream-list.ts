@@ -13,7 +13,7 @@ import { invalid } from '../event-store-error.ts'
 import type { ListStreamsOptions, StreamPage } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { ReadSideError, rebuildHint, type StreamName } from '../read-side/read-side.ts'
-import type { Found } from './event-payloads.ts'
+import type { LocatedEvent } from './event-payloads.ts'
 import { checkAborted, type EventReader } from './event-reader.ts'
 import { lastChanges } from './last-changes.ts'
 
@@ -31,7 +31,7 @@ const namesMax = 4096
 const namesMin = 256
 
 /** Where a page begins when listing by last change. As text, it consists of the three numbers, separated by dots. */
-interface ChangePlace {
+interface ChangeCursor {
   /** The list describes the streams as of this position. */
   readonly head: number
   /** The streams whose last event is above this position were on earlier pages. */
@@ -48,7 +48,7 @@ type Page = Pick<ListStreamsOptions, 'limit' | 'signal'> & { readonly prefixes: 
 
 interface ListedEvents {
   /** The last events of the streams. */
-  readonly found: readonly Found[]
+  readonly found: readonly LocatedEvent[]
   readonly cursor?: string | undefined
 }
 
@@ -67,7 +67,7 @@ export class StreamList {
    * Lists streams by their last change, newest first. The page begins at `place`, or at the newest event if `place` is
    * undefined.
    */
-  async byLastChange(place: ChangePlace | undefined, page: Page): Promise<StreamPage> {
+  async byLastChange(place: ChangeCursor | undefined, page: Page): Promise<StreamPage> {
     return this.#toPage(await this.#changed(place ?? this.#newest(), page))
   }
 
@@ -76,13 +76,13 @@ export class StreamList {
     return this.#toPage(await this.#named(after, page))
   }
 
-  #newest(): ChangePlace {
+  #newest(): ChangeCursor {
     const { tail, streams } = this.#index
     return { head: tail.head, through: tail.head, left: streams.count }
   }
 
-  async #changed({ head, through, left }: ChangePlace, { prefixes, limit, signal }: Page): Promise<ListedEvents> {
-    const found: Found[] = []
+  async #changed({ head, through, left }: ChangeCursor, { prefixes, limit, signal }: Page): Promise<ListedEvents> {
+    const found: LocatedEvent[] = []
     let next = through
     for await (const changes of lastChanges(this.#index, { head, through, stepsMax: walkStepsMax })) {
       checkAborted({ signal })
@@ -97,7 +97,7 @@ export class StreamList {
   }
 
   async #named(after: string, { prefixes, limit, signal }: Page): Promise<ListedEvents> {
-    const found: Found[] = []
+    const found: LocatedEvent[] = []
     const ranges = rangesAfter(after, prefixes)
     for (let [last, looked] = [after, 0]; ;) {
       const [prefix] = ranges
@@ -115,9 +115,9 @@ export class StreamList {
     }
   }
 
-  async #lastEvents(names: readonly StreamName[]): Promise<readonly Found[]> {
+  async #lastEvents(names: readonly StreamName[]): Promise<readonly LocatedEvent[]> {
     const { streams, tail, readSide } = this.#index
-    const recent = new Map<string, Found>()
+    const recent = new Map<string, LocatedEvent>()
     for (const { name } of names) {
       const state = streams.get(name)
       if (state !== undefined && state.recentCount > 0) recent.set(name, tail.event(state.recentPosition(state.revision)))
@@ -135,7 +135,7 @@ export class StreamList {
    * stream with `maxCount`. A later append can hide the event that was found, but it also adds a visible one, so the
    * stream must still be listed.
    */
-  async #visible(found: readonly Found[]): Promise<readonly Found[]> {
+  async #visible(found: readonly LocatedEvent[]): Promise<readonly LocatedEvent[]> {
     const { streams, visibility } = this.#index
     if (visibility.hidesNothing || found.length === 0) return found
     const retained = await streams.findRetained(new Set(found.map(({ stream }) => stream)))
@@ -178,7 +178,7 @@ function rangesAfter(after: string, prefixes: readonly string[]): string[] {
 
 const revisionMax = Number.MAX_SAFE_INTEGER
 
-function timeOf({ position, slot, offset }: Found, record: Uint8Array): number {
+function timeOf({ position, slot, offset }: LocatedEvent, record: Uint8Array): number {
   const time = unlessMalformed(() => recordTimeOf(record))
   if (time !== undefined) return time
   throw new ReadSideError('damaged', `event ${position} is not at offset ${offset} of slot ${slot}: ${rebuildHint}`)
@@ -188,7 +188,7 @@ function timeOf({ position, slot, offset }: Found, record: Uint8Array): number {
  * Parses the `cursor` of a page that was ordered by last change. Throws an EventStoreError if the text is not such a
  * cursor.
  */
-export function parseChangePlace(cursor: string): ChangePlace {
+export function parseChangeCursor(cursor: string): ChangeCursor {
   const numbers = /^\d{1,16}\.\d{1,16}\.\d{1,16}$/.test(cursor) ? cursor.split('.').map(Number) : []
   const [head = -1, through = 0, left = 0] = numbers
   if (through <= head && numbers.every(Number.isSafeInteger)) return { head, through, left }
@@ -199,8 +199,8 @@ export function parseChangePlace(cursor: string): ChangePlace {
 
 /**
  * Returns the first `limit` streams whose names begin with `prefix` and sort after `after`. The read side has an index
- * on names. The newest streams are not in that index yet, so the streams in memory are searched too. Names are sorted by
- * their UTF-8 bytes, as in the read side.
+ * on names. The newest streams are not in that index yet, so the streams in memory are searched too. Names are sorted
+ * by their UTF-8 bytes, as in the read side.
  */
 async function streamNames(
   { streams, readSide }: Pick<EventIndex, 'streams' | 'readSide'>,

@@ -52,7 +52,7 @@ const pauseMsMax = 10_000
 const fatal: readonly string[] = ['fenced', 'closed']
 
 /** The result of the last check of a piece. */
-interface Found {
+interface LastCheck {
   readonly to: Slot
   readonly deadShare: number
   /** `rest` is how many passes to skip before checking this piece again. `left` is how many of those passes remain. */
@@ -70,7 +70,7 @@ class Stopped extends Error {}
 class Reclaimer implements Reclaiming {
   readonly #options: Required<ReclaimingOptions>
   /** The results of the last checks, by the first slot of each piece. */
-  readonly #found = new Map<Slot, Found>()
+  readonly #lastChecks = new Map<Slot, LastCheck>()
   readonly #counters = {
     reclaimPasses: 0,
     reclaimEventsLookedAt: 0,
@@ -129,7 +129,7 @@ class Reclaimer implements Reclaiming {
    */
   async #tryPiece(piece: Piece): Promise<void> {
     try {
-      await this.#look(piece)
+      await this.#checkPiece(piece)
     } catch (error) {
       if (error instanceof Stopped || (error instanceof StoreError && fatal.includes(error.code))) throw error
       this.#onFailure(error)
@@ -156,13 +156,13 @@ class Reclaimer implements Reclaiming {
   }
 
   #isDue({ from, to }: Piece): boolean {
-    const found = this.#found.get(from)
+    const found = this.#lastChecks.get(from)
     if (found === undefined || found.to !== to || found.left === 0) return true
     found.left--
     return false
   }
 
-  async #look(piece: Piece): Promise<void> {
+  async #checkPiece(piece: Piece): Promise<void> {
     const { log, reclaimDeadShareMin } = this.#options
     let [visible, hidden] = [0, 0]
     for await (const step of this.#steps(piece)) {
@@ -171,15 +171,15 @@ class Reclaimer implements Reclaiming {
       hidden += step.hiddenBytes
     }
     const deadShare = shareOf(piece, visible, hidden)
-    const before = this.#found.get(piece.from)
+    const before = this.#lastChecks.get(piece.from)
     if (deadShare < reclaimDeadShareMin) {
       const isSame = before?.to === piece.to && Math.abs(before.deadShare - deadShare) < changedShare
       const rest = isSame ? Math.min(restPassesMax, before.rest * 2 + 1) : 0
-      if (this.#found.size >= rememberedMax) this.#found.clear()
-      this.#found.set(piece.from, { to: piece.to, deadShare: isSame ? before.deadShare : deadShare, rest, left: rest })
+      if (this.#lastChecks.size >= rememberedMax) this.#lastChecks.clear()
+      this.#lastChecks.set(piece.from, { to: piece.to, deadShare: isSame ? before.deadShare : deadShare, rest, left: rest })
       return
     }
-    this.#found.delete(piece.from)
+    this.#lastChecks.delete(piece.from)
     await log.space.reclaim(piece, this.#kept(piece))
     this.#counters.reclaimedPieces++
     this.#counters.reclaimedEventBytes += piece.keptBytes === undefined ? hidden : piece.keptBytes - visible

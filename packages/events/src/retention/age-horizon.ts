@@ -30,7 +30,7 @@ const levelsMax = 44
  */
 export type HorizonChange = (time: number, position: number | undefined) => void
 
-interface Kept {
+interface KeptTick {
   time: number
   position: number
 }
@@ -40,7 +40,7 @@ export const retentionTicksMax = levelsMax * (bucketsMax + 1)
 
 export class AgeHorizon {
   /** The ticks of each level, ascending. All ticks of a level are younger than those of the next. */
-  readonly #levels: Kept[][] = [[]]
+  readonly #levels: KeptTick[][] = [[]]
   readonly #onChange: HorizonChange
 
   constructor(onChange: HorizonChange) {
@@ -52,7 +52,7 @@ export class AgeHorizon {
   }
 
   /** The youngest tick; all zero if there is none. */
-  get last(): Readonly<Kept> {
+  get last(): Readonly<KeptTick> {
     return this.#levels[0]?.at(-1) ?? { time: 0, position: 0 }
   }
 
@@ -116,7 +116,7 @@ export class AgeHorizon {
     }
   }
 
-  #moveTo(kept: Kept[], level: number, tick: Kept): void {
+  #moveTo(kept: KeptTick[], level: number, tick: KeptTick): void {
     const last = kept.at(-1)
     if (last === undefined || bucket(last.time, level) !== bucket(tick.time, level)) {
       kept.push(tick)

@@ -162,7 +162,7 @@ export class MissedTime {
     const known = this.#witnessesOf(voters)
     const ahead = known.map((witness) => ({ witness, ms: witness.time + claimed(witness) - time }))
     const absent = Array.from({ length: voters.length - known.length }, () => 0)
-    const ms = agreed([...absent, ...ahead.map((one) => one.ms)])
+    const ms = majorityValue([...absent, ...ahead.map((one) => one.ms)])
     if (ms < missedMsMin) return undefined
     const positions = ahead.flatMap((one) => {
       if (one.ms < ms) return []
@@ -214,6 +214,6 @@ function claimOf({ aheadMin, aheadBefore }: Witness): number {
  * example, with three or five voters, this is the median. Even if f values are far too high, the result is no higher
  * than a correct value.
  */
-export function agreed(values: readonly number[]): number {
+export function majorityValue(values: readonly number[]): number {
   return /* @fault one-clock-moves-retention-time */ values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0
 }

@@ -21,7 +21,7 @@ const secondMs = 1000
  */
 const minuteMs = 60_000
 /** How long to wait for the answer to a tick. */
-const answerMs = 10_000
+const timeoutMs = 10_000
 
 interface TickingOptions {
   readonly log: OrderedLog<Verdict>
@@ -106,9 +106,9 @@ class Ticker implements Ticking {
     const clock = Math.floor(this.#lastAt)
     const wall = Math.max(0, Math.floor(now()))
     const [time, position, flushed] = [machine.ticks.time, machine.position(), machine.flushed()]
-    const tick = { node: self, nonce, clock, time, position, wall, flushed, voters: voters().toSorted(byCodeUnits) }
+    const tick = { node: self, nonce, clock, time, position, wall, flushed, voters: voters().toSorted() }
     const proposing = (this.#proposing = new AbortController())
-    const cancel = scheduler.at(this.#lastAt + answerMs, () => proposing.abort())
+    const cancel = scheduler.at(this.#lastAt + timeoutMs, () => proposing.abort())
     const { signal } = proposing
     const outcome = await log.propose({ version: commandVersion, principal: '', body: encodeTick(tick), blobs: [] }, { signal })
     cancel()
@@ -117,8 +117,4 @@ class Ticker implements Ticking {
       this.#reportedPosition = flushedPosition
     } else this.#failures++
   }
-}
-
-function byCodeUnits(a: NodeId, b: NodeId): number {
-  return a < b ? -1 : a > b ? 1 : 0
 }

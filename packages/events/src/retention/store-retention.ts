@@ -1,7 +1,7 @@
 /** Changes the retention of streams: validates the caller's request, proposes it, and translates the verdict. */
 import type { Consistency, Expected, StreamMetadata, StreamMetadataState } from '@synod/event-record'
 import { checkConsistency, checkExpected, checkPrincipal, checkStreamName, refuseSystemName } from '../check-arguments.ts'
-import { invalid, EventStoreError, tombstoned, WrongExpectedRevisionError, readFailure } from '../event-store-error.ts'
+import { EventStoreError, invalid, readFailure, tombstoned, WrongExpectedRevisionError } from '../event-store-error.ts'
 import type { ChangeOptions, StreamRetention } from '../event-store.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { checkMetadata, toStreamMetadata } from './stream-metadata.ts'

@@ -19,7 +19,7 @@
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
 import type { Slot } from '@synod/log'
-import { agreed, MissedTime, readMoment, writeMoment, type Missed, type Moment } from './missed-time.ts'
+import { majorityValue, MissedTime, readMoment, writeMoment, type Missed, type Moment } from './missed-time.ts'
 import type { Tick } from './tick-command.ts'
 
 /**
@@ -109,7 +109,7 @@ export class VoterClocks {
   }
 
   #step(): void {
-    const ms = agreed(this.#voters.map((voter) => this.#seen(voter)))
+    const ms = majorityValue(this.#voters.map((voter) => this.#seen(voter)))
     if (ms <= 0) return
     const counted = this.#voters.filter((voter) => this.#seen(voter) >= ms)
     const position = Math.min(...counted.map((voter) => this.#reports.get(voter)?.position ?? 0))

@@ -4,7 +4,7 @@ import type { LogError, MachinePeers } from '@synod/log'
 import type { KeyTree } from './key-tree.ts'
 import { pageOf, treeIdBytes, treeOf, treePage, type TreePage } from './tree-pages.ts'
 
-const answerMs = 2000
+const timeoutMs = 2000
 
 type Question =
   /** Asks the node to store a new tree. The answer is empty. */
@@ -61,7 +61,7 @@ export class KeyExchange {
     const known = this.#peers?.nodes() ?? []
     // A voter that is not among the peers can only be this node.
     const others = voters.filter((node) => known.includes(node))
-    const answers = await Promise.allSettled(others.map((node) => this.#peers!.ask(node, question, answerMs)))
+    const answers = await Promise.allSettled(others.map((node) => this.#peers!.ask(node, question, timeoutMs)))
     return answers.filter(({ status }) => status === 'rejected').length
   }
 
@@ -90,7 +90,7 @@ export class KeyExchange {
   async #fetchFrom(node: NodeId, tree: string): Promise<KeyTree> {
     const pages: TreePage[] = []
     for (let from: number | undefined = 0; from !== undefined;) {
-      const page: TreePage = decode(treePage, await this.#peers!.ask(node, questions.encode({ kind: 'page', tree, from }), answerMs))
+      const page: TreePage = decode(treePage, await this.#peers!.ask(node, questions.encode({ kind: 'page', tree, from }), timeoutMs))
       pages.push(page)
       from = page.next
     }

@@ -45,7 +45,7 @@ export class KeyTree {
   }
 
   /** Creates a new tree from its root secret, which is 32 random bytes. */
-  static grow(root: Bytes): KeyTree {
+  static fromRoot(root: Bytes): KeyTree {
     return new KeyTree([[trunk, nodeOf(0n, 0, root)]])
   }
 
@@ -58,7 +58,7 @@ export class KeyTree {
    * False if a part is missing, or has the contents of another part. If such a tree were used, all keys in that part
    * would seem to be forgotten.
    */
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     const nodes = this.#parts.get(trunk)!
     for (let part = 1; part <= 2 ** trunkLevels; part++) {
       const own = this.#parts.get(part)

@@ -1,7 +1,7 @@
 /**
  * The keys of subjects on this node. Keys are never written to the log, so the nodes exchange them directly. The log
  * decides which tree of keys the cluster uses, and which subjects are forgotten. A tree is proposed only after a
- * majority of the nodes have it on disk. The other nodes fetch it. They wait up to `patienceMs` for it, and then
+ * majority of the nodes have it on disk. The other nodes fetch it. They wait up to `fetchTimeoutMs` for it, and then
  * continue without the keys while they keep asking.
  */
 import { hash, randomBytes } from 'node:crypto'
@@ -19,7 +19,7 @@ const retryMs = 500
  * How long a node waits to get the keys from the other nodes. After that, it continues without the keys, but keeps
  * asking for them.
  */
-const patienceMs = 15_000
+const fetchTimeoutMs = 15_000
 /** The maximum number of keys that are kept in memory. Computing one takes about 0.1 ms. */
 const cachedMax = 65_536
 
@@ -35,8 +35,8 @@ interface NodeKeysOptions {
   readonly forgotten: Forgotten
   readonly scheduler: Scheduler
   /**
-   * Stops the node. Called if keys cannot be saved, because forgotten keys may then still be on the disk. Also called if
-   * saved keys are damaged, so that the node fetches them again when it restarts.
+   * Stops the node. Called if keys cannot be saved, because forgotten keys may then still be on the disk. Also called
+   * if saved keys are damaged, so that the node fetches them again when it restarts.
    */
   readonly onFailure: (error: Error) => void
   /** Returns random bytes. By default, they come from `node:crypto`. */
@@ -95,7 +95,7 @@ export class NodeKeys {
       const trunk = own.find(([part]) => part === 0)?.[1]
       const tree = trunk && new KeyTree(own)
       // Keep only complete trees. A tree with a missing part is fetched again.
-      if (trunk === undefined || tree?.isWhole !== true) continue
+      if (trunk === undefined || tree?.isComplete !== true) continue
       // If the node crashed between saving a part and saving the trunk, the trunk on disk still has forgotten keys.
       if (!bytesEqual(trunk.subarray(), tree.parts.get(0)!.subarray())) await this.#savePart(id, tree, 0)
       this.#trees.set(id, tree)
@@ -149,8 +149,8 @@ export class NodeKeys {
   }
 
   /**
-   * Resolves when this node has the tree on disk, or after `patienceMs`, whichever comes first. After a timeout, the
-   * node keeps asking for the tree.
+   * Resolves when this node has the tree on disk, or after `fetchTimeoutMs`, whichever comes first. After a timeout,
+   * the node keeps asking for the tree.
    */
   fetch(id: string): Promise<void> | undefined {
     if (this.#trees.has(id)) return undefined
@@ -158,7 +158,7 @@ export class NodeKeys {
     this.#fetching.set(id, fetching)
     const { scheduler } = this.#options
     return new Promise((resolve) => {
-      const cancel = scheduler.at(scheduler.now() + patienceMs, resolve)
+      const cancel = scheduler.at(scheduler.now() + fetchTimeoutMs, resolve)
       void Promise.race([fetching, this.#closed.promise]).then(() => (cancel(), resolve()))
     })
   }
@@ -235,9 +235,9 @@ export class NodeKeys {
   }
 
   async #hold(root: Bytes): Promise<string> {
-    if (this.#options.store === undefined) throw noPlace()
+    if (this.#options.store === undefined) throw noKeyStore()
     const id = bytesToHex(hash('sha256', root, 'buffer').subarray(0, treeIdBytes))
-    await this.#keep(id, KeyTree.grow(root))
+    await this.#keep(id, KeyTree.fromRoot(root))
     return id
   }
 
@@ -343,7 +343,7 @@ export class NodeKeys {
   }
 }
 
-function noPlace(): EventStoreError {
+function noKeyStore(): EventStoreError {
   return new EventStoreError(
     'unavailable',
     'this node has nowhere to store the keys for personal data: give it a journal, whose folder also holds the keys (docs/personal-data.md)',

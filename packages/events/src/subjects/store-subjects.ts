@@ -11,8 +11,8 @@ import type { Bytes } from '@synod/codec'
 import { hasSubject, openData, recordIdOffset, recordTagsAt, sealData, sealedData, subjectOf } from '@synod/event-record'
 import { within } from '@synod/scheduler'
 import { checkPrincipal, checkText } from '../check-arguments.ts'
-import { invalid, EventStoreError } from '../event-store-error.ts'
-import type { RecordedEvent, ChangeOptions } from '../event-store.ts'
+import { EventStoreError, invalid } from '../event-store-error.ts'
+import type { ChangeOptions, RecordedEvent } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { TurnBudget } from '../turn-budget.ts'
@@ -22,7 +22,7 @@ const cipher = 'aes-256-gcm'
 const nonceBytes = 12
 const tagBytes = 16
 /** How long to wait for the log to decide the command that sets up the cluster's keys. */
-const answerMs = 3000
+const timeoutMs = 3000
 /**
  * Encryption and decryption yield to other requests after this many events. Each event may have a different subject,
  * and computing a key takes 0.1 ms.
@@ -83,9 +83,9 @@ export class StoreSubjects implements Subjects {
   }
 
   /**
-   * Decrypts the events of a subscriber's or a consumer's message. Call it just before the message is delivered, because
-   * events that were read ahead may wait a long time for a slow reader. If their subject is forgotten in that time, they
-   * must be delivered without their data.
+   * Decrypts the events of a subscriber's or a consumer's message. Call it just before the message is delivered,
+   * because events that were read ahead may wait a long time for a slow reader. If their subject is forgotten in that
+   * time, they must be delivered without their data.
    */
   decryptMessage<M extends { readonly events: readonly RecordedEvent[] }>(message: M): M | Promise<M> {
     const events = this.#decryptBatch(message.events)
@@ -106,8 +106,8 @@ export class StoreSubjects implements Subjects {
   }
 
   /**
-   * Decrypts the data of events, taking turns with all other readers. Events of forgotten subjects have no data, even if
-   * the subject is forgotten while this call waits for its turn.
+   * Decrypts the data of events, taking turns with all other readers. Events of forgotten subjects have no data, even
+   * if the subject is forgotten while this call waits for its turn.
    */
   #decryptBatch<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
     const count = events.reduce((sum, { record }) => sum + Number(hasSubject(record)), 0)
@@ -127,7 +127,7 @@ export class StoreSubjects implements Subjects {
     const configuration = log.configuration()
     if (configuration === undefined) throw new EventStoreError('unavailable', 'this node does not know its cluster yet: ask another one')
     const tree = await keys.offer(configuration.voters.map(({ node }) => node))
-    await within(scheduler, answerMs, (signal) => this.#change({ op: 'use', tree }, { signal }))
+    await within(scheduler, timeoutMs, (signal) => this.#change({ op: 'use', tree }, { signal }))
   }
 
   async #encrypt(record: Bytes, options: ChangeOptions): Promise<Bytes> {

@@ -71,11 +71,11 @@ export class CheckpointClock {
     const next = this.#scheduler.now() + this.#intervalMs / roundsPerInterval
     this.#cancel = this.#scheduler.at(next, () => {
       this.#arm()
-      this.#round()
+      this.#checkAll()
     })
   }
 
-  #round(): void {
+  #checkAll(): void {
     const now = this.#scheduler.now()
     const counted = this.#head() - this.#eventsMax
     for (const timer of this.#timers) {

@@ -9,7 +9,7 @@
  * and further reads wait their turn. Pages from memory are available immediately, so they do not wait.
  */
 import type { RecordedEvent } from '../event-store.ts'
-import type { Scanned } from '../read/event-reader.ts'
+import type { ScanResult } from '../read/event-reader.ts'
 
 /**
  * The maximum number of pages that are read from storage at the same time. Additional reads would not help: they would
@@ -120,7 +120,7 @@ class HeldPage {
   readonly #onChange: (bytes: number) => void
   #events: readonly RecordedEvent[] = []
   #taken = 0
-  #inHand: readonly RecordedEvent[] = []
+  #inUse: readonly RecordedEvent[] = []
   #bytes = 0
   #isReleased = false
   #isEvicted = false
@@ -178,7 +178,7 @@ class HeldPage {
 
   /** Called when the reader has finished processing the events that it took, but is not yet taking more. */
   finishTaken(): void {
-    this.#inHand = []
+    this.#inUse = []
     // The page's events share memory, so the whole page counts against the budget until it is dropped or released.
     if (this.#events.length > 0) return
     this.#onChange(-this.#bytes)
@@ -187,7 +187,7 @@ class HeldPage {
 
   /** Drops everything but the events that the reader is working on. Returns how many bytes that freed. */
   evict(): number {
-    const kept = bytesOf(this.#inHand)
+    const kept = bytesOf(this.#inUse)
     const gone = this.#bytes - kept
     this.#isEvicted = true
     this.#events = []
@@ -198,7 +198,7 @@ class HeldPage {
   release(): void {
     this.#isReleased = true
     this.#events = []
-    this.#inHand = []
+    this.#inUse = []
     this.#onChange(-this.#bytes)
     this.#bytes = 0
   }
@@ -208,8 +208,8 @@ class HeldPage {
     let bytes = 0
     do bytes += this.#events[this.#taken++]?.record.length ?? 0
     while (bytes < bytesMax && this.hasMore)
-    this.#inHand = this.#events.slice(from, this.#taken)
-    return this.#inHand
+    this.#inUse = this.#events.slice(from, this.#taken)
+    return this.#inUse
   }
 }
 
@@ -264,7 +264,7 @@ export class PageAhead {
   }
 
   /** Begins to read a page, unless memory is short. `from` is its first revision or position. */
-  begin(from: number, read: () => Scanned | Promise<Scanned>): void {
+  begin(from: number, read: () => ScanResult | Promise<ScanResult>): void {
     this.drop()
     const held = this.#budget.takeAhead()
     if (held !== undefined) this.#reading = { held, from, page: keep(held, read) }
@@ -294,7 +294,7 @@ export class PageAhead {
   }
 }
 
-async function keep(held: HeldPage, read: () => Scanned | Promise<Scanned>): Promise<Delivery | undefined> {
+async function keep(held: HeldPage, read: () => ScanResult | Promise<ScanResult>): Promise<Delivery | undefined> {
   try {
     const { events, next } = await read()
     if (!held.isReleased) held.keep(events)

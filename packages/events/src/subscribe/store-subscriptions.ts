@@ -1,10 +1,10 @@
 /** Keeps track of the open subscriptions, and works out where each new one starts. */
 import { fingerprintOf, type EventFilter } from '@synod/event-record'
-import { shuttingDown, invalid, EventStoreError, readFailure } from '../event-store-error.ts'
+import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
 import { checkInteger, checkStreamName } from '../check-arguments.ts'
 import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
-import type { SubscribeOptions, SubscriptionMessage, RecordedEvent } from '../event-store.ts'
+import type { RecordedEvent, SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
 import { PageBudget } from './page-budget.ts'
 import type { StoreParts } from '../open-event-store.ts'

@@ -7,7 +7,7 @@
  *
  * A subscription works in rounds: find the current end; read pages up to there and deliver them; send the notices that
  * are due (`caughtUp`, `checkpoint`); wait. Before it looks for the end, it takes a ticket, which fires when an event
- * for this subscription is applied (advance.ts). Until the ticket fires, all newly applied events are irrelevant to
+ * for this subscription is applied (wakeups.ts). Until the ticket fires, all newly applied events are irrelevant to
  * this subscription, so it skips them without reading them. A filtered subscription therefore costs nothing while no
  * events match. It still sends checkpoints, and continues at the event that fires its ticket.
  *
@@ -19,14 +19,14 @@
  * everything that was acknowledged before the subscription began (`isCurrent`). Events are delivered in the meantime.
  */
 import type { EventFilter } from '@synod/event-record'
-import type { Ticket } from '../machine/advance.ts'
+import type { Ticket } from '../machine/wakeups.ts'
 import type { CheckpointClock } from './checkpoint-clock.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventLimits } from '../limits/event-limits.ts'
-import type { EventReader, Scanned } from '../read/event-reader.ts'
+import type { EventReader, ScanResult } from '../read/event-reader.ts'
 import type { RecordedEvent, SubscriptionMessage } from '../event-store.ts'
 import { tombstoned } from '../event-store-error.ts'
-import { PageAhead, type PageBudget, type PageSource, type Delivery } from './page-budget.ts'
+import { PageAhead, type Delivery, type PageBudget, type PageSource } from './page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { untilAborted } from '../interruptible.ts'
 import { pageCost, type TurnBudget } from '../turn-budget.ts'
@@ -73,8 +73,7 @@ const nothing: readonly RecordedEvent[] = []
 export class Subscription {
   readonly #parts: SubscriptionParts
   readonly #range: SubscriptionRange
-  readonly #room: () => number | Promise<number>
-  readonly #releaseRoom: (() => void) | undefined
+  readonly #client: ReaderRoom
   readonly #signal: AbortSignal
   readonly #leaveClock: () => void
   readonly #resume = (): void => this.#wake?.()
@@ -87,16 +86,16 @@ export class Subscription {
     this.#leaveClock()
     this.#resume()
   }
-  #phase: 'look' | 'page' | 'report' | 'wait' = 'look'
+  #phase: 'findEnd' | 'page' | 'report' | 'wait' = 'findEnd'
   #wake: (() => void) | undefined
   #ticket: Ticket | undefined
   #hasFired = false
-  /** The most recent end that `#look` found. */
+  /** The most recent end that `#findEnd` found. */
   #end: End = { last: -1, head: 0 }
   #delivery: Delivery | undefined
   readonly #ahead: PageAhead
   /** The pending call of the reader's `room` function. Undefined if there is none. */
-  #asked: Promise<number> | undefined
+  #pendingRoom: Promise<number> | undefined
   readonly #outbox: SubscriptionMessage[] = []
   /** The cursor: the first revision or position that was neither delivered nor skipped. */
   #next: number
@@ -121,18 +120,11 @@ export class Subscription {
    * `isCurrent` resolves when this node has applied everything that was acknowledged before the subscription began. It
    * also resolves if the node is unable to check this.
    */
-  constructor(
-    parts: SubscriptionParts,
-    range: SubscriptionRange,
-    { room, releaseRoom }: ReaderRoom,
-    signal: AbortSignal,
-    isCurrent: Promise<unknown>,
-  ) {
+  constructor(parts: SubscriptionParts, range: SubscriptionRange, client: ReaderRoom, signal: AbortSignal, isCurrent: Promise<unknown>) {
     this.#parts = parts
     this.#ahead = new PageAhead(parts.budget)
     this.#range = range
-    this.#room = room
-    this.#releaseRoom = releaseRoom
+    this.#client = client
     this.#signal = signal
     this.#next = range.from
     this.#considered = range.considered
@@ -162,12 +154,12 @@ export class Subscription {
     if (this.#signal.aborted) return undefined
     if (this.#outbox.length > 0) return this.#outbox.shift()
     const { held } = this.#delivery ?? {}
-    while (held?.hasMore === true && this.#asked === undefined) {
-      const room = this.#room()
+    while (held?.hasMore === true && this.#pendingRoom === undefined) {
+      const room = this.#client.room()
       if (typeof room === 'number') {
-        const events = this.#taken(held.take(room))
+        const events = this.#moveCursorPast(held.take(room))
         if (events.length > 0) return { kind: 'events', events }
-      } else this.#asked = room
+      } else this.#pendingRoom = room
     }
     return undefined
   }
@@ -181,17 +173,17 @@ export class Subscription {
       const message = this.ready()
       if (message !== undefined) return message
       switch (this.#phase) {
-        case 'look':
-          await this.#look()
+        case 'findEnd':
+          await this.#findEnd()
           break
         case 'page': {
           const delivery = this.#delivery
           const events =
             delivery === undefined
               ? await this.#deliver()
-              : this.#asked === undefined
+              : this.#pendingRoom === undefined
                 ? this.#finish(delivery)
-                : await this.#more(delivery, this.#asked)
+                : await this.#more(delivery, this.#pendingRoom)
           if (events.length > 0 && !this.#signal.aborted) return { kind: 'events', events }
           break
         }
@@ -219,7 +211,7 @@ export class Subscription {
     return this.#isCurrent && this.#target === Infinity
   }
 
-  async #look(): Promise<void> {
+  async #findEnd(): Promise<void> {
     const choosesFirst = this.#mustChooseFirst
     // Take the ticket before looking for the end. If an event is applied between finding the end and starting to wait,
     // the ticket still fires.
@@ -228,10 +220,13 @@ export class Subscription {
     // Read the head before the stream's state. An event that is applied between the two reads is then above `head`, so
     // it is not wrongly marked as considered.
     const { head } = this.#parts.index.tail
-    const state = stream === undefined ? undefined : (this.#known(stream) ?? (await this.#parts.index.streams.find(stream)))
+    const state = stream === undefined ? undefined : (this.#streamInMemory(stream) ?? (await this.#parts.index.streams.find(stream)))
     if (state?.isTombstoned === true) throw tombstoned(state.name)
     const last = stream === undefined ? head : (state?.revision ?? -1)
-    if (state !== undefined && !this.#parts.index.visibility.hidesNothing) await this.#passHidden(state, last)
+    if (state !== undefined && !this.#parts.index.visibility.hidesNothing) {
+      const firstVisible = await this.#parts.reader.firstVisible(state)
+      this.#next = Math.max(this.#next, Math.min(last + 1, firstVisible))
+    }
     this.#end = { last, /* @fault subscription-claims-what-it-has-not-seen */ head }
     const waiting = last - this.#next + 1
     if (choosesFirst) this.#target = last
@@ -247,7 +242,7 @@ export class Subscription {
    * this subscription.
    */
   #takeTicket(): void {
-    const { advance, tail } = this.#parts.index
+    const { wakeups, tail } = this.#parts.index
     const { stream } = this.#range
     const ticket = this.#ticket
     if (this.#isIdle && stream === undefined) this.#next = Math.max(this.#next, ticket?.position ?? tail.head + 1)
@@ -255,21 +250,16 @@ export class Subscription {
     this.#hasFired = false
     if (ticket !== undefined && ticket.position === undefined) return
     ticket?.cancel()
-    this.#ticket = advance.ticket(this.#range, this.#onFired)
+    this.#ticket = wakeups.ticket(this.#range, this.#onFired)
   }
 
   /**
    * Returns the stream's state if it is in memory, which lets the caller skip the asynchronous lookup. The state is
    * always in memory after a new event has woken the subscription.
    */
-  #known(stream: string): StreamState | undefined {
+  #streamInMemory(stream: string): StreamState | undefined {
     const state = this.#parts.index.streams.get(stream)
     return state === undefined || state.revision < 0 ? undefined : state
-  }
-
-  /** Moves the cursor past the stream's hidden events, but no further than `last + 1`. */
-  async #passHidden(state: StreamState, last: number): Promise<void> {
-    this.#next = Math.max(this.#next, Math.min(last + 1, await this.#parts.reader.firstVisible(state)))
   }
 
   /** Returns the first events of the next page. */
@@ -281,10 +271,10 @@ export class Subscription {
     if (this.#signal.aborted) return nothing
     // Wait until the reader has room before reading the page. This avoids holding a page for a reader that is not
     // consuming events.
-    const room = this.#room()
+    const room = this.#client.room()
     const bytesMax = typeof room === 'number' ? room : await untilAborted(this.#signal, room, 0)
     if (this.#signal.aborted) return nothing
-    const state = stream === undefined ? undefined : (this.#known(stream) ?? (await index.streams.find(stream)))
+    const state = stream === undefined ? undefined : (this.#streamInMemory(stream) ?? (await index.streams.find(stream)))
     // At the end of the log, no page is read ahead. `reading` is then undefined, which saves an `await`.
     const reading = this.#ahead.take(this.#next)
     const ahead = reading && (await reading)
@@ -292,7 +282,7 @@ export class Subscription {
       this.#delivery = ahead
       this.#readAhead(state, ahead.next)
       // If the page's events have been dropped from memory, this returns no events, and the page is read again.
-      return this.#taken(ahead.held.take(bytesMax))
+      return this.#moveCursorPast(ahead.held.take(bytesMax))
     }
     const held = await budget.take(this.#source(state, this.#next), this.#signal)
     if (held === undefined) return nothing
@@ -301,7 +291,7 @@ export class Subscription {
     this.#delivery = { held, next }
     const first = held.fill(events, bytesMax)
     this.#readAhead(state, next)
-    return this.#taken(first)
+    return this.#moveCursorPast(first)
   }
 
   /** Starts reading ahead the page that begins at `from`, but only if that page has to be read from storage. */
@@ -313,14 +303,14 @@ export class Subscription {
   async #more({ held }: Delivery, room: Promise<number>): Promise<readonly RecordedEvent[]> {
     held.finishTaken()
     const bytesMax = await untilAborted(this.#signal, room, 0)
-    this.#asked = undefined
-    return this.#signal.aborted ? nothing : this.#taken(held.take(bytesMax))
+    this.#pendingRoom = undefined
+    return this.#signal.aborted ? nothing : this.#moveCursorPast(held.take(bytesMax))
   }
 
   /** Releases the current page, and advances the cursor past it if all its events were delivered. */
   #finish({ held, next }: Delivery): readonly RecordedEvent[] {
     held.release()
-    this.#releaseRoom?.()
+    this.#client.releaseRoom?.()
     this.#delivery = undefined
     this.#phase = 'report'
     // Move the cursor past the page only if all its events were delivered. If the page was dropped from memory before
@@ -330,10 +320,10 @@ export class Subscription {
     return nothing
   }
 
-  #taken(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+  #moveCursorPast(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
     const last = events.at(-1)
     if (last === undefined) return nothing
-    this.#next = this.#placeOf(last) + 1
+    this.#next = (this.#range.stream === undefined ? last.position : last.revision) + 1
     this.#considered = last.position
     return events
   }
@@ -342,7 +332,7 @@ export class Subscription {
   #report(): void {
     const { last, head } = this.#end
     const hasReached = this.#next > last
-    this.#phase = hasReached ? 'wait' : 'look'
+    this.#phase = hasReached ? 'wait' : 'findEnd'
     if (hasReached) this.#considered = Math.max(this.#considered, head)
     if (this.#target !== undefined && this.#next > this.#target) {
       this.#target = undefined
@@ -380,7 +370,7 @@ export class Subscription {
       this.#considered = Math.max(this.#considered, passed)
       this.#reportCheckpoint()
     }
-    if (this.#hasFired || this.#mustChooseFirst) this.#phase = 'look'
+    if (this.#hasFired || this.#mustChooseFirst) this.#phase = 'findEnd'
   }
 
   /** Returns whether the page that starts at `from` is read from memory or from storage. */
@@ -392,10 +382,10 @@ export class Subscription {
   }
 
   /**
-   * Reads a page, going no further than the end that `#look` last found. Depending on the subscription, the page
+   * Reads a page, going no further than the end that `#findEnd` last found. Depending on the subscription, the page
    * contains the events of one stream, all events, or the events that pass the filter.
    */
-  #page(state: StreamState | undefined, from: number): Scanned | Promise<Scanned> {
+  #page(state: StreamState | undefined, from: number): ScanResult | Promise<ScanResult> {
     const { limits, budget, reader } = this.#parts
     const { subscriptionPageEventsMax: limit, subscriptionPageBytesMax, scanEventsMax: scanMax } = limits
     const { filter, stream } = this.#range
@@ -406,9 +396,5 @@ export class Subscription {
     if (stream === undefined) return reader.all({ from, to, backward: false, bytesMax, limit, scanMax: limit })
     if (state === undefined) return { events: nothing, next: last + 1 }
     return reader.stream(state, { from, to, backward: false, bytesMax })
-  }
-
-  #placeOf({ revision, position }: RecordedEvent): number {
-    return this.#range.stream === undefined ? position : revision
   }
 }

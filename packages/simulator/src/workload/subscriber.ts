@@ -2,7 +2,7 @@
  * A subscriber that connects to any node and records what it receives. If the connection breaks, it resumes at a random
  * node, after its last event or from the last checkpoint.
  */
-import { fingerprintOf, type Fingerprinted, type EventFilter } from '@synod/event-record'
+import { fingerprintOf, type EventFilter, type Fingerprinted } from '@synod/event-record'
 import type { SubscribeOptions } from '@synod/events'
 import type { SubscriptionHistory, SubscriptionSeen } from '../checkers/subscriptions.ts'
 import type { Violation } from '../checkers/violation.ts'

@@ -16,7 +16,7 @@
  * `a`, it is moved to `b`, and is no longer a candidate for such events. If a filter is moved too often, its ticket
  * fires early, and the reader does the filtering itself.
  */
-import { categoryOf, contentMatches, streamMatches, decodeRecordBody, type EventFilter, type TypeAndTags } from '@synod/event-record'
+import { categoryOf, contentMatches, decodeRecordBody, streamMatches, type EventFilter, type TypeAndTags } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
 import { unlessMalformed, type Bytes } from '@synod/codec'
 import { termCount } from '../read/event-filter.ts'
@@ -41,7 +41,7 @@ export interface Ticket {
   cancel(): void
 }
 
-type Group = Set<Waiting>
+type Waiters = Set<Waiter>
 
 const noKeys: readonly string[] = []
 /**
@@ -55,16 +55,16 @@ const slotMovedTermsMax = 32_768
 /** Limits how many readers with filters are woken in one turn, because each of them registers its keys again. */
 const wokenKeysPerTurn = 16_384
 
-class Waiting implements Ticket {
+class Waiter implements Ticket {
   readonly interest: Interest
   keys: readonly string[]
   movedTerms = 0
   position: number | undefined
   readonly #wake: () => void
-  readonly #leave: (waiting: Waiting) => void
+  readonly #leave: (waiter: Waiter) => void
   #isOver = false
 
-  constructor(interest: Interest, wake: () => void, leave: (waiting: Waiting) => void) {
+  constructor(interest: Interest, wake: () => void, leave: (waiter: Waiter) => void) {
     this.interest = interest
     this.keys = interest.filter === undefined ? noKeys : keysOf(interest.filter)
     this.#wake = wake
@@ -82,18 +82,18 @@ class Waiting implements Ticket {
   }
 }
 
-export class Advance {
+export class Wakeups {
   readonly #scheduler: Scheduler
   readonly #waking: TurnBudget
-  #all: Group = new Set()
-  readonly #streams = new Map<string, Group>()
+  #all: Waiters = new Set()
+  readonly #streams = new Map<string, Waiters>()
   /** Readers with filters, indexed by the keys that `keysOf` derives from each filter. */
-  readonly #keyed = new Map<string, Group>()
+  readonly #keyed = new Map<string, Waiters>()
   /** The number of registered prefixes, by prefix length. */
   readonly #prefixLengths = new Map<number, number>()
   /** Readers whose tickets have fired, but who have not been woken yet. */
-  #due: Iterable<Waiting>[] = []
-  readonly #leaving = (waiting: Waiting): void => this.#leave(waiting)
+  #due: Iterable<Waiter>[] = []
+  readonly #leaving = (waiter: Waiter): void => this.#leave(waiter)
 
   constructor(scheduler: Scheduler) {
     this.#scheduler = scheduler
@@ -105,19 +105,19 @@ export class Advance {
    * been cancelled by then. `onFired` is also called if the stream of interest is tombstoned (`onTombstoned`).
    */
   ticket(interest: Interest, onFired: () => void): Ticket {
-    const waiting = new Waiting(interest, onFired, this.#leaving)
-    const { keys } = waiting
-    for (const key of keys) this.#enter(key, waiting)
-    if (keys.length > 0) return waiting
+    const waiter = new Waiter(interest, onFired, this.#leaving)
+    const { keys } = waiter
+    for (const key of keys) this.#enter(key, waiter)
+    if (keys.length > 0) return waiter
     const { stream } = interest
-    if (stream === undefined) this.#all.add(waiting)
-    else enter(this.#streams, stream, waiting)
-    return waiting
+    if (stream === undefined) this.#all.add(waiter)
+    else enter(this.#streams, stream, waiter)
+    return waiter
   }
 
   onApplied(record: SlotRecord): void {
     if (this.#all.size > 0) {
-      for (const waiting of this.#all) waiting.position = record.firstPosition
+      for (const waiter of this.#all) waiter.position = record.firstPosition
       this.#fire(this.#all)
       this.#all = new Set()
     }
@@ -138,31 +138,31 @@ export class Advance {
     for (const [event, { name }] of streams.entries()) {
       const group = this.#streams.get(name)
       if (group === undefined) continue
-      for (const waiting of group) waiting.position = firstPosition + event
+      for (const waiter of group) waiter.position = firstPosition + event
       this.#streams.delete(name)
       this.#fire(group)
     }
   }
 
   #fireKeyed({ entry, streams, offsets, lengths, firstPosition }: SlotRecord): void {
-    const fired: Waiting[] = []
+    const fired: Waiter[] = []
     let streamKeys = noKeys
     let movedTerms = 0
     for (const [event, { name }] of streams.entries()) {
       const content = typeAndTagsOf(entry.subarray(offsets[event]!, offsets[event]! + lengths[event]!))
       if (event === 0 || streams[event] !== streams[event - 1]) streamKeys = this.#streamKeys(name)
       for (const key of content === undefined ? streamKeys : [typeKey(content.type), ...content.tags.map(tagKey), ...streamKeys]) {
-        for (const waiting of this.#keyed.get(key) ?? []) {
+        for (const waiter of this.#keyed.get(key) ?? []) {
           // Removing a ticket from hundreds of keys is slow, so a fired ticket keeps its other keys until it is
           // cancelled.
-          leave(this.#keyed, key, waiting)
-          if (waiting.position !== undefined) continue
-          const { filter = {} } = waiting.interest
-          const mayMove = waiting.movedTerms < movedTermsMax && movedTerms < slotMovedTermsMax
+          leave(this.#keyed, key, waiter)
+          if (waiter.position !== undefined) continue
+          const { filter = {} } = waiter.interest
+          const mayMove = waiter.movedTerms < movedTermsMax && movedTerms < slotMovedTermsMax
           if (!mayMove || (streamMatches(filter, name) && contentMatches(filter, content))) {
-            waiting.position = firstPosition + event
-            fired.push(waiting)
-          } else movedTerms += this.#move(waiting, filter, { stream: name, tags: content?.tags ?? [] })
+            waiter.position = firstPosition + event
+            fired.push(waiter)
+          } else movedTerms += this.#move(waiter, filter, { stream: name, tags: content?.tags ?? [] })
         }
       }
     }
@@ -181,26 +181,26 @@ export class Advance {
   }
 
   /** Returns the cost of the move. */
-  #move(waiting: Waiting, filter: EventFilter, missed: Missed): number {
+  #move(waiter: Waiter, filter: EventFilter, rejected: RejectedEvent): number {
     const { items = [], categories = [], prefixes = [] } = filter
     const terms = termCount(items) + categories.length + prefixes.length
-    this.#leave(waiting)
-    waiting.movedTerms += terms
-    waiting.keys = keysOf(filter, missed)
-    for (const key of waiting.keys) this.#enter(key, waiting)
+    this.#leave(waiter)
+    waiter.movedTerms += terms
+    waiter.keys = keysOf(filter, rejected)
+    for (const key of waiter.keys) this.#enter(key, waiter)
     return terms
   }
 
-  #enter(key: string, waiting: Waiting): void {
-    enter(this.#keyed, key, waiting)
+  #enter(key: string, waiter: Waiter): void {
+    enter(this.#keyed, key, waiter)
     const length = prefixLength(key)
     if (length > 0) this.#prefixLengths.set(length, (this.#prefixLengths.get(length) ?? 0) + 1)
   }
 
-  #leave(waiting: Waiting): void {
-    const { keys, interest } = waiting
+  #leave(waiter: Waiter): void {
+    const { keys, interest } = waiter
     for (const key of keys) {
-      leave(this.#keyed, key, waiting)
+      leave(this.#keyed, key, waiter)
       const length = prefixLength(key)
       if (length === 0) continue
       const left = (this.#prefixLengths.get(length) ?? 0) - 1
@@ -208,24 +208,24 @@ export class Advance {
       else this.#prefixLengths.delete(length)
     }
     if (keys.length > 0) return
-    if (interest.stream === undefined) this.#all.delete(waiting)
-    else leave(this.#streams, interest.stream, waiting)
+    if (interest.stream === undefined) this.#all.delete(waiter)
+    else leave(this.#streams, interest.stream, waiter)
   }
 
-  #fire(group: Iterable<Waiting>): void {
+  #fire(group: Iterable<Waiter>): void {
     this.#due.push(group)
     if (this.#due.length > 1) return
     this.#scheduler.defer(() => {
       const due = this.#due
       this.#due = []
-      for (const one of due) for (const waiting of one) this.#wake(waiting)
+      for (const one of due) for (const waiter of one) this.#wake(waiter)
     })
   }
 
-  #wake(waiting: Waiting): void {
-    const turn = this.#waking.spend(waiting.keys.length)
-    if (turn === undefined) waiting.wake()
-    else void turn.then(() => waiting.wake())
+  #wake(waiter: Waiter): void {
+    const turn = this.#waking.spend(waiter.keys.length)
+    if (turn === undefined) waiter.wake()
+    else void turn.then(() => waiter.wake())
   }
 }
 
@@ -236,25 +236,25 @@ const prefixKey = (prefix: string): string => `p${prefix}`
 const prefixLength = (key: string): number => (key.startsWith('p') ? key.length - 1 : 0)
 
 /** An event that did not pass a filter. */
-interface Missed {
+interface RejectedEvent {
   readonly stream: string
   readonly tags: readonly string[]
 }
 
 /**
  * Returns the keys under which the filter is registered. Every event that passes the filter has at least one of these
- * keys, and `missed` has none of them. If the result is empty, any event may pass.
+ * keys, and `rejected` has none of them. If the result is empty, any event may pass.
  */
-function keysOf(filter: EventFilter, missed?: Missed): readonly string[] {
+function keysOf(filter: EventFilter, rejected?: RejectedEvent): readonly string[] {
   const { items = [], categories = [], prefixes = [] } = filter
-  if (items.length > 0 && (missed === undefined || streamMatches(filter, missed.stream))) {
+  if (items.length > 0 && (rejected === undefined || streamMatches(filter, rejected.stream))) {
     const keys = items.flatMap(({ types = [], tags = [] }) => {
-      const tag = tags.find((wanted) => missed?.tags.includes(wanted) !== true)
+      const tag = tags.find((wanted) => rejected?.tags.includes(wanted) !== true)
       return tag === undefined ? types.map(typeKey) : [tagKey(tag)]
     })
     return [...new Set(keys)]
   }
-  const isByCategory = categories.length > 0 && (missed === undefined || !categories.includes(categoryOf(missed.stream)))
+  const isByCategory = categories.length > 0 && (rejected === undefined || !categories.includes(categoryOf(rejected.stream)))
   return isByCategory ? categories.map(categoryKey) : prefixes.map(prefixKey)
 }
 
@@ -266,13 +266,13 @@ function typeAndTagsOf(record: Bytes): TypeAndTags | undefined {
   return unlessMalformed(() => decodeRecordBody(record))
 }
 
-function enter(groups: Map<string, Group>, key: string, waiting: Waiting): void {
+function enter(groups: Map<string, Waiters>, key: string, waiter: Waiter): void {
   const known = groups.get(key)
-  if (known === undefined) groups.set(key, new Set([waiting]))
-  else known.add(waiting)
+  if (known === undefined) groups.set(key, new Set([waiter]))
+  else known.add(waiter)
 }
 
-function leave(groups: Map<string, Group>, key: string, waiting: Waiting): void {
+function leave(groups: Map<string, Waiters>, key: string, waiter: Waiter): void {
   const group = groups.get(key)
-  if (group?.delete(waiting) === true && group.size === 0) groups.delete(key)
+  if (group?.delete(waiter) === true && group.size === 0) groups.delete(key)
 }
