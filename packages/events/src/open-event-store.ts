@@ -6,20 +6,18 @@ import { eventLimits, type EventLimits } from './limits/event-limits.ts'
 import type { EventMachine } from './machine/event-machine.ts'
 import { EventReader } from './read/event-reader.ts'
 import type { EventStore } from './event-store.ts'
-import { openedEvents } from './subjects/opened-events.ts'
 import { StoreSubjects } from './subjects/store-subjects.ts'
 import { StoreGroups } from './groups/store-groups.ts'
-import { StoreLimits } from './limits/store-limits.ts'
+import { StoreLimits } from './limits/cluster-limits.ts'
 import { StoreRetention } from './retention/store-retention.ts'
-import { KnownPlaces } from './read/known-places.ts'
+import { ReadBarrier } from './read/read-barrier.ts'
 import { StoreAppends } from './append/store-appends.ts'
-import { StoreProposing } from './append/store-proposing.ts'
+import { Proposer } from './proposer.ts'
 import { StoreReads } from './read/store-reads.ts'
 import { StoreSubscriptions } from './subscribe/store-subscriptions.ts'
-import type { StoreParts } from './store-parts.ts'
 import type { Verdict } from './machine/verdict.ts'
 
-export interface OpenEventStoreOptions {
+interface OpenEventStoreOptions {
   readonly log: OrderedLog<Verdict>
   /** The machine that the log applies commands to. */
   readonly machine: EventMachine
@@ -42,6 +40,18 @@ export interface OpenedEventStore extends EventStore {
   counters(): Readonly<Record<string, number>>
 }
 
+/** The objects that are shared by all operations of a store: appends, reads, subscriptions, groups and changes. */
+export interface StoreParts {
+  readonly log: OrderedLog<Verdict>
+  readonly machine: EventMachine
+  /** The limits that currently apply on this node. They change when the cluster's limits change. */
+  readonly limits: EventLimits
+  readonly reader: EventReader
+  readonly proposer: Proposer
+  readonly barrier: ReadBarrier
+  readonly subjects: StoreSubjects
+}
+
 /**
  * Opens the event store. Closing the store ends its subscriptions, but does not close the log. Whoever opened the log
  * must close it afterwards, which also closes the machine.
@@ -50,25 +60,25 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
   const { log, machine, now = () => Date.now(), drawId = drawUuid, node = '' } = options
   const limits = machine.index.limits.effective({ ...eventLimits, ...options.limits })
   const reader = new EventReader(machine.index, log)
-  const proposing = new StoreProposing(log)
-  const places = new KnownPlaces(log, machine, limits)
-  const subjects = new StoreSubjects({ log, machine, proposing })
-  const parts: StoreParts = { log, machine, limits, reader, proposing, places, subjects }
+  const proposer = new Proposer(log)
+  const barrier = new ReadBarrier(log, machine, limits)
+  const subjects = new StoreSubjects({ log, machine, proposer })
+  const parts: StoreParts = { log, machine, limits, reader, proposer, barrier, subjects }
   const appends = new StoreAppends(parts, now, drawId)
   const reads = new StoreReads(parts)
   const subscriptions = new StoreSubscriptions(parts)
   const groups = new StoreGroups({ ...parts, node, instance: formatUuid(drawId()) })
   const close = async (): Promise<void> => {
-    places.close()
+    barrier.close()
     subscriptions.close()
     const left = groups.close()
     // Wait until the consumers have left, because they may still have acknowledgements to propose.
     if (!groups.isIdle) await left
-    proposing.close()
+    proposer.close()
   }
   let closing: Promise<void> | undefined
   // @fault event-store
-  const store: OpenedEventStore = {
+  return {
     append: (request, signalled = {}) => appends.append(request, signalled),
     readStream: (stream, range) => reads.readStream(stream, range),
     readAll: (range) => reads.readAll(range),
@@ -81,8 +91,7 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
     limits: new StoreLimits(parts),
     subjects,
     position: () => machine.position(),
-    counters: () => ({ ...subscriptions.counters(), ...places.counters(), ...groups.counters() }),
+    counters: () => ({ ...subscriptions.counters(), ...barrier.counters(), ...groups.counters() }),
     close: () => (closing ??= close()),
   }
-  return openedEvents(store, subjects)
 }

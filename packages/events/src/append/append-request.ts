@@ -6,37 +6,37 @@ import { createHash } from 'node:crypto'
 import { MalformedError, type Bytes } from '@synod/codec'
 import {
   decodeRecordBody,
+  hasSubject,
   recordIdOffset,
   stampRecord,
-  hasSubject,
   subjectFormOf,
   withoutData,
   withPrincipal,
+  type AppendCondition,
+  type EventPlace,
   type RecordBody,
+  type StreamCheck,
+  type StreamWrite,
 } from '@synod/event-record'
-import type { Envelope } from '@synod/log'
-import { digestBytes, encodeAppendCommand, type AppendCommand, type CommandWrite } from './append-command.ts'
-import { commandVersion } from '../machine/command-kinds.ts'
+import { digestBytes, encodeAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
 import {
   checkExpected,
   checkInteger,
-  checkItems,
   checkPrincipal,
   checkStreamName,
   checkText,
   describe,
-  invalid,
   refuseStreamName,
   refuseSystemName,
-  termCount,
 } from '../check-arguments.ts'
-import type { Condition } from './condition.ts'
-import { findDuplicateId } from './duplicate-id.ts'
-import { formatLimits, tooLarge, type EventLimits } from '../limits/event-limits.ts'
-import type { AppendCondition, AppendRequest, EventPlace, StreamCheck, StreamWrite } from '../event-store.ts'
+import { checkItems, termCount } from '../read/event-filter.ts'
+import { invalid, tooLarge } from '../event-store-error.ts'
+import { findDuplicateId } from './append-judge.ts'
+import { formatLimits, type EventLimits } from '../limits/event-limits.ts'
+import type { AppendRequest } from '../event-store.ts'
 
 /** Values that this node adds to a request. */
-interface Added {
+interface NodeValues {
   readonly recordedAt: number
   readonly drawId: () => Bytes
 }
@@ -53,16 +53,12 @@ const idBytes = 16
 const mediaType = /^(?=.{3,255}$)[!#$&^\w.+-]+\/[!#$&^\w.+-]+( *;[ -~]*)?$/
 const json = /^application\/json *(;|$)/i
 
-export function envelopeOf({ principal, command, records }: CheckedAppend): Envelope {
-  return { version: commandVersion, principal, body: encodeAppendCommand(command), blobs: records }
-}
-
 /**
  * Validates the request, and then updates its records in place: each record gets the time, and an id if it has none.
  * Throws an EventStoreError `invalid_argument` or `too_large`. If the request has a principal, the result contains
  * copies of the records with the principal added.
  */
-export function checkAppend(request: AppendRequest, limits: EventLimits, { recordedAt, drawId }: Added): CheckedAppend {
+export function checkAppend(request: AppendRequest, limits: EventLimits, { recordedAt, drawId }: NodeValues): CheckedAppend {
   const { writes, checks, condition, visible, idempotencyKey, principal = '' } = request
   checkPrincipal(principal)
   if (!Array.isArray(writes) || writes.length === 0) throw invalid('writes must be a list of at least one write')

@@ -3,10 +3,12 @@
  * text. The rest may change. An existing group accepts a new definition only if the fixed part is unchanged.
  */
 import { checked, MalformedError, record, u53, text } from '@synod/codec'
-import type { AllLists } from '@synod/event-record'
-import type { EventFilter, QueryItem } from '../event-store.ts'
-import type { GroupDefinition } from './consumer-groups.ts'
+import type { AllLists, EventFilter, GroupDefinition, QueryItem } from '@synod/event-record'
 import { groupFormat } from './group-format.ts'
+import { checkText } from '../check-arguments.ts'
+import { invalid, tooLarge } from '../event-store-error.ts'
+import { checkFilter } from '../read/event-filter.ts'
+import type { EventLimits } from '../limits/event-limits.ts'
 
 export interface DefinitionParts {
   readonly fixed: string
@@ -17,11 +19,39 @@ export interface DefinitionParts {
 
 type Fixed = Pick<Required<GroupDefinition>, 'filter' | 'from' | 'partitionBy' | 'partitions'>
 
+/** Validates a caller's definition. Throws an EventStoreError `invalid_argument` or `too_large`. */
+export function checkDefinition(definition: GroupDefinition, limits: EventLimits): DefinitionParts {
+  if (typeof definition !== 'object' || definition === null) throw invalid('the definition of a group must be an object')
+  const { filter = {}, from = 1, partitionBy = 'stream' } = definition
+  if (from !== 'end' && !(Number.isSafeInteger(from) && from >= 0)) throw invalid(`from must be a position or end, not ${String(from)}`)
+  checkPartitionBy(partitionBy, limits)
+  const parts = definitionParts({ ...definition, filter: checkFilter(filter, limits) })
+  checkCount('partitions', definition.partitions, groupFormat.partitionsMax)
+  checkCount('ackDeadlineMs', parts.ackDeadlineMs, groupFormat.ackDeadlineMsMax)
+  checkCount('attemptsMax', parts.attemptsMax, groupFormat.attemptsMax)
+  checkCount('parkedMax', parts.parkedMax, groupFormat.parkedMax)
+  const bytes = Buffer.byteLength(parts.fixed)
+  if (bytes > groupFormat.definitionBytesMax) throw tooLarge('bytes of a group definition', bytes, groupFormat.definitionBytesMax)
+  return parts
+}
+
+function checkPartitionBy(partitionBy: NonNullable<GroupDefinition['partitionBy']>, limits: EventLimits): void {
+  if (partitionBy === 'stream') return
+  if (typeof partitionBy !== 'object' || partitionBy === null) throw invalid('partitionBy must be stream or {tagPrefix}')
+  checkText('partitionBy.tagPrefix', partitionBy.tagPrefix, limits.tagBytesMax)
+  if (partitionBy.tagPrefix === '') throw invalid('partitionBy.tagPrefix must not be empty')
+}
+
+function checkCount(name: string, value: number | undefined, max: number): void {
+  if (value === undefined || (Number.isSafeInteger(value) && value >= 1 && value <= max)) return
+  throw invalid(`${name} must be an integer from 1 to ${max}, not ${String(value)}`)
+}
+
 export function definitionParts(definition: GroupDefinition): DefinitionParts {
   const { filter = {}, from = 1, partitionBy = 'stream', partitions = 64 } = definition
   const { ackDeadlineMs = 30_000, attemptsMax = 10, parkedMax = 1000 } = definition
   const by = partitionBy === 'stream' ? partitionBy : { tagPrefix: partitionBy.tagPrefix }
-  const fixed: Fixed = { filter: plain(filter), from: from === 0 ? 1 : from, partitionBy: by, partitions }
+  const fixed: Fixed = { filter: normalise(filter), from: from === 0 ? 1 : from, partitionBy: by, partitions }
   return { fixed: JSON.stringify(fixed), ackDeadlineMs, attemptsMax, parkedMax }
 }
 
@@ -29,7 +59,7 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
  * Normalises a filter, so that its JSON can be compared. Puts the fields, the items and their lists into a fixed order.
  * Leaves out repeated items and empty lists, which do not change the filter.
  */
-function plain({ items = [], prefixes = [], categories = [] }: EventFilter): EventFilter {
+function normalise({ items = [], prefixes = [], categories = [] }: EventFilter): EventFilter {
   const texts = items.map(({ types = [], tags = [] }) => JSON.stringify(withoutEmpty({ types: types.toSorted(), tags: tags.toSorted() })))
   const sorted = [...new Set(texts)].toSorted().map((item) => JSON.parse(item) as QueryItem)
   return withoutEmpty<AllLists<EventFilter>>({ items: sorted, prefixes: prefixes.toSorted(), categories: categories.toSorted() })

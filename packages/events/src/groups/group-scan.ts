@@ -4,20 +4,20 @@
  * The scan takes turns: it reads one page for the partition that is farthest behind, and then one for the partition
  * that is farthest ahead. So neither has to wait long.
  */
+import type { GroupDefinition } from '@synod/event-record'
 import { nextTurn, pause, type Scheduler } from '@synod/scheduler'
-import type { GroupDefinition } from './consumer-groups.ts'
 import type { GroupPages } from './group-pages.ts'
 import { keyOf } from './partition-key.ts'
 import type { FeedShare, PartitionFeed } from './partition-feed.ts'
 
 /** The feeds of the partitions that are assigned to this node's consumers in one generation. */
-export interface FeedSet {
+interface FeedSet {
   readonly definition: Required<GroupDefinition>
   readonly feeds: ReadonlyMap<number, PartitionFeed>
   readonly share: () => FeedShare
 }
 
-export interface GroupScanOptions {
+interface GroupScanOptions {
   readonly pages: GroupPages
   readonly scheduler: Scheduler
   /** Returns the FeedSet of the current generation. A new generation always has a new FeedSet object. */
@@ -168,7 +168,7 @@ export class GroupScan {
  */
 function hasRoom(feed: PartitionFeed, share: FeedShare): boolean {
   if (!feed.hasRoom(share)) return false
-  if (feed.isFrozen && (feed.heldCount * 2 > share.events || feed.heldBytes * 2 > share.bytes)) return false
+  if (feed.isFrozen && !feed.isAtMostHalfFull(share)) return false
   feed.isFrozen = false
   return true
 }

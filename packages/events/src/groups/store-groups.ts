@@ -2,37 +2,24 @@
  * The API of consumer groups. It validates the caller's request and proposes it. For each group with consumers on this
  * node, it runs a dispatcher.
  */
-import { nextTurn, type Scheduler, within } from '@synod/scheduler'
-import { checkInteger, checkPrincipal, checkReadLimit, checkText, invalid } from '../check-arguments.ts'
+import type { Consistency, EventPlace, GroupDefinition, GroupStatus, Rejection } from '@synod/event-record'
+import { nextTurn, within, type Scheduler } from '@synod/scheduler'
+import { checkInteger, checkPrincipal, checkReadLimit, checkText } from '../check-arguments.ts'
+import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
-import type { Consistency, EventPlace } from '../event-store.ts'
-import { EventStoreError } from '../event-store-error.ts'
+import type { ChangeOptions } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
-import { linearize } from '../read/linearize.ts'
-import { shuttingDown } from '../append/store-proposing.ts'
-import type { ChangeOptions } from '../retention/stream-retention.ts'
-import type { StoreParts } from '../store-parts.ts'
-import { readFailure } from '../read/store-reads.ts'
-import { checkDefinition, checkGroupName, shortReason } from './check-group.ts'
-import type {
-  ConsumeOptions,
-  ConsumerGroups,
-  GroupConsumer,
-  GroupDefinition,
-  GroupMessage,
-  GroupStatus,
-  ParkedEvent,
-  Rejection,
-} from './consumer-groups.ts'
+import type { StoreParts } from '../open-event-store.ts'
+import { checkDefinition } from './group-definition.ts'
+import { checkGroupName, groupFormat, shortReason } from './group-format.ts'
+import type { ConsumeOptions, ConsumerGroups, GroupConsumer, GroupMessage, ParkedEvent } from './consumer-groups.ts'
 import { encodeGroupCommand, type GroupCommand, type GroupVerdict } from './group-command.ts'
 import { GroupDispatcher } from './group-dispatcher.ts'
-import { groupFormat } from './group-format.ts'
 import { GroupLiveness } from './group-liveness.ts'
 import { GroupPages } from './group-pages.ts'
 import { replayFilter, type GroupView } from './group-state.ts'
 import { ProgressWatch, groupStatus } from './group-status.ts'
 import type { LocalConsumer } from './local-consumer.ts'
-import { parkedEvents, parkedPlaces } from './parked-events.ts'
 
 interface StoreGroupsOptions extends StoreParts {
   /** This node's name, as shown in a group's status. */
@@ -45,11 +32,7 @@ interface StoreGroupsOptions extends StoreParts {
 }
 
 /** How long a call waits for the log to answer. */
-const answerMs = 3000
-/**
- * If a partition's consumer is on another node, the partition is reported as stuck after this long without progress.
- */
-const stillMs = 10_000
+const timeoutMs = 3000
 /** How long a closing store waits for its consumers to leave. */
 const leaveMs = 1000
 /** The maximum number of group consumers on this node. Any further consumer is refused as `busy`. */
@@ -90,7 +73,7 @@ export class StoreGroups implements ConsumerGroups {
       scheduler: this.#scheduler,
       limits,
       propose: (command) => this.#propose(command),
-      onLook: (now) => {
+      onCheck: (now) => {
         this.#progress.observe(groups.all(), options.machine.position(), now)
         this.#removeStrays()
       },
@@ -122,20 +105,20 @@ export class StoreGroups implements ConsumerGroups {
 
   async delete(group: string, { principal }: Pick<ChangeOptions, 'principal'> = {}): Promise<void> {
     this.#check(group, principal)
-    found(group, await this.#propose({ kind: 'delete', group }, principal))
+    requireFound(group, await this.#propose({ kind: 'delete', group }, principal))
   }
 
   async get(group: string): Promise<GroupStatus> {
     this.#check(group)
-    await this.#reach('linearizable')
+    await this.#linearize('linearizable')
     return this.#status(this.#view(group))
   }
 
   async list({ consistency = 'linearizable' }: { readonly consistency?: Consistency } = {}): Promise<readonly GroupStatus[]> {
     this.#checkOpen()
-    await this.#reach(consistency)
+    await this.#linearize(consistency)
     // Build only one list at a time, because a list may describe a million partitions.
-    const deadline = this.#scheduler.now() + answerMs
+    const deadline = this.#scheduler.now() + timeoutMs
     const list = this.#listed.then(() => this.#list(deadline))
     this.#listed = Promise.allSettled([list]).then(() => {})
     return list
@@ -156,9 +139,11 @@ export class StoreGroups implements ConsumerGroups {
     this.#check(group)
     checkInteger('after', after)
     checkReadLimit(limit)
-    await this.#reach('linearizable')
+    await this.#linearize('linearizable')
     await this.#requirePosition(after)
-    return parkedEvents(this.#view(group), this.#pages, { after, limit, bytesMax: this.#options.limits.pageBytesMax })
+    const parked = await this.#pages.parked(this.#view(group), after, limit)
+    const events = await this.#options.subjects.decryptPage(parked.map(({ event }) => event))
+    return parked.map((each, at) => ({ ...each, event: events[at]! }))
   }
 
   async replay(
@@ -173,8 +158,11 @@ export class StoreGroups implements ConsumerGroups {
     }
     const view = this.#index.groups.get(group)
     const isWanted = replayFilter(positions)
-    const parked = view === undefined ? [] : [...parkedPlaces(view)].filter(({ position }) => isWanted(position))
-    const verdict = found(group, await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal))
+    const parked = view === undefined ? [] : [...view.parked()].filter(({ position }) => isWanted(position))
+    const verdict = requireFound(
+      group,
+      await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal),
+    )
     if (verdict.result !== 'done') return { replayed: 0 }
     // The verdict also counts hidden events, which are not delivered again, so subtract them. The difference can be
     // negative: `parked` was listed before the proposal, and may include events that were no longer parked when the
@@ -258,7 +246,8 @@ export class StoreGroups implements ConsumerGroups {
     signal?.addEventListener('abort', abort)
     onJoin({ dispatcher, consumer })
     try {
-      yield* consumer.messages(dispatcher)
+      for await (const message of consumer.messages(dispatcher))
+        yield message.kind === 'events' ? this.#options.subjects.decryptMessage(message) : message
     } finally {
       this.#consumers--
       signal?.removeEventListener('abort', abort)
@@ -312,14 +301,13 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   async #status(view: GroupView): Promise<GroupStatus> {
-    const hidden = await this.#hidden(parkedPlaces(view))
+    const hidden = await this.#hidden(view.parked())
     const at = {
       hidden: new Set(hidden),
       head: this.#options.machine.position(),
       now: this.#scheduler.now(),
       instances: this.#index.groups.instances(),
       progress: this.#progress,
-      stillMs,
     }
     return groupStatus(view, this.#dispatchers.get(view.name), at)
   }
@@ -337,7 +325,7 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   #checkOpen(): void {
-    this.#options.proposing.checkOpen()
+    this.#options.proposer.checkOpen()
     if (this.#closed) throw shuttingDown()
   }
 
@@ -347,35 +335,35 @@ export class StoreGroups implements ConsumerGroups {
     checkPrincipal(principal)
   }
 
-  async #reach(consistency: Consistency): Promise<void> {
+  async #linearize(consistency: Consistency): Promise<void> {
     if (consistency === 'local') return
-    await this.#within((signal) => linearize(this.#options.log, consistency, signal))
+    await this.#withTimeout((signal) => this.#options.barrier.linearize(consistency, signal))
   }
 
   async #requirePosition(position: number): Promise<void> {
-    await this.#within((signal) => this.#options.places.requirePosition(position, signal))
+    await this.#withTimeout((signal) => this.#options.barrier.requirePosition(position, signal))
   }
 
   async #propose(command: GroupCommand, principal = ''): Promise<GroupVerdict> {
     const body = encodeGroupCommand(command)
-    const verdict = await this.#within((signal) => this.#options.proposing.change(body, { signal, principal }))
+    const verdict = await this.#withTimeout((signal) => this.#options.proposer.change(body, { signal, principal }))
     if (verdict.kind === 'group') return verdict.group
     throw new EventStoreError('invalid_argument', `nothing was changed: ${verdict.kind === 'malformed' ? verdict.why : verdict.kind}`)
   }
 
-  async #within<T>(ask: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  async #withTimeout<T>(ask: (signal: AbortSignal) => Promise<T>): Promise<T> {
     try {
-      return await within(this.#scheduler, answerMs, ask)
+      return await within(this.#scheduler, timeoutMs, ask)
     } catch (error) {
       if (!(error instanceof EventStoreError) || error.code !== 'aborted') throw error
-      throw new EventStoreError('unavailable', `no quorum has answered within ${answerMs} ms: try again, here or at another node`, {
+      throw new EventStoreError('unavailable', `no quorum has answered within ${timeoutMs} ms: try again, here or at another node`, {
         cause: error,
       })
     }
   }
 }
 
-function found(group: string, verdict: GroupVerdict): GroupVerdict {
+function requireFound(group: string, verdict: GroupVerdict): GroupVerdict {
   if (verdict.result === 'notFound') throw notFound(group)
   return verdict
 }

@@ -4,14 +4,14 @@
  * found in the read side.
  */
 import { firstWhere, type Bytes } from '@synod/codec'
+import type { EventPlace } from '@synod/event-record'
 import type { Slot } from '@synod/log'
-import type { EventPlace } from '../event-store.ts'
 import type { SlotRecord } from './slot-builder.ts'
 import type { StreamTable } from './stream-table.ts'
 
 const eventBytes = 40
 
-export interface RecentEvent extends EventPlace {
+interface RecentEvent extends EventPlace {
   readonly slot: Slot
   readonly offset: number
   readonly length: number
@@ -58,7 +58,7 @@ export class Tail {
 
   push(record: SlotRecord): void {
     record.streams.forEach((state, at) => {
-      this.#streams.heat(state)
+      this.#streams.markHot(state)
       state.pushRecent(record.firstPosition + at)
     })
     this.#records.push(record)
@@ -102,7 +102,7 @@ export class Tail {
         break
       for (const state of record.streams) {
         state.dropRecent()
-        if (state.recentCount === 0) this.#streams.cool(state)
+        if (state.recentCount === 0) this.#streams.markCold(state)
       }
       this.#bytes -= recordBytes(record)
       this.#records[this.#start++] = undefined

@@ -1,16 +1,15 @@
 /**
  * The command that changes a stream's retention.
  *
- *   change = op u8 (1 metadata, 2 delete, 3 tombstone) · stream string · metadata (retention-metadata.ts) if op is 1
+ *   change = op u8 (1 metadata, 2 delete, 3 tombstone) · stream string · metadata (stream-metadata.ts) if op is 1
  *            · expected (append-command.ts) if op is 2 or 3
  */
 import { MalformedError, type ByteReader, type Bytes } from '@synod/codec'
+import type { Expected, StreamMetadataState } from '@synod/event-record'
 import { readExpected, writeExpected } from '../append/append-command.ts'
 import { kindWriter } from '../machine/command-kinds.ts'
 import { formatLimits } from '../limits/event-limits.ts'
-import type { Expected } from '../event-store.ts'
-import type { StreamMetadataState } from './stream-retention.ts'
-import { readMetadata, writeMetadata, type StoredMetadata } from './retention-metadata.ts'
+import { readMetadata, writeMetadata, type StoredMetadata } from './stream-metadata.ts'
 
 export type RetentionCommand =
   | { readonly op: 'setMetadata'; readonly stream: string; readonly metadata: StoredMetadata }
@@ -19,12 +18,10 @@ export type RetentionCommand =
 /** The machine's answer to a retention command or a tick. */
 export type RetentionVerdict =
   /** The command was applied, or the stream was already deleted. */
-  | { readonly kind: 'retention'; readonly outcome: 'changed'; readonly version: number; readonly state: StreamCondition }
+  | { readonly kind: 'retention'; readonly outcome: 'changed'; readonly version: number; readonly state: StreamMetadataState['state'] }
   /** `actual` is the last revision, or -1 if there is none. */
   | { readonly kind: 'retention'; readonly outcome: 'wrongExpectedRevision'; readonly actual: number }
   | { readonly kind: 'retention'; readonly outcome: 'streamNotFound' | 'streamTombstoned' | 'ticked' }
-
-export type StreamCondition = StreamMetadataState['state']
 
 /** Encodes a command, including its kind. */
 export function encodeRetentionCommand(command: RetentionCommand): Bytes {

@@ -1,17 +1,16 @@
 /** Keeps track of the open subscriptions, and works out where each new one starts. */
-import { shuttingDown } from '../append/store-proposing.ts'
-import { checkInteger, checkStreamName, invalid } from '../check-arguments.ts'
+import { fingerprintOf, type EventFilter } from '@synod/event-record'
+import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
+import { checkInteger, checkStreamName } from '../check-arguments.ts'
 import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
-import type { EventFilter, SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
-import { EventStoreError } from '../event-store-error.ts'
-import { Fingerprints } from './fingerprints.ts'
+import type { RecordedEvent, SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
-import { PageBudget } from '../read/page-budget.ts'
-import type { StoreParts } from '../store-parts.ts'
-import { readFailure } from '../read/store-reads.ts'
+import { PageBudget } from './page-budget.ts'
+import type { StoreParts } from '../open-event-store.ts'
 import { Subscription, type SubscriptionParts, type SubscriptionRange } from './subscription.ts'
 import { deliveriesPerTurn, sizeCost, TurnBudget } from '../turn-budget.ts'
+import type { EventReader } from '../read/event-reader.ts'
 
 /** The default `room` function. It reports room for one byte, so the reader gets one event at a time. */
 const oneEvent = (): number => 1
@@ -22,7 +21,8 @@ const ended = new Error('the subscription has ended')
 
 export class StoreSubscriptions {
   readonly #parts: SubscriptionParts
-  readonly #places: StoreParts['places']
+  readonly #barrier: StoreParts['barrier']
+  readonly #subjects: StoreParts['subjects']
   readonly #opening: TurnBudget
   /** Delivering has its own budget, because pages that were read in different turns may all get room at once. */
   readonly #delivering: TurnBudget
@@ -30,11 +30,12 @@ export class StoreSubscriptions {
   readonly #subscriptions = new Set<AbortController>()
   #isClosed = false
 
-  constructor({ machine: { index }, limits, reader, places }: StoreParts) {
+  constructor({ machine: { index }, limits, reader, barrier, subjects }: StoreParts) {
     const clock = new CheckpointClock(index.scheduler, () => index.tail.head, limits)
     const turns = new TurnBudget(index.scheduler, deliveriesPerTurn)
     this.#parts = { index, reader, limits, clock, turns, budget: new PageBudget(limits.subscriptionBytesMax) }
-    this.#places = places
+    this.#barrier = barrier
+    this.#subjects = subjects
     this.#opening = new TurnBudget(index.scheduler, subscriptionsOpenedPerTurn)
     this.#delivering = new TurnBudget(index.scheduler, deliveriesPerTurn)
   }
@@ -87,7 +88,7 @@ export class StoreSubscriptions {
     let subscription: Subscription | undefined
     try {
       await this.#opening.spend(1, ending.signal)
-      const isCurrent = this.#places.isCurrent(ending.signal)
+      const isCurrent = this.#barrier.isCurrent(ending.signal)
       const range = { ...(await this.#rangeOf(options, ending.signal)), filter }
       const fingerprints = new Fingerprints(this.#parts.reader)
       if (after?.fingerprint !== undefined) await fingerprints.require(after.position, after.fingerprint)
@@ -100,8 +101,10 @@ export class StoreSubscriptions {
         )
         if (turn !== undefined) await turn
         if (message === undefined || ending.signal.aborted) return
-        if (message.kind === 'events') fingerprints.onDelivered(message.events.at(-1)!)
-        yield message.kind === 'events' ? message : { ...message, fingerprint: await fingerprints.at(message.position) }
+        if (message.kind === 'events') {
+          fingerprints.onDelivered(message.events.at(-1)!)
+          yield this.#subjects.decryptMessage(message)
+        } else yield { ...message, fingerprint: await fingerprints.at(message.position) }
       }
     } catch (error) {
       if (!ending.signal.aborted) throw readFailure(error)
@@ -120,16 +123,62 @@ export class StoreSubscriptions {
   async #rangeOf({ stream, from = 0, after }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
     if (stream === undefined) {
       const first = after === undefined ? Math.max(1, from) : /* @fault subscription-resumes-one-late */ after.position + 1
-      await this.#places.requirePosition(first - 1, signal)
+      await this.#barrier.requirePosition(first - 1, signal)
       return { stream, from: first, considered: first - 1 }
     }
     if (after === undefined) {
-      await this.#places.requireRevision(stream, from - 1, signal)
+      await this.#barrier.requireRevision(stream, from - 1, signal)
       return { stream, from, considered: 0 }
     }
-    await this.#places.requirePosition(after.position, signal)
+    await this.#barrier.requirePosition(after.position, signal)
     const { index, reader } = this.#parts
     const state = await index.streams.find(stream)
     return { stream, from: state === undefined ? 0 : await reader.revisionAfter(state, after.position), considered: after.position }
   }
+}
+
+/**
+ * If a cluster loses its last events, new events take their positions. A subscriber that had saved one of those
+ * positions would then skip new events. So a checkpoint also contains the fingerprint of the event at its position, and
+ * a subscription resumes only if that event is still there (docs/decisions/0084).
+ *
+ * This class finds the fingerprints for one subscription, in ascending order of positions. It remembers the last one,
+ * because a notice usually has the same position as the message before it.
+ */
+class Fingerprints {
+  readonly #reader: EventReader
+  #position = 0
+  #fingerprint: string | undefined
+
+  constructor(reader: EventReader) {
+    this.#reader = reader
+  }
+
+  onDelivered({ position, record }: RecordedEvent): void {
+    this.#position = position
+    this.#fingerprint = fingerprintOf(record)
+  }
+
+  /** Returns undefined for position 0, and if the node no longer has the event. */
+  async at(position: number): Promise<string | undefined> {
+    // @fault fingerprint-of-an-earlier-event
+    if (position !== this.#position) this.#fingerprint = await this.#reader.fingerprint(position)
+    this.#position = position
+    return this.#fingerprint
+  }
+
+  /** Rejects with an EventStoreError `unknown_position` if the event at this position has a different fingerprint. */
+  async require(position: number, saved: string): Promise<void> {
+    const found = await this.at(position)
+    // @fault fingerprint-ignored
+    if (found !== undefined && found !== saved) throw replacedEvent(position)
+  }
+}
+
+/** The error for a checkpoint whose event is no longer the one at its position. */
+function replacedEvent(position: number): EventStoreError {
+  return new EventStoreError(
+    'unknown_position',
+    `the cluster has lost the checkpoint's event, and a different event now has position ${position}: start again from the beginning, and rebuild whatever was built from the events`,
+  )
 }

@@ -9,6 +9,7 @@
  * and further reads wait their turn. Pages from memory are available immediately, so they do not wait.
  */
 import type { RecordedEvent } from '../event-store.ts'
+import type { ScanResult } from '../read/event-reader.ts'
 
 /**
  * The maximum number of pages that are read from storage at the same time. Additional reads would not help: they would
@@ -111,7 +112,7 @@ export class PageBudget {
 }
 
 /** A page that belongs to one reader. */
-export class HeldPage {
+class HeldPage {
   /**
    * Called when the page is filled, whenever events are taken, and when the page is released. The argument is the
    * change in the page's size, in bytes.
@@ -119,7 +120,7 @@ export class HeldPage {
   readonly #onChange: (bytes: number) => void
   #events: readonly RecordedEvent[] = []
   #taken = 0
-  #inHand: readonly RecordedEvent[] = []
+  #inUse: readonly RecordedEvent[] = []
   #bytes = 0
   #isReleased = false
   #isEvicted = false
@@ -177,7 +178,7 @@ export class HeldPage {
 
   /** Called when the reader has finished processing the events that it took, but is not yet taking more. */
   finishTaken(): void {
-    this.#inHand = []
+    this.#inUse = []
     // The page's events share memory, so the whole page counts against the budget until it is dropped or released.
     if (this.#events.length > 0) return
     this.#onChange(-this.#bytes)
@@ -186,7 +187,7 @@ export class HeldPage {
 
   /** Drops everything but the events that the reader is working on. Returns how many bytes that freed. */
   evict(): number {
-    const kept = bytesOf(this.#inHand)
+    const kept = bytesOf(this.#inUse)
     const gone = this.#bytes - kept
     this.#isEvicted = true
     this.#events = []
@@ -197,7 +198,7 @@ export class HeldPage {
   release(): void {
     this.#isReleased = true
     this.#events = []
-    this.#inHand = []
+    this.#inUse = []
     this.#onChange(-this.#bytes)
     this.#bytes = 0
   }
@@ -207,8 +208,8 @@ export class HeldPage {
     let bytes = 0
     do bytes += this.#events[this.#taken++]?.record.length ?? 0
     while (bytes < bytesMax && this.hasMore)
-    this.#inHand = this.#events.slice(from, this.#taken)
-    return this.#inHand
+    this.#inUse = this.#events.slice(from, this.#taken)
+    return this.#inUse
   }
 }
 
@@ -226,4 +227,79 @@ function bytesOf(events: readonly RecordedEvent[]): number {
     bytes += buffer.byteLength
   }
   return bytes
+}
+
+interface Reading {
+  readonly held: HeldPage
+  readonly from: number
+  /**
+   * Resolves with undefined if reading ahead failed. In that case, the page is read again when it is needed. If that
+   * read fails too, the subscription gets the error.
+   */
+  readonly page: Promise<Delivery | undefined>
+}
+
+/**
+ * A page that has been read. Nothing except `held` may refer to the page's events. Otherwise, dropping the page would
+ * not free their memory.
+ */
+export interface Delivery {
+  readonly held: HeldPage
+  /** Where to continue when the whole page has been delivered. */
+  readonly next: number
+}
+
+/**
+ * Reads the next page of a subscription while the one before it is being delivered, so that the database, the node and
+ * the client work at the same time. The page is only used if it begins exactly at the subscription's cursor. If the
+ * rest of the previous page was dropped from memory, the cursor is further back, and the dropped events have to be read
+ * again first.
+ */
+export class PageAhead {
+  readonly #budget: PageBudget
+  #reading: Reading | undefined
+
+  constructor(budget: PageBudget) {
+    this.#budget = budget
+  }
+
+  /** Begins to read a page, unless memory is short. `from` is its first revision or position. */
+  begin(from: number, read: () => ScanResult | Promise<ScanResult>): void {
+    this.drop()
+    const held = this.#budget.takeAhead()
+    if (held !== undefined) this.#reading = { held, from, page: keep(held, read) }
+  }
+
+  /**
+   * Returns the page that begins at `next`, if it was read ahead. The page's events may have been dropped from memory
+   * since they were read.
+   */
+  take(next: number): Promise<Delivery | undefined> | undefined {
+    // @fault page-ahead-out-of-turn
+    if (this.#reading?.from !== next) {
+      this.drop()
+      return undefined
+    }
+    const { held, page } = this.#reading
+    this.#reading = undefined
+    return page.then((delivery) => {
+      if (delivery === undefined) held.release()
+      return delivery
+    })
+  }
+
+  drop(): void {
+    this.#reading?.held.release()
+    this.#reading = undefined
+  }
+}
+
+async function keep(held: HeldPage, read: () => ScanResult | Promise<ScanResult>): Promise<Delivery | undefined> {
+  try {
+    const { events, next } = await read()
+    if (!held.isReleased) held.keep(events)
+    return { held, next }
+  } catch {
+    return undefined
+  }
 }

@@ -1,12 +1,12 @@
-/** Proposes commands, and reports the outcome of each. */
+/** Proposes the commands of all operations to the log, and turns a missing verdict into an error for the caller. */
 import type { Bytes } from '@synod/codec'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
-import { EventStoreError } from '../event-store-error.ts'
-import { commandVersion } from '../machine/command-kinds.ts'
-import type { Verdict } from '../machine/verdict.ts'
-import type { ChangeOptions } from '../retention/stream-retention.ts'
+import { EventStoreError, shuttingDown } from './event-store-error.ts'
+import { commandVersion } from './machine/command-kinds.ts'
+import type { Verdict } from './machine/verdict.ts'
+import type { ChangeOptions } from './event-store.ts'
 
-export class StoreProposing {
+export class Proposer {
   readonly #log: OrderedLog<Verdict>
   #closed = false
 
@@ -31,16 +31,12 @@ export class StoreProposing {
   async propose(command: Envelope, options: { readonly signal?: AbortSignal }): Promise<Verdict> {
     this.checkOpen()
     const outcome = await this.#log.propose(command, options)
-    if (outcome.fate !== 'answered') throw noAnswer(outcome)
+    if (outcome.fate !== 'answered') throw outcomeError(outcome)
     return outcome.output
   }
 }
 
-export function shuttingDown(): EventStoreError {
-  return new EventStoreError('unavailable', 'this node is shutting down: ask another one')
-}
-
-function noAnswer(outcome: Exclude<Outcome<Verdict>, { fate: 'answered' }>): EventStoreError {
+function outcomeError(outcome: Exclude<Outcome<Verdict>, { fate: 'answered' }>): EventStoreError {
   if (outcome.fate === 'unknown') {
     return new EventStoreError(
       'unavailable',
