@@ -142,11 +142,10 @@ describe('the journal is damaged', () => {
   })
 
   it('a torn first record of a file is ignored too, even if the database has all earlier files', async () => {
-    const { promise: powerCut, reject } = Promise.withResolvers<void>()
     let isTorn = false
     const openFile = (path: string): SegmentFile => {
       const file = openSegment(path)
-      return { ...file, write: (bytes, at) => (isTorn && at === 64 ? powerCut : file.write(bytes, at)) }
+      return { ...file, write: (bytes, at) => (isTorn && at === 64 ? Promise.reject(new Error('the power is cut')) : file.write(bytes, at)) }
     }
     database.checkpoint = Infinity
     const store = journaledLogStore(database.store(), { folder, segmentBytes: 400, openFile })
@@ -155,10 +154,8 @@ describe('the journal is damaged', () => {
     // The first write goes to the database, and the second one fills the first file.
     for (const index of [1, 2]) await store.write([slot(index)])
     isTorn = true
-    const torn = store.write([slot(3)])
-    await expect.poll(() => store.counters()['journal_bytes']).toBeGreaterThan(0)
-    reject(new Error('the power is cut'))
-    await expect(torn).rejects.toThrow('the power is cut')
+    await expect(store.write([slot(3)])).rejects.toThrow('the power is cut')
+    expect(store.counters()['journal_bytes']).toBeGreaterThan(0)
     const { recovered } = await open()
     expect(recovered.setBack).toBeUndefined()
     expect(indexes(recovered)).toEqual(upTo(2))

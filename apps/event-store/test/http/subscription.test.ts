@@ -152,17 +152,20 @@ describe('a subscription', () => {
   })
 
   test('the number of subscriptions is limited', async () => {
-    served.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {
+    // This test needs two connections. On the shared server, `fetch` could use a spare one that an earlier test has left
+    // unused, just when the server closes it with status 408.
+    await using own = await serve({ subscriptionsMax: 2 })
+    own.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {
       yield { kind: 'caughtUp', position: 42 }
       await untilAborted(signal)
     }
     const controller = new AbortController()
-    const open = await Promise.all([1, 2].map(() => fetch(`${served.url}/events/subscription`, { signal: controller.signal })))
+    const open = await Promise.all([1, 2].map(() => fetch(`${own.url}/events/subscription`, { signal: controller.signal })))
     expect(open.map(({ status }) => status)).toEqual([200, 200])
-    const third = await ask(`${served.url}/events/subscription`)
+    const third = await ask(`${own.url}/events/subscription`)
     expect({ status: third.status, code: third.body.code }).toEqual({ status: 503, code: 'busy' })
     controller.abort()
-    await expect.poll(async () => (await fetch(`${served.url}/events/subscription`, { signal: AbortSignal.timeout(500) })).status).toBe(200)
+    await expect.poll(async () => (await fetch(`${own.url}/events/subscription`, { signal: AbortSignal.timeout(500) })).status).toBe(200)
   })
 
   test('takes no place if its client disconnects while the credential is being checked', async () => {
