@@ -5,7 +5,8 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { EventStoreError, type EventMachine, type EventStore, type Expected, type StreamMetadata } from '@synod/events'
+import type { Expected, StreamMetadata } from '@synod/event-record'
+import { EventStoreError, type EventMachine, type EventStore } from '@synod/events'
 import { memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
 import { RetentionModel } from './retention-model.ts'
@@ -188,8 +189,8 @@ class Run {
       const state = await streams.findAny(name)
       const told = this.#model.stream(name)
       expect(state.revision).toBe(told.revision)
-      expect(visibility.lastRevision(state)).toBe(this.#model.lastRevision(name))
-      expect(visibility.isTombstoned(state)).toBe(told.state === 'tombstoned')
+      expect(state.actualRevision).toBe(this.#model.lastRevision(name))
+      expect(state.isTombstoned).toBe(told.state === 'tombstoned')
       expect(byName.get(name) ?? { belowRevision: 0, throughPosition: 0 }).toEqual(visibility.hiddenIn(state))
       expect(this.#visible(machine, name, visibility.hiddenIn(state))).toEqual(this.#model.visible(name))
       const { metadata: kept, version, state: condition } = await store.retention.metadata(name, { consistency: 'local' })

@@ -5,15 +5,15 @@
  *
  * Until its first report, a partition counts as settled up to the group's `start`.
  */
-import { firstWhere, list, record, u53, type Bytes, text } from '@synod/codec'
+import { firstWhere, list, record, text, u53, type Bytes } from '@synod/codec'
+import type { GroupDefinition } from '@synod/event-record'
 import { decodeCell, encodeCell } from '../read-side/cells.ts'
-import type { GroupDefinition } from './consumer-groups.ts'
 import { assign } from './assignment.ts'
 import type { PartitionReport } from './group-command.ts'
 import { definitionShape, wholeDefinition, type DefinitionParts } from './group-definition.ts'
 import { PartitionState, type Parked, type PartitionView } from './partition-state.ts'
 
-export interface GroupMember {
+interface GroupMember {
   /** `memberId(instance, number)`. */
   readonly id: string
   readonly instance: string
@@ -50,6 +50,8 @@ export interface GroupView {
   /** How many events are parked, or were replayed and have not been settled since. `parkedMax` limits this number. */
   readonly setAside: number
   partition(partition: number): PartitionView
+  /** Yields every parked event of the group, in no particular order. */
+  parked(): Iterable<Parked & { readonly position: number; readonly partition: number }>
 }
 
 export class GroupState implements GroupView {
@@ -83,6 +85,10 @@ export class GroupState implements GroupView {
 
   partition(partition: number): PartitionView {
     return this.#partitions[partition] ?? this.#unreported
+  }
+
+  *parked(): ReturnType<GroupView['parked']> {
+    for (const [partition, { parked }] of this.partitions()) for (const [position, event] of parked) yield { ...event, position, partition }
   }
 
   /** The partitions for which a report has been received. */

@@ -15,14 +15,15 @@
  * If an event is acknowledged, or hidden by retention, it is settled whatever stage it is in. This applies even to a
  * parked event, because a handler may finish long after its deadline. The rules for parking are in parking.ts.
  */
-import type { EventPlace, RecordedEvent } from '../event-store.ts'
+import type { EventPlace } from '@synod/event-record'
+import type { RecordedEvent } from '../event-store.ts'
 import type { Failure, PartitionReport } from './group-command.ts'
 import { groupFormat } from './group-format.ts'
 import type { GroupView } from './group-state.ts'
 import { inOrder, Parking } from './parking.ts'
 import type { PartitionView } from './partition-state.ts'
 
-export interface HeldEvent {
+interface HeldEvent {
   readonly event: RecordedEvent
   /** The name of the event's key (partition-key.ts). */
   readonly key: string
@@ -51,7 +52,7 @@ interface Pending {
 
 const empty = (): Pending => ({ acknowledged: new Set(), failures: new Map() })
 
-export interface PartitionFeedOptions {
+interface PartitionFeedOptions {
   readonly partition: number
   /** The member number of the partition's owner. */
   readonly number: number
@@ -112,14 +113,6 @@ export class PartitionFeed {
     return this.#group.partition(this.partition)
   }
 
-  get heldCount(): number {
-    return this.#held.size
-  }
-
-  get heldBytes(): number {
-    return this.#bytes
-  }
-
   /** True if an event has to be parked, but the group has reached `parkedMax`. */
   get isStopped(): boolean {
     return this.#parking.waiting.size > 0
@@ -131,8 +124,7 @@ export class PartitionFeed {
 
   /** The oldest event that is not settled. */
   get oldest(): HeldEvent | undefined {
-    const [first] = this.#held.values()
-    return first
+    return this.#held.values().next().value
   }
 
   /** The position of the next replayed event that has not been read yet. Replayed events are read before all others. */
@@ -158,6 +150,10 @@ export class PartitionFeed {
   get hasPending(): boolean {
     const { acknowledged, failures } = this.#pending
     return acknowledged.size > 0 || failures.size > 0 || (this.view.above.size * 2 >= groupFormat.settledAboveMax && this.canAdvance)
+  }
+
+  isAtMostHalfFull({ events, bytes }: FeedShare): boolean {
+    return this.#held.size * 2 <= events && this.#bytes * 2 <= bytes
   }
 
   hasRoom({ events, bytes }: FeedShare): boolean {

@@ -7,13 +7,16 @@
  */
 import type { ByteReader, ByteWriter } from '@synod/codec'
 import type { Envelope } from '@synod/log'
-import type { clusterLimitsMax, EventLimits } from './event-limits.ts'
-import type { CommandPart } from '../machine/command-part.ts'
+import { clusterLimitsMax, type EventLimits } from './event-limits.ts'
+import { kindWriter, type CommandPart } from '../machine/command-kinds.ts'
 import type { SlotBuilder } from '../machine/slot-builder.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import { encodeCell, readCell } from '../read-side/cells.ts'
 import type { ReadSide } from '../read-side/read-side.ts'
-import type { ChangeOptions } from '../retention/stream-retention.ts'
+import type { ChangeOptions } from '../event-store.ts'
+import { checkPrincipal } from '../check-arguments.ts'
+import { invalid } from '../event-store-error.ts'
+import type { StoreParts } from '../open-event-store.ts'
 
 const cell = 'limits'
 
@@ -49,7 +52,7 @@ export function readLimits(reader: ByteReader): Partial<ClusterLimits> {
 export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
-  readonly #followers: (() => void)[] = []
+  readonly #listeners: (() => void)[] = []
   #set: Partial<ClusterLimits> = {}
 
   constructor(readSide: ReadSide, builder: SlotBuilder) {
@@ -63,14 +66,14 @@ export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
    */
   effective(own: EventLimits): EventLimits {
     const limits = { ...own }
-    const follow = (): void => void Object.assign(limits, own, this.#set)
-    this.#followers.push(follow)
-    follow()
+    const refresh = (): void => void Object.assign(limits, own, this.#set)
+    this.#listeners.push(refresh)
+    refresh()
     return limits
   }
 
   async open(): Promise<void> {
-    this.#become((await readCell(this.#readSide, cell, readLimits)) ?? {})
+    this.#update((await readCell(this.#readSide, cell, readLimits)) ?? {})
   }
 
   decode(reader: ByteReader): Partial<ClusterLimits> {
@@ -84,12 +87,57 @@ export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
       cell,
       encodeCell((writer) => writeLimits(writer, limits)),
     )
-    this.#become(limits)
+    this.#update(limits)
     return { kind: 'limitsSet' }
   }
 
-  #become(limits: Partial<ClusterLimits>): void {
+  #update(limits: Partial<ClusterLimits>): void {
     this.#set = limits
-    for (const follow of this.#followers) follow()
+    for (const refresh of this.#listeners) refresh()
   }
+}
+
+const names = Object.keys(clusterLimitsMax) as (keyof ClusterLimits)[]
+
+export class StoreLimits implements ClusterLimitsControl {
+  readonly #parts: StoreParts
+
+  constructor(parts: StoreParts) {
+    this.#parts = parts
+  }
+
+  async get({ signal }: Pick<ChangeOptions, 'signal'> = {}): Promise<ClusterLimits> {
+    this.#parts.proposer.checkOpen()
+    await this.#parts.barrier.linearize('linearizable', signal)
+    return this.#current()
+  }
+
+  async set(limits: Partial<ClusterLimits>, options: ChangeOptions = {}): Promise<ClusterLimits> {
+    const { proposer } = this.#parts
+    proposer.checkOpen()
+    checkPrincipal(options.principal ?? '')
+    const problem = problemWith(limits)
+    if (problem !== undefined) throw invalid(problem)
+    const verdict = await proposer.change(writeLimits(kindWriter('limits'), limits).finish(), options)
+    if (verdict.kind !== 'limitsSet') throw new Error(`a change to the limits was answered with ${verdict.kind}`)
+    return this.#current()
+  }
+
+  #current(): ClusterLimits {
+    return Object.fromEntries(names.map((name) => [name, this.#parts.limits[name]])) as ClusterLimits
+  }
+}
+
+/** Returns a description of what is wrong with the limits, or undefined if they are valid. */
+function problemWith(limits: Readonly<Record<string, unknown>>): string | undefined {
+  for (const [name, value] of Object.entries(limits)) {
+    if (!isClusterLimit(name)) return `${JSON.stringify(name.slice(0, 64))} is not the name of a cluster limit`
+    const max = clusterLimitsMax[name]
+    if (!Number.isInteger(value) || (value as number) < 1 || (value as number) > max) return `${name} must be an integer from 1 to ${max}`
+  }
+  return undefined
+}
+
+function isClusterLimit(name: string): name is keyof ClusterLimits {
+  return Object.hasOwn(clusterLimitsMax, name)
 }

@@ -10,11 +10,10 @@
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import type { CommandAt, Envelope, MachinePeers, MachineSnapshots, Slot, StateMachine } from '@synod/log'
-import { type Scheduler, systemScheduler } from '@synod/scheduler'
-import { Advance } from './advance.ts'
-import { AppendJudge, malformed } from '../append/append-judge.ts'
-import { commandKind, commandVersion, kindReader, type CommandKind } from './command-kinds.ts'
-import type { CommandPart } from './command-part.ts'
+import { systemScheduler, type Scheduler } from '@synod/scheduler'
+import { Wakeups } from './wakeups.ts'
+import { AppendJudge } from '../append/append-judge.ts'
+import { commandKind, commandVersion, kindReader, type CommandKind, type CommandPart } from './command-kinds.ts'
 import { ConditionWindow } from '../append/condition-window.ts'
 import { RecentKeys } from './recent-keys.ts'
 import { checkEventMachineLimits, eventMachineLimits, type EventMachineLimits } from './event-machine-limits.ts'
@@ -31,7 +30,7 @@ import { decodeSlotIndex, loadMarks } from '../read-side/slot-index.ts'
 import { StreamTable } from './stream-table.ts'
 import type { KeyStore } from '../subjects/key-store.ts'
 import { NodeKeys } from '../subjects/node-keys.ts'
-import { snapshotsWithKeys } from '../subjects/snapshots-with-keys.ts'
+import { snapshotsWithKeys } from '../subjects/tree-pages.ts'
 import { SubjectsPart, type SubjectState } from '../subjects/subjects-part.ts'
 import { Tail } from './tail.ts'
 import type { Verdict } from './verdict.ts'
@@ -40,7 +39,7 @@ import type { Visibility } from './visibility.ts'
 /** How many rows are requested at a time when the read side is read in bulk. */
 const loadRows = 4096
 
-export interface EventMachineOptions {
+interface EventMachineOptions {
   readonly readSide: ReadSide
   /**
    * Where this node keeps the keys of personal data. By default, it keeps them only in memory, and asks the other nodes
@@ -65,7 +64,7 @@ export interface EventMachineOptions {
 export interface EventIndex {
   readonly streams: StreamTable
   readonly tail: Tail
-  readonly advance: Advance
+  readonly wakeups: Wakeups
   readonly postings: PostingsIndex
   readonly visibility: Visibility
   readonly groups: GroupsView
@@ -149,8 +148,8 @@ class Machine implements EventMachine {
     this.#builder = builder
     const postings = new PostingsIndex(readSide, this.#window)
     this.ticks = new RetentionClock(readSide, builder)
-    const advance = new Advance(scheduler)
-    const visibility = new RetentionJudge(streams, this.ticks, readSide, builder, (stream) => advance.onTombstoned(stream))
+    const wakeups = new Wakeups(scheduler)
+    const visibility = new RetentionJudge(streams, this.ticks, readSide, builder, (stream) => wakeups.onTombstoned(stream))
     this.retention = visibility
     const head = (): number => this.#appends.head
     const subjects = new SubjectsPart(readSide, builder, nodeKeys, forgotten, head)
@@ -175,7 +174,7 @@ class Machine implements EventMachine {
       onFlushed: (mark) => this.#onFlushed(mark),
       onFailure,
     })
-    this.index = { streams, tail, advance, postings, visibility, groups, limits: limitsPart, subjects, keys: nodeKeys, readSide, scheduler }
+    this.index = { streams, tail, wakeups, postings, visibility, groups, limits: limitsPart, subjects, keys: nodeKeys, readSide, scheduler }
   }
 
   connect(peers: MachinePeers): void {
@@ -192,7 +191,7 @@ class Machine implements EventMachine {
     await this.#loadEvents(mark.position)
     await this.#loadKeys()
     for (const part of Object.values(this.#parts)) await part.open?.(mark)
-    void this.index.streams.learnNames().catch((error: unknown) => {
+    void this.index.streams.preloadNames().catch((error: unknown) => {
       // Stop if a stream's row is missing, because the next append would create that stream again. Other errors do no
       // harm, because unknown streams are looked up.
       if (error instanceof ReadSideError && error.code === 'damaged') this.#flusher.fail(error)
@@ -259,7 +258,8 @@ class Machine implements EventMachine {
   apply(command: Envelope, at: CommandAt): Verdict {
     const decoded = this.#takeDecoded(command) ?? this.#decode(command) ?? this.#unknown(command, at.slot)
     this.#builder.begin(at, this.#appends.head + 1)
-    return decoded instanceof MalformedError ? malformed(decoded.message) : decoded.part.judge(command, decoded.command, at)
+    if (decoded instanceof MalformedError) return { kind: 'malformed', why: decoded.message }
+    return decoded.part.judge(command, decoded.command, at)
   }
 
   slotApplied(slot: Slot, hash: Bytes): void {
@@ -272,7 +272,7 @@ class Machine implements EventMachine {
     if (record.offsets.length > 0) this.index.tail.push(record)
     const [streams, terms] = [this.index.streams.takeCreated(), this.index.postings.takeListed()]
     this.#flusher.onApplied(slot, hash, { ...ended, hash, streams, terms, keysForgotten: this.#keys.forgotten })
-    if (record.offsets.length > 0) this.index.advance.onApplied(record)
+    if (record.offsets.length > 0) this.index.wakeups.onApplied(record)
   }
 
   flush(): Promise<void> {

@@ -1,10 +1,10 @@
 /**
  * Reads a stream, all events, or the events that pass a filter, with the consistency that the caller asks for. Hidden
- * events are left out.
+ * events are left out, and personal data is decrypted.
  */
 import { streamOrders } from '@synod/event-record'
-import { StoreError } from '@synod/log'
-import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText, invalid } from '../check-arguments.ts'
+import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText } from '../check-arguments.ts'
+import { EventStoreError, invalid, readFailure, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { checkFilter } from './event-filter.ts'
 import type { ScanPage } from './event-reader.ts'
 import type {
@@ -17,13 +17,10 @@ import type {
   StreamInfoOptions,
   StreamPage,
 } from '../event-store.ts'
-import { EventStoreError, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { formatLimits } from '../limits/event-limits.ts'
-import { linearize } from './linearize.ts'
-import { ReadSideError } from '../read-side/read-side.ts'
-import type { StoreParts } from '../store-parts.ts'
+import type { StoreParts } from '../open-event-store.ts'
 import type { StreamState } from '../machine/stream-state.ts'
-import { parseChangePlace, StreamList } from './stream-list.ts'
+import { parseChangeCursor, StreamList } from './stream-list.ts'
 import { sizeCost, TurnBudget } from '../turn-budget.ts'
 
 /** The maximum number of streams in a page of the list. The last event of each has to be looked up. */
@@ -49,49 +46,30 @@ export class StoreReads {
   async readStream(stream: string, options: ReadOptions): Promise<readonly RecordedEvent[]> {
     checkStreamName(stream, this.#parts.limits)
     const isBackward = this.#checkRead(options)
-    await this.#reach(options)
+    await this.#waitForState(options)
     await this.#turnToBuild(options)
     const { from = 0, signal } = options
-    return this.#reading(async () => {
+    const events = await this.#reading(async () => {
       let state = await this.#stream(stream)
       // The revision just before `from` has to exist. `from` itself need not exist yet, because a reader that has
       // reached the end of the stream continues at the next revision.
       if (from - 1 > state.revision) {
-        await this.#parts.places.requireRevision(stream, from - 1, signal)
+        await this.#parts.barrier.requireRevision(stream, from - 1, signal)
         state = await this.#stream(stream)
       }
-      return this.#inTurn(await this.#streamPage(state, isBackward, options), options)
+      return this.#paced(await this.#streamPage(state, isBackward, options), options)
     })
+    return this.#parts.subjects.decryptPage(events, signal)
   }
 
   async readAll(options: ReadOptions): Promise<readonly RecordedEvent[]> {
-    const backward = this.#checkRead(options)
-    await this.#reachAll(options)
-    await this.#turnToBuild(options)
-    let range = allRange(this.#parts.machine.position(), backward, options)
-    const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
-    let considered: number | undefined
-    try {
-      while (range.from <= range.to) {
-        const { events, next } = await this.#parts.reader.all({ ...range, ...page })
-        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (events.length > 0) return await this.#inTurn(events, options)
-        range = backward ? { ...range, to: next } : { ...range, from: next }
-        considered = backward ? next + 1 : next - 1
-      }
-      return []
-    } catch (error) {
-      // Say how far the read got. A plain retry would run out of time at the same position again.
-      throw considered !== undefined && options.signal?.aborted === true
-        ? new UnfinishedReadError(considered, backward)
-        : readFailure(error)
-    }
+    return this.#parts.subjects.decryptPage(await this.#allPage(options), options.signal)
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {
     const backward = this.#checkRead(options)
     const filter = checkFilter(options.filter, this.#parts.limits)
-    await this.#reachAll(options)
+    await this.#waitForStart(options)
     await this.#turnToBuild(options)
     const head = this.#parts.machine.position()
     const range = allRange(head, backward, options)
@@ -101,7 +79,7 @@ export class StoreReads {
       this.#parts.reader.filtered(filter, { ...range, ...this.#page(backward, options), scanMax }),
     )
     return {
-      events: await this.#inTurn(events, options),
+      events: await this.#parts.subjects.decryptPage(await this.#paced(events, options), options.signal),
       considered: backward ? next + 1 : next - 1,
       isEnd: next < range.from || next > range.to,
     }
@@ -110,8 +88,9 @@ export class StoreReads {
   async streamInfo(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
     checkStreamName(stream, this.#parts.limits)
     this.#checkRead({ ...options, limit: 1 })
-    await this.#reach(options)
-    return this.#reading(() => this.#info(stream, options))
+    await this.#waitForState(options)
+    const { lastEvent, ...info } = await this.#reading(() => this.#info(stream, options))
+    return lastEvent === undefined ? info : { ...info, lastEvent: (await this.#parts.subjects.decryptPage([lastEvent]))[0]! }
   }
 
   async listStreams(options: ListStreamsOptions): Promise<StreamPage> {
@@ -125,11 +104,11 @@ export class StoreReads {
     if (!streamOrders.includes(order)) throw invalid(`order must be ${streamOrders.join(' or ')}, not ${String(order)}`)
     const page = { prefixes: prefixes.length === 0 ? [''] : prefixes, limit, ...(signal !== undefined && { signal }) }
     if (order === 'name') {
-      await this.#reach(options)
+      await this.#waitForState(options)
       return this.#reading(() => this.#list.byName(cursor ?? '', page))
     }
-    const place = cursor === undefined ? undefined : parseChangePlace(cursor)
-    await this.#reach({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
+    const place = cursor === undefined ? undefined : parseChangeCursor(cursor)
+    await this.#waitForState({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
     return this.#reading(() => this.#list.byLastChange(place, page))
   }
 
@@ -147,12 +126,35 @@ export class StoreReads {
   }
 
   async #stream(stream: string): Promise<StreamState> {
-    const { streams, visibility } = this.#parts.machine.index
-    const state = await streams.find(stream)
-    if (state !== undefined && visibility.isTombstoned(state)) throw tombstoned(stream)
-    if (state === undefined || visibility.lastRevision(state) < 0)
+    const state = await this.#parts.machine.index.streams.find(stream)
+    if (state?.isTombstoned === true) throw tombstoned(stream)
+    if (state === undefined || state.actualRevision < 0)
       throw new EventStoreError('stream_not_found', `there is no stream ${JSON.stringify(stream)}`)
     return state
+  }
+
+  async #allPage(options: ReadOptions): Promise<readonly RecordedEvent[]> {
+    const backward = this.#checkRead(options)
+    await this.#waitForStart(options)
+    await this.#turnToBuild(options)
+    let range = allRange(this.#parts.machine.position(), backward, options)
+    const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
+    let considered: number | undefined
+    try {
+      while (range.from <= range.to) {
+        const { events, next } = await this.#parts.reader.all({ ...range, ...page })
+        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
+        if (events.length > 0) return await this.#paced(events, options)
+        range = backward ? { ...range, to: next } : { ...range, from: next }
+        considered = backward ? next + 1 : next - 1
+      }
+      return []
+    } catch (error) {
+      // Say how far the read got. A plain retry would run out of time at the same position again.
+      throw considered !== undefined && options.signal?.aborted === true
+        ? new UnfinishedReadError(considered, backward)
+        : readFailure(error)
+    }
   }
 
   async #streamPage(state: StreamState, backward: boolean, options: ReadOptions): Promise<readonly RecordedEvent[]> {
@@ -176,7 +178,7 @@ export class StoreReads {
     return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
   }
 
-  async #inTurn(events: readonly RecordedEvent[], { signal }: ReadOptions): Promise<readonly RecordedEvent[]> {
+  async #paced(events: readonly RecordedEvent[], { signal }: ReadOptions): Promise<readonly RecordedEvent[]> {
     await this.#answering.spend(events.length + sizeCost(events), signal)
     return events
   }
@@ -187,7 +189,7 @@ export class StoreReads {
 
   /** Throws if an option is invalid. Returns true if the read goes backward. */
   #checkRead({ from, direction = 'forward', limit, consistency, atLeast, signal }: ReadOptions): boolean {
-    this.#parts.proposing.checkOpen()
+    this.#parts.proposer.checkOpen()
     checkReadLimit(limit)
     if (from !== undefined) checkInteger('from', from)
     if (atLeast !== undefined) checkInteger('atLeast', atLeast)
@@ -199,19 +201,19 @@ export class StoreReads {
   }
 
   /** Waits until everything that the read has to see is applied here. */
-  async #reach({ consistency, atLeast = 0, signal }: StreamInfoOptions): Promise<void> {
-    await linearize(this.#parts.log, consistency, signal)
+  async #waitForState({ consistency, atLeast = 0, signal }: StreamInfoOptions): Promise<void> {
+    await this.#parts.barrier.linearize(consistency, signal)
     // @fault at-least-does-not-wait
-    await this.#parts.places.requirePosition(atLeast, signal)
+    await this.#parts.barrier.requirePosition(atLeast, signal)
   }
 
   /**
-   * Like `#reach`, but for a read of all events. Also waits for the position just before `from`. The position `from`
-   * itself need not exist yet, because a reader that has reached the end continues at the next position.
+   * Like `#waitForState`, but for a read of all events. Also waits for the position just before `from`. The position
+   * `from` itself need not exist yet, because a reader that has reached the end continues at the next position.
    */
-  async #reachAll(options: ReadOptions): Promise<void> {
+  async #waitForStart(options: ReadOptions): Promise<void> {
     const { from = 0, atLeast = 0 } = options
-    await this.#reach({ ...options, atLeast: Math.max(atLeast, from - 1) })
+    await this.#waitForState({ ...options, atLeast: Math.max(atLeast, from - 1) })
   }
 
   async #reading<T>(read: () => Promise<T>): Promise<T> {
@@ -241,12 +243,4 @@ function pageRange(
   const start = backward ? Math.min(last, from ?? last) : Math.max(first, from ?? first)
   const range = backward ? { from: Math.max(first, start - limit + 1), to: start } : { from: start, to: Math.min(last, start + limit - 1) }
   return range.from > range.to || start < first ? undefined : range
-}
-
-/** Translates storage errors into errors for callers. */
-export function readFailure(error: unknown): unknown {
-  if (error instanceof EventStoreError) return error
-  if (error instanceof ReadSideError || error instanceof StoreError)
-    return new EventStoreError('unavailable', `this node cannot read: ${error.message}`, { cause: error })
-  return error
 }

@@ -13,7 +13,7 @@ const roundsPerInterval = 32
  */
 const countedPerInterval = 8
 
-export interface Checkpointed {
+interface Checkpointed {
   /**
    * The position of the last checkpoint that was sent. The next checkpoint is sent early if enough events have been
    * appended after this position.
@@ -71,11 +71,11 @@ export class CheckpointClock {
     const next = this.#scheduler.now() + this.#intervalMs / roundsPerInterval
     this.#cancel = this.#scheduler.at(next, () => {
       this.#arm()
-      this.#round()
+      this.#checkAll()
     })
   }
 
-  #round(): void {
+  #checkAll(): void {
     const now = this.#scheduler.now()
     const counted = this.#head() - this.#eventsMax
     for (const timer of this.#timers) {
