@@ -145,7 +145,10 @@ describe('the journal is damaged', () => {
     let isTorn = false
     const openFile = (path: string): SegmentFile => {
       const file = openSegment(path)
-      return { ...file, write: (bytes, at) => (isTorn && at === 64 ? Promise.reject(new Error('the power is cut')) : file.write(bytes, at)) }
+      return {
+        ...file,
+        write: (bytes, at) => (isTorn && at === 64 ? Promise.reject(new Error('the power is cut')) : file.write(bytes, at)),
+      }
     }
     database.checkpoint = Infinity
     const store = journaledLogStore(database.store(), { folder, segmentBytes: 400, openFile })
