@@ -44,8 +44,8 @@ const environments = [
 ]
 
 /**
- * `--mode long` runs the files named `*.long.test.ts`: simulated seeds, planted faults, and clusters under faults for
- * minutes.
+ * `--mode long` runs the files named `*.long.test.ts`: simulated seeds, random runs against models, planted faults,
+ * and most tests that start a real cluster.
  */
 function projectsOf(mode: string): TestProjectInlineConfiguration[] {
   const isLong = mode === 'long'
@@ -53,14 +53,14 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
     .map((file) => file.replaceAll(sep, '/'))
     .filter((file) => file.endsWith('.long.test.ts') === isLong)
   // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
-  // total. A file gets its own process if it measures memory, because garbage from other files would distort the
-  // measurement. The long tests named here also get their own process, because they lower its priority, fill its heap,
+  // total. A file gets its own process if it measures memory, because garbage from other files would distort and
+  // slow down the measurement. The long tests named here also get their own process, because they lower its priority, fill its heap,
   // or change its environment variables without restoring them. So do the tests that run Emmett, which replaces the
   // global type parsers of `pg`.
   const isAlone = (file: string): boolean =>
     /\/(simulation|explorer|hostile-doors)\.long\./.test(file) ||
     /\/(comparison\/test\/shop|migration\.long|bench\.long)\.test/.test(file) ||
-    readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')
+    /process\.memoryUsage|queryObjects/.test(readFileSync(join(import.meta.dirname, file), 'utf8'))
   const groups = Map.groupBy(files, (file) => environments.find(({ path }) => path.test(file))!)
   return [...groups].flatMap(([{ name, options }, ofEnvironment]) =>
     [...Map.groupBy(ofEnvironment, isAlone)].map(([isolate, include]) => ({
