@@ -4,7 +4,8 @@
  * nodes may have different entries at the same index.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
-import type { DurableEntries, Index } from '@synod/log'
+import type { Index } from '@synod/log'
+import type { DurableEntries } from '@synod/log/loglet-parts'
 import type { Scheduler } from '@synod/scheduler'
 import { chainStart, decodeHeader } from './entry-header.ts'
 import type { ReplicaMessage } from './replica-message.ts'

@@ -7,16 +7,8 @@
  * node reports this and takes no part in the epoch. It never withdraws entries that it has delivered.
  */
 import { unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
-import {
-  DurableEntries,
-  LogError,
-  type Capabilities,
-  type DecidedEntry,
-  type Index,
-  type Loglet,
-  type LogletOptions,
-  type LogletStatus,
-} from '@synod/log'
+import { LogError, type Capabilities, type DecidedEntry, type Index, type Loglet, type LogletOptions, type LogletStatus } from '@synod/log'
+import { DurableEntries } from '@synod/log/loglet-parts'
 import { BarrierRounds } from './barrier-rounds.ts'
 import { decodeHeader } from './entry-header.ts'
 import { EntryOrder, type OrderedMessage } from './entry-order.ts'

@@ -1,13 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import {
-  clusterIdentity,
-  PeerNetwork,
-  recoverEpoch,
-  type Configuration,
-  type DecidedEntry,
-  type Loglet,
-  type LogletFactory,
-} from '@synod/log'
+import { clusterIdentity, type Configuration, type DecidedEntry, type Loglet, type LogletFactory } from '@synod/log'
+import { PeerNetwork, recoverEpoch } from '@synod/log/loglet-parts'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import type { Transport } from '@synod/transport'
 import { systemScheduler } from '@synod/scheduler'

@@ -1,4 +1,4 @@
-import { takeBackup, type Backup } from '@synod/log'
+import { takeBackup, type Backup } from '@synod/log/backup'
 import { expect, test } from 'vitest'
 import { LogCluster } from './log-cluster.ts'
 

@@ -9,7 +9,6 @@ import { bySize } from '@synod/consensus/quorums'
 import {
   clusterIdentity,
   openVirtualLog,
-  PeerNetwork,
   type Change,
   type Configuration,
   type Envelope,
@@ -17,6 +16,7 @@ import {
   type OrderedLog,
   type Outcome,
 } from '@synod/log'
+import { PeerNetwork } from '@synod/log/loglet-parts'
 import { MemoryDisk, memoryLogStore, type MemoryDiskCopy } from '@synod/log/memory'
 import { pause, type Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'

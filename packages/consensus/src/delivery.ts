@@ -2,7 +2,8 @@
  * Delivers each decided entry once and in order, as soon as its slot is durable here. The core may report decisions in
  * any order.
  */
-import { DurableEntries, type DecidedEntry, type Epoch, type Index, type LogStore, type StoreOperation } from '@synod/log'
+import type { DecidedEntry, Epoch, Index, LogStore, StoreOperation } from '@synod/log'
+import { DurableEntries } from '@synod/log/loglet-parts'
 import type { Token } from './protocol.ts'
 
 export class Delivery {

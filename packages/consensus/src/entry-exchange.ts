@@ -28,7 +28,7 @@
  */
 import { hash } from 'node:crypto'
 import { ByteReader, type Bytes, bytesEqual, bytesToHex, ByteWriter, type NodeId, unlessMalformed } from '@synod/codec'
-import type { PeerNetwork } from '@synod/log'
+import type { PeerNetwork } from '@synod/log/loglet-parts'
 import type { Scheduler } from '@synod/scheduler'
 
 /** Identifies an entry in a message. */

@@ -4,17 +4,16 @@
  * store, even if its state machine has not applied the entry yet. It never sends an entry that it has merely accepted.
  */
 import { type Bytes, decode, encode, MalformedError, type NodeId } from '@synod/codec'
+import type { DecidedEntry, LogletOptions } from '@synod/log'
 import {
   CatchUp,
   entriesAnswerCodec,
   indexRangeShape,
   LogExchange,
   readChunk,
-  type DecidedEntry,
   type EntriesAnswer,
   type IndexRange,
-  type LogletOptions,
-} from '@synod/log'
+} from '@synod/log/loglet-parts'
 import type { Delivery } from './delivery.ts'
 import type { EntryExchange } from './entry-exchange.ts'
 import { EntryReferenceCodec } from './entry-reference-codec.ts'

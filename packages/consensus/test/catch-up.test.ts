@@ -1,4 +1,5 @@
-import { clusterIdentity, entriesAnswerCodec, longestStore, PeerNetwork, type Configuration, type LogStore } from '@synod/log'
+import { clusterIdentity, longestStore, type Configuration, type LogStore } from '@synod/log'
+import { entriesAnswerCodec, PeerNetwork } from '@synod/log/loglet-parts'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'

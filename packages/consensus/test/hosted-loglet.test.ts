@@ -1,6 +1,7 @@
 /** Tests the order in which the runtime carries out effects. The test decides which effects the core returns. */
 import { ByteReader, type Bytes } from '@synod/codec'
-import { clusterIdentity, longestStore, PeerNetwork, type Configuration, type Loglet, type LogStore, type StoreOperation } from '@synod/log'
+import { clusterIdentity, longestStore, type Configuration, type Loglet, type LogStore, type StoreOperation } from '@synod/log'
+import { PeerNetwork } from '@synod/log/loglet-parts'
 import { memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'

@@ -10,12 +10,7 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import type { Bytes } from '@synod/codec'
 import {
-  DiskSpace,
-  GroupCommit,
-  missingSlice,
-  readInBatches,
   StoreError,
-  StoreOperationChecker,
   type Epoch,
   type Genesis,
   type Index,
@@ -29,6 +24,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
+import { DiskSpace, GroupCommit, missingSlice, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
 import { makeFolder } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
 import { JournalFolder } from './journal-folder.ts'

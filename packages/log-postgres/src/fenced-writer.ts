@@ -20,7 +20,8 @@
  * A write that can be read is also durable: Postgres makes a commit visible only after it has flushed the WAL. After a
  * crash, it flushes what it has recovered before it accepts connections.
  */
-import { GroupCommit, StoreError, type Epoch, type Index, type StoreCommit, type StoreOperation } from '@synod/log'
+import { StoreError, type Epoch, type Index, type StoreCommit, type StoreOperation } from '@synod/log'
+import { GroupCommit } from '@synod/log/store-parts'
 import { retry, type PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { mergeOperations, operationBytes, type Merged } from './operation-merge.ts'

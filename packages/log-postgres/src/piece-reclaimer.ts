@@ -10,7 +10,8 @@
  * the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any
  * piece are dropped by the next reclaim. After a failed commit, they stay until the store is opened again.
  */
-import { checkKept, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
+import { StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
+import { checkKept, reclaimedError } from '@synod/log/store-parts'
 import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked, splitIntoBatches } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'

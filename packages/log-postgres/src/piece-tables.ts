@@ -1,6 +1,7 @@
 /** The tables of the pieces (piece-directory.ts), and the statements that change them. */
 import type { Bytes } from '@synod/codec'
-import { fencedError, StoreError, type Epoch, type Index, type StoredSlot } from '@synod/log'
+import { StoreError, type Epoch, type Index, type StoredSlot } from '@synod/log'
+import { fencedError } from '@synod/log/store-parts'
 import type { ClientBase } from 'pg'
 import { list, pack } from './array-parameters.ts'
 import { blockChecksums, slotChecksum } from './checksum.ts'

@@ -7,10 +7,7 @@
  */
 import type { Bytes } from '@synod/codec'
 import {
-  DiskSpace,
-  readInBatches,
   StoreError,
-  StoreOperationChecker,
   type Epoch,
   type Genesis,
   type Index,
@@ -26,6 +23,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
+import { DiskSpace, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
 import { firstUseOfSchema, migrate } from '@synod/postgres-schema'
 import { FencedWriter } from './fenced-writer.ts'
 import { KeptWriter } from './kept-writer.ts'

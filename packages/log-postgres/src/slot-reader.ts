@@ -18,18 +18,8 @@ import {
   type CopiedRow,
 } from '@synod/postgres-schema'
 import { plainBytes, type Bytes } from '@synod/codec'
-import {
-  KeptSizeChecker,
-  missingSlice,
-  missingSlot,
-  reclaimedError,
-  StoreError,
-  type Epoch,
-  type Index,
-  type KeptEntry,
-  type Slice,
-  type StoredSlot,
-} from '@synod/log'
+import { StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
+import { KeptSizeChecker, missingSlice, missingSlot, reclaimedError } from '@synod/log/store-parts'
 import type pg from 'pg'
 import { list } from './array-parameters.ts'
 import { blockBytes, blockChecksums, slotChecksum } from './checksum.ts'

@@ -1,15 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { plainBytes, type Bytes } from '@synod/codec'
-import {
-  requireOwner,
-  StoreError,
-  type Epoch,
-  type Genesis,
-  type Index,
-  type Recovered,
-  type RecoveredEpoch,
-  type StoredSlot,
-} from '@synod/log'
+import { StoreError, type Epoch, type Genesis, type Index, type Recovered, type RecoveredEpoch, type StoredSlot } from '@synod/log'
+import { requireOwner } from '@synod/log/store-parts'
 import { inTransaction } from '@synod/postgres-schema'
 import type { ClientBase, Pool } from 'pg'
 import { genesisChecksum, metaChecksum } from './checksum.ts'

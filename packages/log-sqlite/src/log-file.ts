@@ -10,8 +10,6 @@ import { DatabaseSync, type StatementSync } from 'node:sqlite'
 import { crc32 } from 'node:zlib'
 import { nativeBytes, type Bytes, type NodeId } from '@synod/codec'
 import {
-  reclaimedError,
-  requireOwner,
   StoreError,
   type Epoch,
   type Genesis,
@@ -22,6 +20,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
+import { reclaimedError, requireOwner } from '@synod/log/store-parts'
 import { Pieces } from './pieces.ts'
 import { keepTally, recordsFound, votesFound } from './tally.ts'
 

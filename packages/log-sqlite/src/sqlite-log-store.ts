@@ -7,16 +7,7 @@
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import {
-  checkKept,
-  fencedError,
-  GroupCommit,
-  KeptSizeChecker,
-  missingSlice,
-  missingSlot,
-  reclaimedError,
-  readInBatches,
   StoreError,
-  StoreOperationChecker,
   type Epoch,
   type Genesis,
   type Index,
@@ -29,6 +20,17 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
+import {
+  checkKept,
+  fencedError,
+  GroupCommit,
+  KeptSizeChecker,
+  missingSlice,
+  missingSlot,
+  reclaimedError,
+  readInBatches,
+  StoreOperationChecker,
+} from '@synod/log/store-parts'
 import { LogFile } from './log-file.ts'
 
 export interface SqliteLogStoreOptions {

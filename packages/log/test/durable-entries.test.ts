@@ -1,4 +1,5 @@
-import { DurableEntries, type DecidedEntry, type Index, type LogStore } from '@synod/log'
+import type { DecidedEntry, Index, LogStore } from '@synod/log'
+import { DurableEntries } from '@synod/log/loglet-parts'
 import { expect, test } from 'vitest'
 
 const header = new Uint8Array(0)

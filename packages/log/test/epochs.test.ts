@@ -1,5 +1,5 @@
 import type { Bytes } from '@synod/codec'
-import { encodeEntry, EpochChain, type Configuration } from '@synod/log'
+import { EpochChain, encodeEntry, type Configuration } from '@synod/log'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it, vi } from 'vitest'
 import { OtherEpochs } from '../src/epochs/other-epochs.ts'

@@ -1,5 +1,6 @@
 import { bytesToHex, type Bytes, type NodeId } from '@synod/codec'
-import { BackupFolder, clusterIdentity, EpochChain, SnapshotSource, takeBackup, type Recovered } from '@synod/log'
+import { EpochChain, clusterIdentity, type Recovered } from '@synod/log'
+import { BackupFolder, SnapshotSource, takeBackup } from '@synod/log/backup'
 import { memoryLogStore } from '@synod/log/memory'
 import { pause, systemScheduler, type Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'

@@ -1,4 +1,4 @@
-import { KeptSizeChecker } from '@synod/log'
+import { KeptSizeChecker } from '@synod/log/store-parts'
 import { expect, it, onTestFinished, vi } from 'vitest'
 
 const piece = { from: 11, to: 20, keptBytes: 100 }

@@ -1,4 +1,5 @@
-import { clusterIdentity, PeerNetwork, type Configuration } from '@synod/log'
+import { clusterIdentity, type Configuration } from '@synod/log'
+import { PeerNetwork } from '@synod/log/loglet-parts'
 import { memoryNetwork, type MemoryNetwork } from '@synod/transport/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import type { Transport } from '@synod/transport'

@@ -7,21 +7,16 @@ import { hash } from 'node:crypto'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { EpochChain, SnapshotError, type KeptSlot, type OrderedLog, type Piece, type Recovered } from '@synod/log'
 import {
   BackupFolder,
-  EpochChain,
   installSnapshot,
   pagePath,
-  SnapshotError,
   SnapshotSource,
   takeBackup,
   verifyBackup,
   type InstallSnapshotOptions,
-  type KeptSlot,
-  type OrderedLog,
-  type Piece,
-  type Recovered,
-} from '@synod/log'
+} from '@synod/log/backup'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { pause, systemScheduler, type Scheduler } from '@synod/scheduler'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'

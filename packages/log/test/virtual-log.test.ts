@@ -1,13 +1,5 @@
-import {
-  encodeEntry,
-  firstFormats,
-  openVirtualLog,
-  PeerNetwork,
-  type EntryId,
-  type Envelope,
-  type MachinePeers,
-  type OrderedLog,
-} from '@synod/log'
+import { encodeEntry, firstFormats, openVirtualLog, type EntryId, type Envelope, type MachinePeers, type OrderedLog } from '@synod/log'
+import { PeerNetwork } from '@synod/log/loglet-parts'
 import { memoryLogStore } from '@synod/log/memory'
 import { systemScheduler } from '@synod/scheduler'
 import { memoryNetwork } from '@synod/transport/memory'

@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path'
 import { mkdirSync } from 'node:fs'
 import { readSnapshotHeader } from '@synod/events'
 import { lockFolder } from '@synod/local-servers'
-import { BackupFolder, takeBackup } from '@synod/log'
+import { BackupFolder, takeBackup } from '@synod/log/backup'
 
 /** The timeout for one request during a backup. To answer, a node has to read and hash a page of a few megabytes. */
 export const answerMilliseconds = 60_000

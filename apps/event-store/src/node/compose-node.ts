@@ -13,7 +13,8 @@ import {
   type ReadSideFactory,
   type RestoreUntil,
 } from '@synod/events'
-import { clusterIdentity, restoreBackup, type Backup, type LogStore, type LogStoreOptions, type VirtualLogOptions } from '@synod/log'
+import { clusterIdentity, type LogStore, type LogStoreOptions, type VirtualLogOptions } from '@synod/log'
+import { restoreBackup, type Backup } from '@synod/log/backup'
 import { journaledLogStore } from '@synod/log-journal'
 import { lockFolder } from '@synod/local-servers'
 import type { TransportFactory, TransportOptions } from '@synod/transport'

@@ -13,7 +13,8 @@ import {
   type RestoreUntil,
 } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
-import { BackupFolder, EpochChain, restoreBackup, takeBackup, type Backup } from '@synod/log'
+import { EpochChain } from '@synod/log'
+import { BackupFolder, restoreBackup, takeBackup, type Backup } from '@synod/log/backup'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { afterEach, expect, test } from 'vitest'
 import { openSoloNode, soloGenesis, type SoloMemory, type SoloNode } from '../fixtures/solo-node.ts'

@@ -4,7 +4,7 @@
  */
 import { drawUuid, encodeRecord, parseUuid } from '@synod/event-record'
 import type { EventStore, RecordedEvent } from '@synod/events'
-import type { SnapshotSource } from '@synod/log'
+import type { SnapshotSource } from '@synod/log/backup'
 import { testDatabase } from '@synod/local-servers'
 import { expect, test } from 'vitest'
 import { installSoloNode, openSoloNode } from '../fixtures/solo-node.ts'

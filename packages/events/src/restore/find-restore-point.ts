@@ -7,21 +7,19 @@
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { recordTimeOf } from '@synod/event-record'
+import { decodeEntry, type Envelope, type Slot } from '@synod/log'
 import {
   backedUpLog,
   chainOf,
-  decodeEntry,
   emptyBackup,
   pointBetween,
   ReclaimedError,
   type Backup,
   type BackupFolder,
-  type Envelope,
   type LogEnd,
   type Manifest,
   type RestorePoint,
-  type Slot,
-} from '@synod/log'
+} from '@synod/log/backup'
 import { commandKind } from '../machine/command-kinds.ts'
 import type { ReadSide, SlotRow } from '../read-side/read-side.ts'
 import { readSnapshotHeader, snapshotHeader } from '../read-side/snapshot-header.ts'

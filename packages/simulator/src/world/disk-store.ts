@@ -5,7 +5,6 @@
 import type { Bytes, NodeId } from '@synod/codec'
 import {
   StoreError,
-  StoreOperationChecker,
   type Genesis,
   type KeptEntry,
   type KeptSlot,
@@ -16,6 +15,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
+import { StoreOperationChecker } from '@synod/log/store-parts'
 import type { MemoryDisk } from '@synod/log/memory'
 import type { SimProcess } from './sim-process.ts'
 

@@ -1,5 +1,6 @@
 import { readSnapshotHeader } from '@synod/events'
-import { SnapshotError, verifyBackup, type Backup, type BackupFolder } from '@synod/log'
+import { SnapshotError } from '@synod/log'
+import { verifyBackup, type Backup, type BackupFolder } from '@synod/log/backup'
 import { exitCodes } from '../../exit-codes.ts'
 import { withBackups } from './backup-archive.ts'
 import { InputError } from '../command-errors.ts'
