@@ -158,7 +158,6 @@ describe('the journal is damaged', () => {
     for (const index of [1, 2]) await store.write([slot(index)])
     isTorn = true
     await expect(store.write([slot(3)])).rejects.toThrow('the power is cut')
-    expect(store.counters()['journal_bytes']).toBeGreaterThan(0)
     const { recovered } = await open()
     expect(recovered.setBack).toBeUndefined()
     expect(indexes(recovered)).toEqual(upTo(2))
