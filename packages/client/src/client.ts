@@ -190,7 +190,7 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
   query<const F extends EventFilter>(filter: F & OnlyTypes<F, Out['type']>, options?: QueryOptions): Promise<QueryResult<Selected<Out, F>>>
   /**
    * A cheap way to find out whether a stream exists, how long it is and what its last event is.
-   * @throws StreamNotFoundError and everything that reads throw
+   * @throws StreamNotFoundError, or any other error of a read
    */
   streamInfo(stream: string, options?: StreamInfoOptions): Promise<StreamInfo<Out>>
   /**

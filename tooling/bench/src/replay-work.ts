@@ -11,7 +11,7 @@ export interface ReplayFigures {
   readonly rounds: readonly { readonly eventsPerSecond: number }[]
 }
 
-/** Appends the same events to every store. Then the stores take turns at reading all of them. */
+/** Appends the same events to every store. Then reads all the events back from each store in turn. */
 export async function replayWork(targets: readonly Target[], { plan, report, signal }: WorkOptions): Promise<ReplayFigures[]> {
   const eventsCount = plan.replayEventsCount
   const measured: { target: Target; door: ReplayDoor; rounds: { eventsPerSecond: number }[] }[] = []

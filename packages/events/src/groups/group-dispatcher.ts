@@ -275,8 +275,8 @@ export class GroupDispatcher {
 
   /** Returns the next command, or undefined if there is nothing to propose. */
   #next(): Step | undefined {
-    // Give leaves and joins a turn after each settlement. Otherwise they could starve, because busy consumers always
-    // have something to settle.
+    // After each settlement, a pending `leave` or `join` command goes first. Otherwise these commands could starve,
+    // because busy consumers always have something to settle.
     const change = this.#isAfterSettlement ? (this.#leaving() ?? this.#joining()) : undefined
     this.#isAfterSettlement = false
     return change ?? this.#settling() ?? this.#leaving() ?? this.#joining()

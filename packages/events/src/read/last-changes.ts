@@ -97,7 +97,7 @@ function* recentChanges(slots: readonly SlotRecord[], head: number, through: num
 
 type Numbered = Omit<LocatedEvent, 'stream'> & { readonly number: number }
 
-/** Returns the newest event of each stream in the range, skipping streams that the walk has already seen. */
+/** Returns each stream's newest event between the positions `from` and `to`. Skips the streams in `seen`. */
 function newestOf(rows: readonly SlotRow[], from: number, to: number, seen: Set<number>): readonly Numbered[] {
   const found: Numbered[] = []
   for (const row of rows.toReversed()) {
