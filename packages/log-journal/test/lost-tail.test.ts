@@ -142,13 +142,16 @@ describe('the journal is damaged', () => {
   })
 
   it('a torn first record of a file is ignored too, even if the database has all earlier files', async () => {
+    const { promise: powerCut, reject } = Promise.withResolvers<void>()
+    const writing = Promise.withResolvers<void>()
+    const tornWrite = (): Promise<void> => {
+      writing.resolve()
+      return powerCut
+    }
     let isTorn = false
     const openFile = (path: string): SegmentFile => {
       const file = openSegment(path)
-      return {
-        ...file,
-        write: (bytes, at) => (isTorn && at === 64 ? Promise.reject(new Error('the power is cut')) : file.write(bytes, at)),
-      }
+      return { ...file, write: (bytes, at) => (isTorn && at === 64 ? tornWrite() : file.write(bytes, at)) }
     }
     database.checkpoint = Infinity
     const store = journaledLogStore(database.store(), { folder, segmentBytes: 400, openFile })
@@ -157,7 +160,11 @@ describe('the journal is damaged', () => {
     // The first write goes to the database, and the second one fills the first file.
     for (const index of [1, 2]) await store.write([slot(index)])
     isTorn = true
-    await expect(store.write([slot(3)])).rejects.toThrow('the power is cut')
+    const torn = store.write([slot(3)])
+    await writing.promise
+    await expect.poll(() => store.counters()['journal_bytes']).toBeGreaterThan(0)
+    reject(new Error('the power is cut'))
+    await expect(torn).rejects.toThrow('the power is cut')
     const { recovered } = await open()
     expect(recovered.setBack).toBeUndefined()
     expect(indexes(recovered)).toEqual(upTo(2))
