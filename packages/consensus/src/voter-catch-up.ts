@@ -29,6 +29,8 @@ interface VoterCatchUpOptions extends Pick<LogletOptions, 'network' | 'scheduler
 
 /** The channels below this one carry the core's messages and large entries. */
 const firstChannel = 8
+/** Voters exchange messages all the time, so a silent one is probably dead. It gets less time to answer. */
+const silentAnswerMs = 300
 
 export class VoterCatchUp {
   readonly #options: VoterCatchUpOptions
@@ -49,6 +51,7 @@ export class VoterCatchUp {
     this.#catchUp = new CatchUp({
       peers: () => network.peers,
       scheduler,
+      silentAnswerMs,
       ask: async (peer, range, patience) =>
         this.#decodeAnswer(peer, await this.#exchange.ask(peer, 'entries', encode(indexRangeShape, range), patience)),
     })

@@ -219,7 +219,8 @@ describe('catch-up', () => {
     await rig.open(0)
     await rig.scheduler.run(800)
     expect(rig.requests).toEqual(['n2', 'n3'])
-    await rig.scheduler.run(5_000)
+    // A chunk takes this long on a link of 10 KB/s.
+    await rig.scheduler.run(100_000)
     rig.answer('n3', 1, ['a', 'b'])
     await rig.scheduler.run(100)
     expect(rig.learned).toHaveLength(2)

@@ -15,7 +15,7 @@ const chain = EpochChain.begin(genesis.configuration)
  * Opens a learner, n1, whose peers n2 and n3 have each applied three slots. They send one slot per answer, and need
  * `readMs` to read it. n2 is the source, which has proved that the epoch has ended.
  */
-async function openLearner(readMs = 0) {
+async function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } = {}) {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
   const network = memoryNetwork({ scheduler, faults })
@@ -26,8 +26,9 @@ async function openLearner(readMs = 0) {
     const opened = openLogPeers(options as unknown as Parameters<typeof openLogPeers>[0], new Uint8Array(16), 'ab'.repeat(16), 1)
     async function* read(_epoch: number, index: number) {
       seen.reads.push(`${self} ${index}`)
+      if (isUnreadable) throw new Error('the store cannot be read')
       await pause(scheduler, readMs)
-      yield [{ index, header: new Uint8Array(0), entry: Uint8Array.of(index) }]
+      yield [{ index, header: new Uint8Array(0), entry: new Uint8Array(entryBytes) }]
     }
     opened.exchange.answer('entries', (_, question) => answerEntries({ read }, chain, 3, question, scheduler))
     return opened.exchange
@@ -73,10 +74,34 @@ it('a learner asks for the next chunk only when its reader is ready for it', asy
 })
 
 it('a learner waits for a peer with a slow disk, and does not take it for silent', async () => {
-  const { scheduler, seen, follow } = await openLearner(3000)
+  const { scheduler, seen, follow } = await openLearner({ readMs: 3000 })
   void follow()
   await scheduler.run(20_000)
   expect(seen).toEqual({ reads: ['n2 1', 'n2 2', 'n2 3'], delivered: [1, 2, 3], silences: 0 })
+})
+
+it('a learner on a slow link gets each chunk once, and does not take its source for silent', async () => {
+  const { scheduler, faults, seen, follow } = await openLearner({ entryBytes: 900_000 })
+  faults.set({}, { bytesPerSecond: 50_000 })
+  void follow()
+  await scheduler.run(60_000)
+  expect(seen).toEqual({ reads: ['n2 1', 'n2 2', 'n2 3'], delivered: [1, 2, 3], silences: 0 })
+})
+
+it('a learner does not take its source for silent after a slow apply', async () => {
+  const { scheduler, faults, seen, follow } = await openLearner()
+  faults.set({}, { delayMsMin: 200, delayMsMax: 200 })
+  void follow(2100)
+  await scheduler.run(20_000)
+  expect(seen).toMatchObject({ delivered: [1, 2, 3], silences: 0 })
+})
+
+it('a learner reports a source that cannot read its store, and asks at most 40 times a second', async () => {
+  const { scheduler, seen, follow } = await openLearner({ isUnreadable: true })
+  void follow()
+  await scheduler.run(10_000)
+  expect(seen.silences).toBeGreaterThan(0)
+  expect(seen.reads.length).toBeLessThanOrEqual(402)
 })
 
 it('a learner reports a source that has stopped answering, and ends its delivery at close', async () => {

@@ -15,7 +15,7 @@ import type { NodeId } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
-import { answerMs, SlowPeerError, type AnswerTimeout } from '../peers/log-exchange.ts'
+import { answerMs, type AnswerTimeout } from '../peers/log-exchange.ts'
 import type { Index } from '../slot.ts'
 import type { EntriesAnswer, IndexRange } from './decided-entries.ts'
 
@@ -24,7 +24,15 @@ interface CatchUpOptions {
   readonly scheduler: Scheduler
   /** Sends one request, as `LogExchange.ask` does, and decodes the answer. */
   readonly ask: (peer: NodeId, range: IndexRange, timeout: AnswerTimeout) => Promise<EntriesAnswer>
-  /** How long to pause after all peers have been asked in vain. If absent, they are asked again at the next `want`. */
+  /**
+   * How long to wait for a peer that has not been heard for `silentMs`, and so may be dead. Set this only if `onHeard`
+   * is called for the peers' other messages, because a peer that is simply not asked would look silent.
+   */
+  readonly silentAnswerMs?: number
+  /**
+   * After all peers have been asked in vain, this node pauses this long for each peer, and then asks them again. If
+   * absent, they are asked again at the next `want`.
+   */
   readonly retryMs?: number
   /** Called if a peer says why it cannot send the entry at `from`. */
   readonly onRefusal?: (why: 'reclaimed' | 'ended', from: Index) => void
@@ -37,10 +45,12 @@ interface Attempt {
   readonly startedAt: number
 }
 
-/** A peer that has been silent for `silentMs` may be dead, so it gets `silentAnswerMs` instead of `answerMs` to answer. */
 const silentMs = 2000
-const silentAnswerMs = 300
 const probeMs = 100
+/** How long an overdue chunk is still accepted. A link of 2 KB/s needs about this long for a chunk. */
+const lateChunkMs = 600_000
+/** An overdue probe is forgotten sooner, because a dead peer gets ten probes a second. */
+const lateProbeMs = 60_000
 const probeRange: IndexRange = { from: 1, to: 0 }
 
 export class CatchUp {
@@ -51,6 +61,11 @@ export class CatchUp {
   readonly #heardAt = new Map<NodeId, number>()
   /** The last request to each peer that has not answered it yet. */
   readonly #unanswered = new Map<NodeId, Attempt>()
+  /**
+   * The peers that have been asked since the last chunk or the last complete round, in the order of asking. If `want`
+   * replaces a round, the new round asks them last. Otherwise, a few slow peers could use up every round.
+   */
+  #asked: readonly NodeId[] = []
   #wanted: IndexRange = probeRange
   /** The peer to ask first: the one that `want` has named, or the one that has sent the last chunk. */
   #source: NodeId | undefined
@@ -91,7 +106,7 @@ export class CatchUp {
     }
   }
 
-  /** Notes that a peer is alive. Silent peers are asked last. */
+  /** Notes that a peer is alive. Peers that were heard recently are asked first. */
   onHeard(peer: NodeId): void {
     this.#heardAt.set(peer, this.#options.scheduler.now())
   }
@@ -111,30 +126,33 @@ export class CatchUp {
     this.#round = undefined
     if (this.#deliver === undefined || this.#wanted.to < this.#wanted.from) return
     const round = (this.#round = { startedAt: scheduler.now() })
-    for (const peer of this.#peersInOrder()) {
+    const peers = this.#peersInOrder()
+    for (const peer of peers) {
+      this.#asked = [...this.#asked.filter((other) => other !== peer), peer]
       await this.#ask(peer, round)
       if (this.#round !== round) return
       onMiss?.(peer, scheduler.now() - (this.#heardAt.get(peer) ?? this.#startedAt))
     }
-    if (retryMs !== undefined) await pause(scheduler, retryMs, this.#closing.signal)
+    this.#asked = []
+    if (retryMs !== undefined) await pause(scheduler, retryMs * Math.max(1, peers.length), this.#closing.signal)
     if (this.#round !== round) return
     this.#round = undefined
     if (retryMs !== undefined) void this.#askPeers()
   }
 
-  /** The source comes first, and then the peers that were heard most recently. Peers that owe an answer come last. */
+  /** The source comes first, and then the peers that were heard most recently. The peers in `#asked` come last. */
   #peersInOrder(): readonly NodeId[] {
-    const owesSince = (peer: NodeId): number => this.#unanswered.get(peer)?.startedAt ?? -Infinity
+    const askedAt = (peer: NodeId): number => this.#asked.indexOf(peer)
     const heardAt = (peer: NodeId): number => (peer === this.#source ? Infinity : (this.#heardAt.get(peer) ?? -Infinity))
-    return this.#options.peers().toSorted((one, other) => owesSince(one) - owesSince(other) || heardAt(other) - heardAt(one) || 0)
+    return this.#options.peers().toSorted((one, other) => askedAt(one) - askedAt(other) || heardAt(other) - heardAt(one) || 0)
   }
 
   /** Asks a peer for the next chunk. Resolves when the peer has answered, or when its answer is overdue. */
   async #ask(peer: NodeId, round: Attempt): Promise<void> {
-    const { scheduler } = this.#options
+    const { scheduler, silentAnswerMs = answerMs } = this.#options
     const forMs = scheduler.now() - (this.#heardAt.get(peer) ?? -Infinity) > silentMs ? silentAnswerMs : answerMs
     for (let probes = forMs / probeMs; this.#unanswered.has(peer); probes--) {
-      if (probes === 0) return
+      if (probes <= 0) return
       await this.#send(peer, probeRange, probeMs)
       if (this.#round !== round) return
     }
@@ -147,22 +165,27 @@ export class CatchUp {
   #send(peer: NodeId, range: IndexRange, forMs: number): Promise<void> {
     const request = this.#unanswered.get(peer)
     const { promise, resolve } = Promise.withResolvers<void>()
-    const onOverdue = (error: LogError): void => {
+    const onOverdue = (isStillWorking: boolean): void => {
       // A peer that is still reading from its disk is not silent.
-      if (error instanceof SlowPeerError) this.onHeard(peer)
+      if (isStillWorking) this.onHeard(peer)
       resolve()
     }
-    const onAnswer = (answer: EntriesAnswer): void => {
-      this.onHeard(peer)
-      // A late answer to an earlier request or probe says nothing about a newer request.
+    // A late answer to an earlier request or probe says nothing about a newer request.
+    const markAnswered = (): void => {
       if (this.#unanswered.get(peer) === request) this.#unanswered.delete(peer)
+    }
+    const onAnswer = (answer: EntriesAnswer): void => {
+      markAnswered()
+      this.onHeard(peer)
       if (range !== probeRange) this.#onAnswer(peer, range.from, answer)
     }
-    // A peer refuses the request if it cannot read its store. Any other error means that no usable answer has arrived.
+    // A peer refuses the request if it cannot read its store. It has no chunk in transit, but it is as useless as a
+    // silent peer. Any other error means that no usable answer has arrived.
     const onError = (error: unknown): void => {
-      if (error instanceof LogError && error.code === 'refused') onAnswer([])
+      if (error instanceof LogError && error.code === 'refused') markAnswered()
     }
-    void this.#options.ask(peer, range, { forMs, onOverdue }).then(onAnswer, onError).finally(resolve)
+    const timeout = { forMs, onOverdue, lateMs: range === probeRange ? lateProbeMs : lateChunkMs }
+    void this.#options.ask(peer, range, timeout).then(onAnswer, onError).finally(resolve)
     return promise
   }
 
@@ -174,6 +197,7 @@ export class CatchUp {
     if (first === undefined || /* @fault answer-to-another-question */ first.index !== wanted.from) return
     this.#wanted = { from: wanted.from + answer.length, to: wanted.to }
     this.#source = peer
+    this.#asked = []
     this.#counters.entriesFetched += answer.length
     this.#endRound(answer)
   }

@@ -29,7 +29,7 @@ interface FollowedLogletOptions extends RequestedEpoch {
   readonly source?: { readonly peer: NodeId; readonly onSilent: () => void }
 }
 
-/** How long to pause if no peer has new entries. */
+/** While no peer has new entries, the node asks one peer per `retryMs` on average. */
 const retryMs = 25
 const sourceSilenceMsMax = 1500
 

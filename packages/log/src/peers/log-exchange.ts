@@ -51,8 +51,13 @@ type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Byte
 /** How long to wait for an answer, if the asker can use a late answer too. */
 export interface AnswerTimeout {
   readonly forMs: number
-  /** Called when the question would otherwise be rejected. The question then stays open for another `answerMsMax`. */
-  readonly onOverdue: (error: LogError) => void
+  /**
+   * Called when the question would otherwise be rejected. `isStillWorking` is true if the peer has reported that it is
+   * working on the answer.
+   */
+  readonly onOverdue: (isStillWorking: boolean) => void
+  /** How long the question stays open after `onOverdue`. */
+  readonly lateMs: number
 }
 
 interface Question extends Partial<AnswerTimeout> {
@@ -197,15 +202,15 @@ export class LogExchange {
   }
 
   #giveUp(question: Question): void {
-    const { peer, work, askedAt, forMs, workMs, noticeAt, onOverdue } = question
+    const { peer, work, askedAt, forMs, workMs, noticeAt, onOverdue, lateMs = 0 } = question
     const isStillWorking = noticeAt > askedAt + workMs
     if (isStillWorking) this.#slowWork.set(work, { workMs: Math.min(workMs * 2, answerMsMax), slowAt: noticeAt })
     const error = isStillWorking
       ? new SlowPeerError('unavailable', `${peer} is still working on its answer after ${workMs} ms: try again`)
       : new LogError('unavailable', `${peer} did not answer within ${forMs} ms`)
     if (onOverdue === undefined) return this.#end(question, error)
-    question.cancelTimeout = this.#scheduler.at(this.#scheduler.now() + answerMsMax, () => this.#end(question, error))
-    onOverdue(error)
+    question.cancelTimeout = this.#scheduler.at(this.#scheduler.now() + lateMs, () => this.#end(question, error))
+    onOverdue(isStillWorking)
   }
 
   #end({ id, answer, cancelTimeout }: Question, outcome: Bytes | Error): void {
