@@ -52,8 +52,8 @@ export class VoterCatchUp {
       peers: () => network.peers,
       scheduler,
       silentAnswerMs,
-      ask: async (peer, range, patience) =>
-        this.#decodeAnswer(peer, await this.#exchange.ask(peer, 'entries', encode(indexRangeShape, range), patience)),
+      ask: async (peer, range, timeout) =>
+        this.#decodeAnswer(peer, await this.#exchange.ask(peer, 'entries', encode(indexRangeShape, range), timeout)),
     })
     void this.#learnChunks()
   }

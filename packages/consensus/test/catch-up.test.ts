@@ -187,6 +187,23 @@ describe('catch-up', () => {
     expect(rig.failures).toEqual([])
   })
 
+  it('survives requests and answers that are cut short, and asks the next peer', async () => {
+    const rig = new Rig()
+    rig.fetch(1, 1, 'n2')
+    await rig.open(0)
+    await rig.scheduler.run(10)
+    const request = new ByteWriter().u53(1).u8(entriesTopic).u53(1).u53(1).finish()
+    for (let length = 0; length < request.length; length++) rig.peers.get('n2')?.send('n1', requestChannel, request.subarray(0, length))
+    rig.peers.get('n2')?.send('n1', replyChannel, new ByteWriter().u53(rig.sent[0]!.id).u8(1).bytes(Uint8Array.of(0)).u8(0).finish())
+    await rig.scheduler.run(10)
+    expect(new Set(rig.served)).toEqual(new Set(['refused']))
+    expect(rig.requests).toEqual(['n2', 'n3'])
+    rig.answer('n3', 1, ['a'])
+    await rig.scheduler.run(10)
+    expect(rig.learned).toEqual([{ index: 1, entry: 'a' }])
+    expect(rig.failures).toEqual([])
+  })
+
   it('accepts a late answer after it has asked another peer', async () => {
     const rig = new Rig()
     rig.fetch(1, 2, 'n2')

@@ -140,7 +140,7 @@ const firstEpoch = (): ByteWriter => new ByteWriter().u53(1).raw(new Uint8Array(
 const slotsFrom = new ByteWriter().u53(1).u53(1).finish()
 /** The channels and topics are those of packages/log/src/peers/log-exchange.ts. */
 const bodies = [
-  question(1, firstEpoch().bool(false).u53(1).finish()),
+  question(1, firstEpoch().bool(false).u53(1).u53(9).finish()),
   question(2, new Uint8Array(9)),
   question(3, configuration('x').finish()),
   question(4, configuration(trap).finish()),
