@@ -19,7 +19,7 @@ export interface Address {
   /** Why the node at this address last refused the client's token. */
   denial: string | undefined
   /** The address is not dialled again before this tick of the client's clock (ticker.ts). */
-  backoffUntil: number
+  dueTick: number
   connection: NodeConnection | undefined
 }
 
@@ -53,7 +53,7 @@ export class AddressBook {
    * another address.
    */
   isFree(address: Address, now: number): boolean {
-    if (address.connection !== undefined || address.backoffUntil > now) return false
+    if (address.connection !== undefined || address.dueTick > now) return false
     return address.node === undefined || !this.connections().some(({ isOpen, topology }) => isOpen && topology?.node === address.node)
   }
 
@@ -84,7 +84,7 @@ export class AddressBook {
   }
 
   #add(url: string, isSeed: boolean): Address {
-    const address: Address = { url, isSeed, node: undefined, failures: 0, denial: undefined, backoffUntil: 0, connection: undefined }
+    const address: Address = { url, isSeed, node: undefined, failures: 0, denial: undefined, dueTick: 0, connection: undefined }
     this.#addresses.set(url, address)
     return address
   }

@@ -69,8 +69,8 @@ export class CallRequest extends PendingRequest<string> {
     return true
   }
 
-  protected override onOutcomeUnknown(problem: string): void {
-    super.onOutcomeUnknown(problem)
+  protected override onInDoubt(problem: string): void {
+    super.onInDoubt(problem)
     if (this.#call.effect === 'once') this.fail(this.#unknown(`a node did not confirm ${this.#call.method} (${problem})`))
   }
 

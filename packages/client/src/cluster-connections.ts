@@ -224,7 +224,7 @@ export class ClusterConnections implements ConnectionOwner {
       this.#counters.connectionsFailed++
       address.failures++
     }
-    address.backoffUntil = this.#ticker.now + backoffTicks(address.failures)
+    address.dueTick = this.#ticker.now + backoffTicks(address.failures)
     this.#lastProblem = problem
   }
 
@@ -256,7 +256,7 @@ export class ClusterConnections implements ConnectionOwner {
       this.#counters.connectionsFailed++
       address.failures++
     }
-    address.backoffUntil = this.#ticker.now + backoffTicksMax
+    address.dueTick = this.#ticker.now + backoffTicksMax
     address.connection = undefined
     connection?.close()
   }

@@ -22,7 +22,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   graceTicks = 0
   /** Whether the last answer was a refusal from a node that was too busy. */
   protected wasBusy = false
-  /** Whether an earlier attempt may have been carried out. See `onOutcomeUnknown`. */
+  /** Whether an earlier attempt may have been carried out. See `onInDoubt`. */
   protected isInDoubt = false
 
   // The lane manages the fields below.
@@ -64,7 +64,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
    * Called when an attempt may or may not have been carried out, because its connection was lost or its node had a
    * problem. A subclass may fail the request here. Otherwise, the request is sent again.
    */
-  protected onOutcomeUnknown(_problem: string): void {
+  protected onInDoubt(_problem: string): void {
     this.isInDoubt = true
   }
   /**
@@ -82,7 +82,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
     if (this.accept(answer)) return
     const problem = isRefused ? `${answer.code}: ${answer.message}` : `it answered with a message of kind ${answer.kind}`
     // A busy node has certainly not carried out the request, so there is no doubt.
-    if (!this.wasBusy) this.onOutcomeUnknown(problem)
+    if (!this.wasBusy) this.onInDoubt(problem)
     if (!this.#isSettled) this.lane?.onRefused(this, problem, this.wasBusy)
   }
 
@@ -92,7 +92,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   }
 
   onLost(): void {
-    this.onOutcomeUnknown('the connection was lost before the answer came')
+    this.onInDoubt('the connection was lost before the answer came')
     if (!this.#isSettled) this.lane?.onLost(this)
   }
 
