@@ -54,9 +54,9 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
     .filter((file) => file.endsWith('.long.test.ts') === isLong)
   // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
   // total. A file gets its own process if it measures memory, because garbage from other files would distort and
-  // slow down the measurement. The long tests named here also get their own process, because they lower its priority, fill its heap,
-  // or change its environment variables without restoring them. So do the tests that run Emmett, which replaces the
-  // global type parsers of `pg`.
+  // slow down the measurement. The long tests named here also get their own process, because they lower its priority,
+  // fill its heap, or change its environment variables without restoring them. So do the tests that run Emmett, which
+  // replaces the global type parsers of `pg`.
   const isAlone = (file: string): boolean =>
     /\/(simulation|explorer|hostile-doors)\.long\./.test(file) ||
     /\/(comparison\/test\/shop|migration\.long|bench\.long)\.test/.test(file) ||

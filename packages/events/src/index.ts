@@ -20,7 +20,7 @@ export type { ClusterLimits } from './limits/cluster-limits.ts'
 export { clusterLimitsMax, eventLimits, type EventLimits } from './limits/event-limits.ts'
 export type { ForgottenData } from './subjects/store-subjects.ts'
 
-// What a node is built from.
+// The parts of a node.
 export { createEventMachine, type EventMachine } from './machine/event-machine.ts'
 export type { EventMachineLimits } from './machine/event-machine-limits.ts'
 export type { Verdict } from './machine/verdict.ts'

@@ -40,8 +40,8 @@ interface CatchUpOptions {
   readonly onMiss?: (peer: NodeId, silenceMs: number) => void
 }
 
-/** A request to one peer, or a round of requests to all peers. Its identity tells it apart from later ones. */
-interface Attempt {
+/** One pass over all peers. Its identity tells it apart from later rounds. */
+interface Round {
   readonly startedAt: number
 }
 
@@ -59,8 +59,8 @@ export class CatchUp {
   readonly #closing = new AbortController()
   readonly #counters = { fetchesSent: 0, entriesFetched: 0 }
   readonly #heardAt = new Map<NodeId, number>()
-  /** The last request to each peer that has not answered it yet. */
-  readonly #unanswered = new Map<NodeId, Attempt>()
+  /** The peers that have not answered their last request, each with the number of that request. */
+  readonly #unanswered = new Map<NodeId, number>()
   /**
    * The peers that have been asked since the last chunk or the last complete round, in the order of asking. If `want`
    * replaces a round, the new round asks them last. Otherwise, a few slow peers could use up every round.
@@ -70,7 +70,7 @@ export class CatchUp {
   /** The peer to ask first: the one that `want` has named, or the one that has sent the last chunk. */
   #source: NodeId | undefined
   /** Present while the peers are being asked. */
-  #round: Attempt | undefined
+  #round: Round | undefined
   /** Present while the reader of `chunks` is waiting. */
   #deliver: ((entries: readonly DecidedEntry[]) => void) | undefined
 
@@ -148,7 +148,7 @@ export class CatchUp {
   }
 
   /** Asks a peer for the next chunk. Resolves when the peer has answered, or when its answer is overdue. */
-  async #ask(peer: NodeId, round: Attempt): Promise<void> {
+  async #ask(peer: NodeId, round: Round): Promise<void> {
     const { scheduler, silentAnswerMs = answerMs } = this.#options
     const forMs = scheduler.now() - (this.#heardAt.get(peer) ?? -Infinity) > silentMs ? silentAnswerMs : answerMs
     for (let probes = forMs / probeMs; this.#unanswered.has(peer); probes--) {
@@ -156,8 +156,7 @@ export class CatchUp {
       await this.#send(peer, probeRange, probeMs)
       if (this.#round !== round) return
     }
-    this.#unanswered.set(peer, { startedAt: scheduler.now() })
-    this.#counters.fetchesSent++
+    this.#unanswered.set(peer, ++this.#counters.fetchesSent)
     await this.#send(peer, this.#wanted, forMs)
   }
 
@@ -192,7 +191,10 @@ export class CatchUp {
   #onAnswer(peer: NodeId, from: Index, answer: EntriesAnswer): void {
     const wanted = this.#wanted
     if (this.#deliver === undefined) return
-    if (typeof answer === 'string') return from === wanted.from ? this.#options.onRefusal?.(answer, from) : undefined
+    if (typeof answer === 'string') {
+      if (from === wanted.from) this.#options.onRefusal?.(answer, from)
+      return
+    }
     const [first] = answer
     if (first === undefined || /* @fault answer-to-another-question */ first.index !== wanted.from) return
     this.#wanted = { from: wanted.from + answer.length, to: wanted.to }
