@@ -1,7 +1,10 @@
-import { CatchUp, type EntriesAnswer } from '@synod/log/loglet-parts'
+import { decode, encode } from '@synod/codec'
+import { CatchUp, entriesAnswerCodec, indexRangeShape, type EntriesAnswer } from '@synod/log/loglet-parts'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
+import { memoryNetwork } from '@synod/transport/memory'
 import { expect, it } from 'vitest'
+import { openLogPeers } from '../src/peers/log-peers.ts'
 
 it.each([
   { others: 'do not answer', emptyAfterMs: undefined },
@@ -33,4 +36,51 @@ it.each([
     await Promise.all([pause(scheduler, 1100), scheduler.run(1100)])
   }
   expect(hasLearned).toBe(true)
+})
+
+/** Opens n1, which catches up from n2. The disk of n2 needs `readMs(n)` for its nth read, and each read yields one entry. */
+function openWithSlowPeer(readMs: (read: number) => number) {
+  const scheduler = new VirtualScheduler()
+  const network = memoryNetwork({ scheduler })
+  const peers = ['n1', 'n2']
+  const [asker, answerer] = peers.map((self) => {
+    const options = { self, transport: network.transport(self, peers), scheduler, nonce: 1, peers }
+    return openLogPeers(options as unknown as Parameters<typeof openLogPeers>[0], new Uint8Array(16), 'ab'.repeat(16), 1).exchange
+  })
+  const seen = { reads: [] as number[], learned: [] as number[] }
+  answerer!.answer('entries', async (_, question) => {
+    const { from, to } = decode(indexRangeShape, question)
+    if (from > to) return entriesAnswerCodec.encode([])
+    await pause(scheduler, readMs(seen.reads.push(from)))
+    return entriesAnswerCodec.encode([{ index: from, header: Uint8Array.of(), entry: Uint8Array.of() }])
+  })
+  const catchUp = new CatchUp({
+    peers: () => ['n2'],
+    scheduler,
+    ask: async (peer, range, timeout) =>
+      entriesAnswerCodec.decode(await asker!.ask(peer, 'entries', encode(indexRangeShape, range), timeout)),
+  })
+  void (async () => {
+    for await (const entries of catchUp.chunks()) seen.learned.push(...entries.map(({ index }) => index))
+  })()
+  /** Asks for the first three entries as a core does, which repeats its request after each election timeout. */
+  const wantFor = async (ms: number): Promise<void> => {
+    while (scheduler.now() < ms && seen.learned.length < 3) {
+      catchUp.want({ from: seen.learned.length + 1, to: 3 })
+      await Promise.all([pause(scheduler, 800), scheduler.run(800)])
+    }
+  }
+  return { seen, wantFor }
+}
+
+it('a peer that is still reading a chunk is not asked for it again, although the round is replaced', async () => {
+  const { seen, wantFor } = openWithSlowPeer(() => 3000)
+  await wantFor(12_000)
+  expect(seen).toEqual({ reads: [1, 2, 3], learned: [1, 2, 3] })
+})
+
+it('a peer whose read is stuck is asked again after a few seconds', async () => {
+  const { seen, wantFor } = openWithSlowPeer((read) => (read === 1 ? 3_600_000 : 0))
+  await wantFor(8000)
+  expect(seen.learned).toEqual([1, 2, 3])
 })

@@ -9,7 +9,8 @@
  * A chunk that seems lost may still be in transit on a slow link, and further copies would fill that link. So if a peer
  * has not answered the last request, this node sends it a probe: a request for an empty range. A link delivers frames
  * in order, so the answer to the probe arrives after any chunk that the peer has already sent. Only then does this node
- * ask the peer for entries again.
+ * ask the peer for entries again. A peer that is still reading the chunk is skipped, because it would answer the probe
+ * first.
  */
 import type { NodeId } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'
@@ -61,6 +62,8 @@ export class CatchUp {
   readonly #heardAt = new Map<NodeId, number>()
   /** The peers that have not answered their last request, each with the number of that request. */
   readonly #unanswered = new Map<NodeId, number>()
+  /** When each peer last reported that it is reading a chunk. */
+  readonly #workingAt = new Map<NodeId, number>()
   /**
    * The peers that have been asked since the last chunk or the last complete round, in the order of asking. If `want`
    * replaces a round, the new round asks them last. Otherwise, a few slow peers could use up every round.
@@ -150,6 +153,8 @@ export class CatchUp {
   /** Asks a peer for the next chunk. Resolves when the peer has answered, or when its answer is overdue. */
   async #ask(peer: NodeId, round: Round): Promise<void> {
     const { scheduler, silentAnswerMs = answerMs } = this.#options
+    const isWorking = scheduler.now() - (this.#workingAt.get(peer) ?? -Infinity) < answerMs
+    if (isWorking && this.#unanswered.has(peer)) return this.onHeard(peer)
     const forMs = scheduler.now() - (this.#heardAt.get(peer) ?? -Infinity) > silentMs ? silentAnswerMs : answerMs
     for (let probes = forMs / probeMs; this.#unanswered.has(peer); probes--) {
       if (probes <= 0) return
@@ -183,7 +188,8 @@ export class CatchUp {
     const onError = (error: unknown): void => {
       if (error instanceof LogError && error.code === 'refused') markAnswered()
     }
-    const timeout = { forMs, onOverdue, lateMs: range === probeRange ? lateProbeMs : lateChunkMs }
+    const onWorking = (): void => void this.#workingAt.set(peer, this.#options.scheduler.now())
+    const timeout = { forMs, onOverdue, onWorking, lateMs: range === probeRange ? lateProbeMs : lateChunkMs }
     void this.#options.ask(peer, range, timeout).then(onAnswer, onError).finally(resolve)
     return promise
   }

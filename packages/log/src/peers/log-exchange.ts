@@ -56,6 +56,8 @@ export interface AnswerTimeout {
    * working on the answer.
    */
   readonly onOverdue: (isStillWorking: boolean) => void
+  /** Called for each notice that keeps the question from becoming overdue. */
+  readonly onWorking: () => void
   /** How long the question stays open after `onOverdue`. */
   readonly lateMs: number
 }
@@ -269,6 +271,8 @@ export class LogExchange {
 
   #onNotice(bytes: Bytes): void {
     const question = this.#questions.get(decode(u53, bytes))
-    if (question !== undefined) question.noticeAt = this.#scheduler.now()
+    if (question === undefined) return
+    question.noticeAt = this.#scheduler.now()
+    if (question.noticeAt <= question.askedAt + question.workMs) question.onWorking?.()
   }
 }
