@@ -116,3 +116,20 @@ it('a learner reports a source that has stopped answering, and ends its delivery
   await scheduler.run(2000)
   await followed
 })
+
+it.each([
+  { entryBytes: 8_000_000, bytesPerSecond: 100_000 },
+  { entryBytes: 900_000, bytesPerSecond: 25_000 },
+])(
+  'a source is not silent while the parts of $entryBytes bytes arrive at $bytesPerSecond a second',
+  async ({ entryBytes, bytesPerSecond }) => {
+    const { scheduler, faults, seen, follow } = await openLearner({ entryBytes })
+    faults.set({}, { bytesPerSecond })
+    void follow()
+    expect(await scheduler.runUntil(() => seen.delivered.length > 0, 100_000)).toBe(true)
+    expect(seen.silences).toBe(0)
+    faults.set({ from: 'n2' }, { cut: true })
+    faults.set({ to: 'n2' }, { cut: true })
+    expect(await scheduler.runUntil(() => seen.silences > 0, 100_000)).toBe(true)
+  },
+)

@@ -53,7 +53,9 @@ export class FollowedLoglet implements Loglet {
         else this.#decidedHigh = Math.max(this.#decidedHigh, from)
       },
       onMiss: (peer, silenceMs) => {
-        if (peer === source?.peer && silenceMs >= sourceSilenceMsMax) source.onSilent()
+        // A source that is still sending an overdue chunk is not silent. A restart would lose that chunk every time.
+        const isSending = scheduler.now() - exchange.lastPartAt(peer) < sourceSilenceMsMax
+        if (peer === source?.peer && silenceMs >= sourceSilenceMsMax && !isSending) source.onSilent()
       },
     })
   }

@@ -178,6 +178,11 @@ export class LogExchange {
     this.#network.send(peer, this.#channels.hint, body)
   }
 
+  /** Returns when the latest part of a large message arrived from the peer, or -Infinity if none has arrived. */
+  lastPartAt(peer: NodeId): number {
+    return this.#partAt.get(peer) ?? -Infinity
+  }
+
   close(): void {
     this.#closed = true
     for (const question of this.#questions.values()) this.#end(question, LogError.closed())
