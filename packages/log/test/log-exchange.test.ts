@@ -1,9 +1,11 @@
+import { ByteWriter } from '@synod/codec'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { Faults, memoryNetwork } from '@synod/transport/memory'
 import { expect, it } from 'vitest'
-import { answerMs } from '../src/peers/log-exchange.ts'
+import { answerMs, LogExchange } from '../src/peers/log-exchange.ts'
 import { openLogPeers } from '../src/peers/log-peers.ts'
+import type { PeerNetwork } from '../src/peers/peer-network.ts'
 
 /** Connects n1, which asks, with n2, which answers. */
 function openPair() {
@@ -123,4 +125,24 @@ it('a node soon gives up again on a peer that has not been slow for five minutes
   for (let round = 0; round < 2; round++) expect([await askAfter(200_000, 0), await askAfter(0, 7000)]).toEqual([7, 7])
   expect(await askAfter(301_000, 0)).toBe(7)
   expect(await askAfter(0, 7000)).toMatch(/^n2 is still working/)
+})
+
+it('only the peer that was asked can answer a question, or keep it open', async () => {
+  const scheduler = new VirtualScheduler()
+  const receivers = new Map<number, Parameters<PeerNetwork['on']>[1]>()
+  const network: Pick<PeerNetwork, 'on' | 'send'> = { on: (channel, receive) => void receivers.set(channel, receive), send: () => {} }
+  const exchange = new LogExchange(network as PeerNetwork, scheduler, 0)
+  const [answerChannel, noticeChannel] = [2, 4]
+  const outcomes: string[] = []
+  for (let id = 1; id <= 2; id++)
+    exchange.ask('n2', 'entries', new Uint8Array(0), answerMs).then(
+      () => outcomes.push('answered'),
+      ({ message }: Error) => outcomes.push(message),
+    )
+  scheduler.at(answerMs / 2, () => {
+    receivers.get(answerChannel)!('n3', new ByteWriter().u53(1).u8(1).finish())
+    receivers.get(noticeChannel)!('n3', new ByteWriter().u53(2).finish())
+  })
+  await scheduler.run(answerMs + 10)
+  expect(outcomes).toEqual(Array.from({ length: 2 }, () => `n2 did not answer within ${answerMs} ms`))
 })

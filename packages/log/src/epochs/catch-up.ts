@@ -48,7 +48,7 @@ interface Round {
 
 const silentMs = 2000
 const probeMs = 100
-/** How long an overdue chunk is still accepted. A link of 2 KB/s needs about this long for a chunk. */
+/** How long an overdue chunk is still accepted. This is enough for a chunk on a link of 3 KB/s. */
 const lateChunkMs = 600_000
 /** An overdue probe is forgotten sooner, because a dead peer gets ten probes a second. */
 const lateProbeMs = 60_000

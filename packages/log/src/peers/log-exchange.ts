@@ -141,9 +141,9 @@ export class LogExchange {
     this.#asked = (nonce % 2 ** 31) * 2 ** 22
     network.onPart = (from) => this.#partAt.set(from, scheduler.now())
     network.on(this.#channels.question, (from, body) => this.#onQuestion(from, body))
-    network.on(this.#channels.answer, (_, body) => this.#onAnswer(body))
+    network.on(this.#channels.answer, (from, body) => this.#onAnswer(from, body))
     network.on(this.#channels.hint, (from, body) => this.onHint(from, body))
-    network.on(this.#channels.notice, (_, body) => this.#onNotice(body))
+    network.on(this.#channels.notice, (from, body) => this.#onNotice(from, body))
   }
 
   answer(topic: Topic, answerer: Answerer): void {
@@ -257,10 +257,10 @@ export class LogExchange {
     if (!this.#closed) this.#network.send(to, this.#channels.answer, answer.finish())
   }
 
-  #onAnswer(bytes: Bytes): void {
+  #onAnswer(from: NodeId, bytes: Bytes): void {
     const reader = new ByteReader(bytes)
     const question = this.#questions.get(reader.u53())
-    if (question === undefined) return
+    if (question?.peer !== from) return
     const { peer, askedAt } = question
     this.#answeredUpTo.set(peer, Math.max(askedAt, this.#answeredUpTo.get(peer) ?? askedAt))
     this.#noteSpeed(question)
@@ -274,9 +274,9 @@ export class LogExchange {
     else if (askedAt > slow.slowAt + recoveryMs) this.#slowWork.delete(work)
   }
 
-  #onNotice(bytes: Bytes): void {
+  #onNotice(from: NodeId, bytes: Bytes): void {
     const question = this.#questions.get(decode(u53, bytes))
-    if (question === undefined) return
+    if (question?.peer !== from) return
     question.noticeAt = this.#scheduler.now()
     if (question.noticeAt <= question.askedAt + question.workMs) question.onWorking?.()
   }
