@@ -6,7 +6,7 @@
 import { exitCodes } from '../exit-codes.ts'
 import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import { askNode } from '../node/ask-node.ts'
-import { pause } from '../pause.ts'
+import { pause, systemScheduler } from '@synod/scheduler'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
 import { clusterFinder, refusalShape, type FoundNode } from './describe-cluster.ts'
@@ -113,7 +113,7 @@ export async function requestOperation(
       if (!(error instanceof NoNodeError) || performance.now() - heardAt > timeout * 1000) throw error
     }
     // If the signal has aborted, the next iteration of the loop reports it.
-    await pause(pauseMilliseconds, over)
+    await pause(systemScheduler, pauseMilliseconds, over)
   }
 }
 

@@ -5,8 +5,8 @@
  * keeps running and reports the node's state.
  */
 import { LogError } from '@synod/log'
+import { pause, systemScheduler } from '@synod/scheduler'
 import type { OpenNode } from './open-node.ts'
-import { pause } from '../pause.ts'
 import { atMost } from './at-most.ts'
 
 export interface CompositionOptions {
@@ -87,7 +87,7 @@ export class Composition {
     this.#options.onReopening(asked.message)
     await closeInTime(node)
     this.#node = undefined
-    if (this.#reopenings > 1) await pause(pauseMilliseconds * 2 ** (this.#reopenings - 2), signal)
+    if (this.#reopenings > 1) await pause(systemScheduler, pauseMilliseconds * 2 ** (this.#reopenings - 2), signal)
     if (!signal.aborted) await this.#open()
   }
 }

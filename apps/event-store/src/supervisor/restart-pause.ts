@@ -2,7 +2,7 @@
  * The pause before restarting a process that has exited. The pause grows if the process keeps exiting soon after it
  * starts.
  */
-import { pause } from '../pause.ts'
+import { pause, systemScheduler } from '@synod/scheduler'
 
 const millisecondsMax = 10_000
 
@@ -25,6 +25,6 @@ export class RestartPause {
   }
 
   wait(): Promise<void> {
-    return pause(this.#milliseconds, this.#signal)
+    return pause(systemScheduler, this.#milliseconds, this.#signal)
   }
 }

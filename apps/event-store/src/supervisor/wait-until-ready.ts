@@ -6,7 +6,7 @@
  */
 import type { NodePasses } from '../node/access/node-passes.ts'
 import { describeNode } from '../node/ask-node.ts'
-import { pause } from '../pause.ts'
+import { pause, systemScheduler } from '@synod/scheduler'
 
 export interface AwaitedNode {
   readonly id: string
@@ -86,7 +86,7 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
           `If their databases are lost for good, docs/reconfiguration.md says how the remaining nodes can continue`,
       )
     }
-    await pause(pollMilliseconds, signal)
+    await pause(systemScheduler, pollMilliseconds, signal)
   }
 }
 
