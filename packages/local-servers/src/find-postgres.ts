@@ -79,8 +79,8 @@ export async function findPostgres(
 }
 
 /**
- * Returns the fallback cache folder. It is used when this process runs as root, and the user that Postgres runs as
- * cannot access root's own cache.
+ * Returns the fallback cache folder. It is used when this process runs as root and Postgres runs as a user who cannot
+ * access root's cache.
  */
 function sharedCache(): string {
   const folder = '/var/lib/synod'

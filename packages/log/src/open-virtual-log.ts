@@ -109,9 +109,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 }
 
 /**
- * Reads the last decided slot of the epoch, which a voter needs. If the slot is damaged, reading it triggers a repair.
- * If the slot can never be repaired, returns that as the reason to give up the vote. This is done before the log is
- * open, because the timeouts of an open log may be too short for a repair.
+ * A voter needs the epoch's last decided slot. This function reads that slot, and so triggers a repair if it is
+ * damaged. If the slot can never be repaired, it returns a message that says why the node must give up its vote. The
+ * check runs before the log is opened, because the timeouts of an open log may be too short for a repair.
  */
 async function whyIrreparable(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
   const { base, configuration } = chain.current

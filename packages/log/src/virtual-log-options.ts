@@ -92,8 +92,8 @@ export interface VirtualLogOptions<O> {
   /**
    * If set, the space of old slots is freed in the background. At least this many slots are kept, so that nodes that
    * have been down can catch up. A node that needs older slots starts from a snapshot. Use this option only with
-   * machines that support snapshots and never read the log. By default, the log grows until the application reclaims
-   * pieces (`LogSpace`).
+   * a state machine that supports snapshots and never reads the log. By default, the log grows until the application
+   * reclaims pieces (`LogSpace`).
    */
   readonly keptSlotsMin?: number
   /**

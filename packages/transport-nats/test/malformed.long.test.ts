@@ -54,7 +54,7 @@ describe('messages', () => {
   test('are refused if a byte is missing or added, and a different version is reported in any case', () => {
     for (const message of good) {
       for (let length = 0; length < message.length; length++) {
-        // A message that is cut between two frames is a valid, shorter message.
+        // A message that is truncated at a frame boundary is still valid. It just has fewer frames.
         const cut = message.subarray(0, length)
         if (isWholeFrames(cut)) continue
         expect(() => decodeMessage(cut)).toThrow(MalformedError)

@@ -60,7 +60,7 @@ export class CatchUp {
   readonly #closing = new AbortController()
   readonly #counters = { fetchesSent: 0, entriesFetched: 0 }
   readonly #heardAt = new Map<NodeId, number>()
-  /** The peers that have not answered their last request, each with the number of that request. */
+  /** The peers that have not answered the last request sent to them, each with the number of that request. */
   readonly #unanswered = new Map<NodeId, number>()
   /** When each peer last reported that it is reading a chunk. */
   readonly #workingAt = new Map<NodeId, number>()

@@ -32,7 +32,7 @@ export class TokenBucket {
     return true
   }
 
-  /** Takes `amount` from the bucket, even if nothing is left. */
+  /** Takes `amount` from the bucket even if it is empty. The debt is limited by `owedSecondsMax`. */
   borrow(amount: number): void {
     if (!this.isLimited) return
     this.#refill()
