@@ -61,6 +61,6 @@ function isExcerpt({ page, source, code }: CodeBlock): boolean {
   const file = join(clone, dirname(page), source)
   if (!existsSync(file)) return false
   const text = readFileSync(file, 'utf8')
-  // The page shows parts of a class or function with less indentation.
+  // An excerpt from inside a class or function is indented less on the page than in the file.
   return [0, 2, 4].some((width) => text.includes(code.replaceAll(/^(?=.)/gm, ' '.repeat(width))))
 }

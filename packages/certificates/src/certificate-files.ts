@@ -28,12 +28,12 @@ interface ValidCertificates extends Certificates {
   readonly expiresAt: Date
 }
 
-/** The files are read at most this often. */
+/** The minimum time between two reads of the files. */
 const readMilliseconds = 1_000
 const renewalAdvice = 'make a new one with "synod certificates node"'
 /**
- * Maps a system error code to advice for the operator. Other codes are left out, because they may have nothing to do
- * with the file. For example, the process may have too many open files.
+ * Maps a system error code to advice for the operator. Codes that are not listed get no advice, because they may have
+ * nothing to do with the file. For example, the process may have too many open files.
  */
 const advice: Readonly<Record<string, string>> = {
   ENOENT: 'create it with "synod certificates"',

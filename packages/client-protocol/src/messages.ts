@@ -1,8 +1,8 @@
 /**
  * The messages between a client and a node, version 1 (docs/client-protocol.md). All messages share one WebSocket. The
  * client gives each request a number that is unique among its open requests on the connection, and answers carry that
- * number. Events travel as records (@synod/event-record): the client that appends them encodes them, and the client
- * that reads them decodes them.
+ * number. Events travel as records (@synod/event-record): they are encoded by the appending client, and decoded by the
+ * reading client.
  */
 import type { Bytes } from '@synod/codec'
 import type {
@@ -90,7 +90,10 @@ export type ClientMessage =
       readonly request: RequestNumber
       readonly stream?: string | undefined
       readonly start: Start
-      /** How many bytes of records the node may send before it needs more `credit`. The last event may exceed this. */
+      /**
+       * How many bytes of records the node may send before it needs more `credit`. The last event sent may take the
+       * total over this limit.
+       */
       readonly creditBytes: number
     }
   | { readonly kind: 'credit'; readonly request: RequestNumber; readonly bytes: number }

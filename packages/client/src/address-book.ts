@@ -1,8 +1,8 @@
 /**
  * The addresses where nodes may be found. Addresses from the caller are kept forever. An address that a node reported
- * is removed when a serving node omits it from a later report, unless the client is connected to it. If all of the
- * caller's addresses use HTTPS, reported addresses without HTTPS are ignored. Connecting to such an address would send
- * the client's token and events unencrypted.
+ * is removed when a serving node omits it from a later report, unless the client is connected to that address. If all
+ * of the caller's addresses use HTTPS, reported addresses without HTTPS are ignored. Connecting to such an address
+ * would send the client's token and events unencrypted.
  */
 import type { Member } from '@synod/client-protocol'
 import { InvalidArgumentError } from './client-error.ts'
@@ -60,8 +60,8 @@ export class AddressBook {
   /**
    * Updates the addresses from the member list that a node reported. If an address in the list is unusable, returns a
    * description of the problem. A node that is not serving may have an outdated list, for example because it is
-   * starting or was removed. So a report from that node normally only adds addresses. It also removes addresses if the
-   * client has more than `membersMax` of them.
+   * starting or was removed. So a report from such a node can add addresses, but removes none unless the client has
+   * more than `membersMax` addresses.
    */
   learn(members: readonly Member[], isServing: boolean): string | undefined {
     const urls = new Map<string, string>()

@@ -32,7 +32,7 @@ export class WrongExpectedRevisionError extends ClientError {
   declare readonly expected: Expected
   /** The stream's last revision, or `noStream`. */
   declare readonly actual: bigint | 'noStream'
-  /** All requirements of the append that were not met. The condition comes last. */
+  /** All requirements of the append that were not met. If the append's condition failed too, it is listed last. */
   declare readonly violations: readonly AppendViolation[]
   constructor(stream: string, expected: Expected, actual: bigint | 'noStream', violations?: readonly AppendViolation[]) {
     const others = (violations?.length ?? 1) - 1
@@ -68,8 +68,8 @@ export class ConditionTooBroadError extends ClientError {
 
 /**
  * The log has not reached this position or revision, or the checkpoint names a different log or event. You probably
- * saved it before the cluster was re-created, was restored from a backup, or lost its last events. Nothing was read or
- * written. Start again from the beginning and rebuild whatever you derived from the events.
+ * saved the value before the cluster was re-created, was restored from a backup, or lost its last events. Nothing was
+ * read or written. Start again from the beginning and rebuild whatever you derived from the events.
  */
 export class UnknownPositionError extends ClientError {
   readonly code = 'unknown_position'

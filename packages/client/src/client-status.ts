@@ -24,7 +24,8 @@ export interface ClientCounters {
    */
   connectionsLost: number
   /**
-   * Connection attempts that failed: no node answered, the node refused the token, or it belongs to another cluster.
+   * Connection attempts that failed: no node answered, the node refused the token, or the node belongs to another
+   * cluster.
    */
   connectionsFailed: number
   framesSent: number

@@ -132,8 +132,9 @@ export type SubscriptionMessage<E extends EventType = EventType> = {
   /** Save this together with what you build from the events. Pass it as `after` to resume after this message. */
   readonly checkpoint: string
   /**
-   * All events up to this position have been delivered. If a stored event is upcast to several events, only the last of
-   * their messages has the stored event's position. The earlier messages have that position minus one.
+   * All events up to this position have been delivered. If a stored event is upcast to several events, each gets its
+   * own message, and only the last message has the stored event's position. The earlier messages have that position
+   * minus one.
    */
   readonly position: bigint
 } & ({ readonly kind: 'event'; readonly event: RecordedEvent<E> } | SubscriptionNotice<bigint>)

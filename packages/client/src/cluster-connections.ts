@@ -63,7 +63,7 @@ export class ClusterConnections implements ConnectionOwner {
   readonly #counters: ClientCounters
   readonly #addresses: AddressBook
   /**
-   * For each node that could not handle a request, the tick until which it gets requests only if no other node is
+   * A node that could not handle a request is avoided until this tick: it gets requests only if no other node is
    * available. The key is the node's id, so a new connection to that node is avoided too.
    */
   readonly #suspectUntil = new Map<string | undefined, number>()
@@ -168,8 +168,8 @@ export class ClusterConnections implements ConnectionOwner {
   onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void {
     const address = this.#addresses.get(connection.url)
     if (address?.connection !== connection) return
-    // The first node decides, even if it is not serving. If a serving node could overrule it, an outdated address could
-    // lead the client to another cluster during an election.
+    // The first node to answer determines the cluster id, even if it is not serving. If a serving node could overrule
+    // it, an outdated address could lead the client to another cluster during an election.
     this.#cluster ??= topology.cluster
     if (topology.cluster !== this.#cluster) {
       return this.#drop(

@@ -58,8 +58,8 @@ export interface ConsumeOptions {
   /**
    * Decides what happens to an event that cannot be handled. This function is called if the event's data does not match
    * the schema, if the event's type is not declared, or if upcasting fails. In these cases, `delivery.event` has the
-   * data as stored. With `handle`, the function is also called if the handler throws. This is the place to log the
-   * failure. By default the event is retried, with the error's message as the reason.
+   * data as stored. If you consume with `handle`, this function is also called if the handler throws. It is the place
+   * to log the failure. By default the event is retried, with the error's message as the reason.
    */
   readonly onFailure?: (error: unknown, delivery: GroupDelivery) => Rejection
   readonly signal?: AbortSignal | undefined

@@ -46,7 +46,10 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   /** The last revision or position that the received pages cover. Undefined before the first page. */
   #reached: number | undefined
   #considered: number | undefined
-  /** The position that a node must have applied to answer the next page. A lagging node could leave a gap. */
+  /**
+   * The position that a node must have applied before it sends the next page. Otherwise, a lagging node could leave a
+   * gap.
+   */
   #atLeast: number | undefined
   /** Whether the node said that there are no more events. */
   #isAtEnd = false

@@ -3,8 +3,9 @@ import { client } from '../store.ts'
 import type { Caller } from './cluster-answer.ts'
 
 /**
- * The stream whose metadata is read to measure latency. Its full name is a prefix that the user may read, followed by
- * this text. The stream is not expected to exist, so the read takes a round trip to a quorum but transfers no data.
+ * To measure latency, the page reads the metadata of a stream. The stream's name starts with a prefix for which the
+ * user has the `read` right, and ends with this text. The stream is not expected to exist, so the read takes a round
+ * trip to a quorum but transfers no data.
  */
 const probedName = '$console'
 

@@ -9,8 +9,8 @@ import type { Ask } from './credentials.ts'
  */
 const answerMilliseconds = 5000
 /**
- * How long to wait for a better answer after one from a node that is not serving. A node that is cut off may answer at
- * once, while the others wait 1.5 seconds for it.
+ * How long to wait for a better answer if the first answer comes from a node that is not serving. A node that is cut
+ * off may answer at once, while the other nodes wait 1.5 seconds for that node.
  */
 const betterAnswerMilliseconds = 2500
 
@@ -78,7 +78,7 @@ export async function findNode(
   const [best] = inLikeliestCluster(found).toSorted((one, other) => rank(other) - rank(one))
   const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
   const refused = errors.find((error) => error instanceof CommandError)
-  // A refusal says more than the answer of a node without a log.
+  // Report a refusal rather than the answer of a node that has no log, because the refusal is more informative.
   if (best !== undefined && (refused === undefined || rank(best) >= 0)) return { best, found }
   if (refused !== undefined) throw refused
   const [first] = errors
@@ -105,7 +105,8 @@ export function clusterFinder(signal: AbortSignal, ask: Ask): (urls: readonly st
 
 /**
  * Returns the nodes of one cluster. An address may be outdated, or a node may have a wrong cluster id, so several
- * clusters may answer. The one with the most nodes that have a log is chosen. If there is a tie, the first one is.
+ * clusters may answer. The cluster with the most nodes that have a log wins. A tie goes to the cluster that answered
+ * first.
  */
 function inLikeliestCluster(found: readonly FoundNode[]): readonly FoundNode[] {
   const withLog = (nodes: readonly FoundNode[]): number => nodes.filter(({ state }) => statesWithLog.includes(state)).length

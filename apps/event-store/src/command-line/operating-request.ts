@@ -73,7 +73,8 @@ export async function requestOperation(
       const able = nodes.filter(({ id, state }) =>
         wanted.at === undefined ? state === 'serving' : id === wanted.at && state !== 'unreachable',
       )
-      // Only changes of the members or the protocol wait for a quorum. Their commands have `--wait` to limit that.
+      // A request for the limits does not wait for a quorum. Only changes of the members or the protocol do, and their
+      // commands have `--wait` to bound the wait.
       if (able.length === 0 && wanted.path === '/cluster/limits') {
         const outcome = isChangeSent ? '. The change may still be applied: check with "synod limits"' : ''
         report(`${notServingMessage(nodes)}. Still trying`)
@@ -87,7 +88,7 @@ export async function requestOperation(
       else if (asked === undefined) {
         if (performance.now() - heardAt > operatingMilliseconds) throw wrongListenerError(able)
       } else if (wanted.at !== undefined && best.answer.id !== wanted.at) {
-        // `requireKnownSurvivors` needs that node's own view of the cluster.
+        // `requireKnownSurvivors` needs to see the cluster as the node `wanted.at` sees it.
         const { url } = able[0]!
         if (urls.has(url)) report(`${asked.id} does not answer at ${url}: give its URL with --nodes`)
         urls.add(url)
@@ -117,7 +118,10 @@ export async function requestOperation(
   }
 }
 
-/** A node that ends an epoch by force asks only the members that it knows. It may have been down when one was added. */
+/**
+ * A node that ends an epoch by force asks only the members that it knows. That node may have been down when a member
+ * was added.
+ */
 function requireKnownSurvivors({ at, without = [] }: OperatingRequest, found: readonly FoundNode[]): void {
   const forcing = found.find(({ answer }) => answer.id === at)?.answer
   if (forcing === undefined) return

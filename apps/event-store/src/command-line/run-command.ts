@@ -36,7 +36,7 @@ export interface CommandRun {
    * reads the output has gone away, and with an InputError when writing the output fails for another reason.
    */
   readonly signal: AbortSignal
-  /** Prints a line for people on standard error. Does nothing with --json. */
+  /** Prints a human-readable line on standard error. Does nothing with --json. */
   readonly note: (text: string) => void
 }
 

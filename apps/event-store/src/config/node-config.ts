@@ -76,7 +76,8 @@ const limits = z.strictObject({
   connectionSendBytesMax: z.int().min(1024).default(1_048_576),
   /**
    * The maximum number of bytes waiting to be sent on all client connections. Beyond that, the node closes the
-   * connection whose client has gone longest without reading. Unread HTTP answers have their own limit of this size.
+   * connection whose client has gone longest without reading. Unread HTTP answers have a separate limit of the same
+   * size.
    */
   sendBytesMax: z.int().min(1024).default(268_435_456),
   /** A client connection is closed if nothing, not even an answer to a ping, arrives for this long. */

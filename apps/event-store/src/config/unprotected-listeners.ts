@@ -1,7 +1,7 @@
 /**
- * Finds a node's unprotected listeners. Such a listener has an address that other machines can reach, and that either
- * needs no authentication or uses plain HTTP. A node with such a listener refuses to start, unless its config says that
- * something else protects it.
+ * Finds a node's unprotected listeners. A listener is unprotected if other machines can reach it, and it either
+ * requires no authentication or uses plain HTTP. A node with such a listener refuses to start, unless its config says
+ * that something else protects the node.
  */
 import { isLoopback } from './is-loopback.ts'
 import type { NodeConfig } from './node-config.ts'

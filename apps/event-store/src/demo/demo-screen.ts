@@ -50,7 +50,7 @@ export class DemoScreen {
     this.say(line)
   }
 
-  /** Stops updating the progress bars and continues below them. */
+  /** Stops updating the progress bars. Later output appears below them. */
   endProgress(): void {
     this.#isProgressOver = true
     this.#bars?.all.stop()

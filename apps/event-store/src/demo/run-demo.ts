@@ -60,7 +60,8 @@ export async function runDemo({ cluster, flights, screen, signal }: DemoRun): Pr
     const append = performance.now() - appendedFrom
     const killed = await kill.done
     const [newLeader, back] = await Promise.all([killed.newLeader, killed.back])
-    // If events are lost or doubled, these waits fail. The comparison still runs, because it says which events they are.
+    // If events are lost or duplicated, these waits fail. The comparison still runs, because it identifies those
+    // events.
     const failedWaits: string[] = []
     const noteFailure = (error: unknown): void => {
       if (!(error instanceof DemoError)) throw error

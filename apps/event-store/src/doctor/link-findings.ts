@@ -108,7 +108,10 @@ function notConnected({ node, peer, link }: MissingLink, site: Site): Finding {
   }
 }
 
-/** Over NATS, the nodes do not connect to each other. Each one connects to the servers in its own address. */
+/**
+ * Over NATS, the nodes do not connect to each other. Each node connects to the NATS servers that are listed in its own
+ * address.
+ */
 function checkServers({ id, checkup }: ObservedNode, site: Site): Step {
   const servers = checkup?.address.split('/')[2]?.split(',') ?? []
   return site.on(id, `check that ${id} can reach its NATS servers, and that they reach the other servers:`, ...servers.map(probe))

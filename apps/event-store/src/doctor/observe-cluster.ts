@@ -21,7 +21,7 @@ export type ObservedGroup = z.infer<typeof groupsShape>['groups'][number]
 
 export interface ObservedCluster extends Omit<ClusterAnswer, 'nodes'> {
   readonly nodes: readonly ObservedNode[]
-  /** Undefined if no node has listed them. */
+  /** Undefined if no node has returned the list of consumer groups. */
   readonly groups: readonly ObservedGroup[] | undefined
 }
 

@@ -166,7 +166,8 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
     ),
     ...lost.flatMap((node) => [
       // Do not empty a wiped node. It may just be connected to the wrong database, and its real database and its
-      // journal may still contain events and keys. So may the store of a node that is learning.
+      // journal may still contain events and keys. Do not empty a learning node either, because its store may also
+      // contain events and keys.
       ...(node.state === 'wiped' || node.state === 'learning' ? [] : site.empty(node)),
       site.on(
         survivor.id,

@@ -3,7 +3,7 @@ import type { Change, Configuration, WantedProtocol } from '@synod/log'
 import { atMost } from './at-most.ts'
 
 /**
- * Completes a change before it goes to the log, filling in protocol options that the operator left out. `present` is
+ * Fills in the protocol options that the operator left out of a change, before the change goes to the log. `present` is
  * the current configuration.
  */
 export async function completeChange(change: Change, present: Configuration | undefined): Promise<Change> {

@@ -51,8 +51,8 @@ export interface NodeCallbacks {
   /** Whether the members should found a new cluster if all their stores are empty. */
   readonly foundsTogether?: boolean
   /**
-   * The result of `openCertificates`. Pass it so that a node need not read the certificate files again when it reopens.
-   * At that moment, the files may be damaged or only partly renewed. By default, the files are opened each time the
+   * The result of `openCertificates`. Pass it so that a node need not read the certificate files again when it reopens,
+   * because by then the files may be damaged or only partly renewed. By default, the files are opened each time the
    * node opens.
    */
   readonly certificates?: CertificateFiles | undefined

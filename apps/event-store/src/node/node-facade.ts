@@ -160,7 +160,8 @@ export class NodeFacade implements NodeView {
     const node = await this.#servingNode(signal)
     for (;;) {
       try {
-        // The options of a switch depend on the current protocol, so this node must not have missed an earlier switch.
+        // Catch up first: the options of a protocol switch depend on the current protocol, and this node may have
+        // missed an earlier switch.
         if (change.kind === 'switch') await node.log.read({ signal })
         const asked = await completeChange(change, node.log.configuration())
         const now = this.#described(await node.log.reconfigure(asked, { signal }))

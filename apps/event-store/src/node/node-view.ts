@@ -16,7 +16,7 @@ export interface NodeView {
   readonly id: string
   /** The cluster's id. */
   readonly cluster: string
-  /** The identity of the log that this node's positions belong to. Empty while it has none. */
+  /** The identity of the log that this node's positions belong to. Empty while the node has no log. */
   readonly log: string
   /** The voters, in the order of the config file. This node is always included, even if it is not a voter. */
   readonly members: readonly Member[]
@@ -41,8 +41,8 @@ export interface NodeView {
    */
   refusals(): ReadonlyMap<string, string>
   /**
-   * Calls the listener whenever the log announces a change, and when the node begins to stop. `status` can also change
-   * without the listener being called. Returns a function that removes the listener.
+   * Calls the listener whenever the log announces a change of status, and when the node begins to stop. `status` can
+   * also change without the listener being called. Returns a function that removes the listener.
    */
   onChange(listener: () => void): () => void
   /**

@@ -24,7 +24,7 @@ const changesMax = 256
 const slotsAtOnce = 256
 const milliseconds = 1_000
 
-/** Searches the log backward for the newest changes, for about a second. */
+/** Searches the log backward for the newest changes. Stops after about a second at the latest. */
 export async function readAudit(log: Pick<OrderedLog<unknown>, 'entries' | 'status'>, { before, stream }: AuditQuery): Promise<AuditPage> {
   const deadline = performance.now() + milliseconds
   const changes: RequestedChange[] = []

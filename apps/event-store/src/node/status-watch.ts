@@ -1,6 +1,6 @@
 /**
- * Logs what happens to a node. Checks the status after each change that the log announces. Also polls several times a
- * second, because there is no announcement when a node falls behind, catches up or loses its quorum.
+ * Logs what happens to a node. Checks the status after each change that the replicated log announces. Also polls
+ * several times a second, because there is no announcement when a node falls behind, catches up or loses its quorum.
  */
 import type { NodeLog } from './node-log.ts'
 import type { NodeStatus } from './node-view.ts'

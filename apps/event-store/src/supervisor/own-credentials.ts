@@ -64,8 +64,8 @@ export async function createOwnAccess(data: string): Promise<OwnAccess> {
 }
 
 /**
- * Returns the addresses at which other machines reach a server that listens on this host. IPv4 addresses come first. On
- * a machine without a network, returns the loopback address.
+ * Returns the addresses at which other machines reach a server that listens on `host`. IPv4 addresses come first. On a
+ * machine without a network, returns the loopback address.
  */
 export function reachableHosts(host: string, listInterfaces = networkInterfaces): readonly string[] {
   if (host !== '0.0.0.0' && host !== '::') return [host]

@@ -1,7 +1,7 @@
 /**
  * The ports of a cluster that `start` runs. They are derived from `--port`, so they can be checked before anything
  * starts. (Postgres, and a NATS server for the transport, pick free ports instead.) There are at most 15 nodes. With
- * the default of 2113:
+ * the default `--port` of 2113:
  *
  *   2113…  clients
  *   2133   JetStream, if it orders the log

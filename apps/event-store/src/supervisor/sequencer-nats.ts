@@ -44,7 +44,7 @@ export interface StartSequencerOptions {
 }
 
 /**
- * Starts the server if the cluster needs it. Returns undefined if the cluster does not use JetStream, or uses the
+ * Starts the NATS server if the cluster needs it. Returns undefined if the cluster does not use JetStream, or uses the
  * servers in `NATS_URL`.
  * @throws StartError if its port is in use
  * @throws ServerError

@@ -38,7 +38,7 @@ const restartMilliseconds = 1000
 const failedSoonMilliseconds = 5000
 const damageCodes = new Set<unknown>(['damaged', 'missing', 'data_folder_damaged'])
 /**
- * After this many failures in a row because of damaged data, a node is not restarted. One failure is not enough,
+ * A node is not restarted once damaged data has made it fail this many times in a row. One failure is not enough,
  * because a restart repairs some damage with the help of the other nodes.
  */
 const damagedRunsMax = 3
@@ -233,7 +233,8 @@ const sharedVariables = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL']
 function lowerPriority({ pid }: PostgresServer): void {
   const { PRIORITY_BELOW_NORMAL, PRIORITY_LOW } = constants.priority
   try {
-    // Set the priority relative to that of this process, which the nodes inherit. This process may run under `nice`.
+    // The nodes inherit the priority of this process, which may run under `nice`. So set Postgres' priority relative to
+    // it.
     setPriority(pid, Math.min(getPriority() + PRIORITY_BELOW_NORMAL, PRIORITY_LOW))
   } catch {
     // Ignore the error, because the cluster also works at normal priority. The call fails if this process runs as root

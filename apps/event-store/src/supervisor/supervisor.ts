@@ -1,8 +1,8 @@
 /**
  * The supervisor behind `start`. It runs the nodes of one data folder as separate processes, each with its own
  * Postgres. The order of the steps makes this safe: lock the folder, wait for processes left by a killed supervisor,
- * check the ports, found the stores while no node can run, and then run the nodes. If a step fails, the caller must
- * call `stop`, which stops everything that was started.
+ * check the ports, write the stores' genesis records while no node can run, and then run the nodes. If a step fails,
+ * the caller must call `stop`, which stops everything that was started.
  */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -150,7 +150,8 @@ export class Supervisor {
     if (signal.aborted) return
     report(`starting Postgres for ${ids.join(', ')}`)
     const databases = this.#nodes.map((node) => node.database())
-    // After `data_folder_damaged`, the other nodes still start. The damaged node reports the error when it is run.
+    // If one node's database fails with `data_folder_damaged`, the other nodes still start. The damaged node reports
+    // the error when it is run.
     const ignoreDamage = (error: ServerError): void => {
       if (error.code !== 'data_folder_damaged') throw error
     }
@@ -333,7 +334,7 @@ export class Supervisor {
       describeCluster([this.#urls[index] ?? ''], this.#stopping.signal, askWith(await passes?.issue(id))),
     )
     const answers = (await Promise.allSettled(described)).flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
-    // A node that is wiped or behind names an earlier protocol.
+    // A node that is wiped or behind may report an outdated protocol.
     const [newest] = answers.filter(isServing).toSorted((one, other) => other.epoch - one.epoch)
     if (newest === undefined) throw new NoNodeError('no node says which protocol it runs')
     return newest

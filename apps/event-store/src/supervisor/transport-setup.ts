@@ -1,7 +1,8 @@
 /**
  * The transport part of the nodes' configuration: the address of each node in the transport's own form, and the
- * transport's options. TCP and third-party packages get `host:port`. NATS gets servers and a subject that contains the
- * cluster's id, so that clusters on one server never receive each other's messages.
+ * transport's options. For TCP and third-party packages, the address is `host:port`. For NATS, it lists the servers and
+ * names a subject. The subject contains the cluster's id, so that clusters on one server never receive each other's
+ * messages.
  */
 import { join } from 'node:path'
 import { freePort } from '@synod/local-servers'

@@ -1,7 +1,7 @@
 /**
  * A node in this process, for the tests of applications. It runs the same code as a production node, as a cluster of
  * one, but its disk and its network to other nodes are in memory. It accepts the connections of clients, but has no
- * HTTP API, because loading the HTTP code would take longer than most tests run.
+ * HTTP API, because loading the HTTP code would take longer than a typical test.
  */
 import { once } from 'node:events'
 import { createServer } from 'node:http'

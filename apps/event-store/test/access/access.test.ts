@@ -43,7 +43,7 @@ test('the examples of docs/security.md are valid', () => {
   const path = join(folder, 'example.json')
   expect(examples).toHaveLength(2)
   for (const example of examples) {
-    // The page shortens the hashes of tokens.
+    // docs/security.md abbreviates the hashes of tokens, so put in full-length ones.
     writeFileSync(
       path,
       example.replaceAll(/sha256:\w+…/g, () => hash(randomUUID())),

@@ -1,18 +1,18 @@
 /**
  * The attacks that were possible before clusters could be secured, and the tests that show that each one now fails:
  *
- *  S1  run a file of the machine by switching to it      here; test/node/allowed-consensus.test.ts
- *  S2  end a node by switching to a program              here; test/node/allowed-consensus.test.ts
- *  S3  the same with a frame to the port between nodes   test/node/allowed-consensus.test.ts, test/operations/hostile-doors.test.ts;
+ *  S1  run a local file by naming it as the protocol     here; test/node/allowed-consensus.test.ts
+ *  S2  end a node by naming a program as the protocol    here; test/node/allowed-consensus.test.ts
+ *  S3  the same, with a frame to the transport port      test/node/allowed-consensus.test.ts, test/operations/hostile-doors.test.ts;
  *                                                        with certificates, packages/transport-tcp/test/certificates.test.ts
  *  S4  stop the cluster with a frame about an epoch      packages/consensus-paxos/test/forged-epochs.test.ts
- *  S5  end a node by adding its double as a member       here; packages/transport-tcp/test/certificates.test.ts
+ *  S5  end a node by adding a copy of it as a member     here; packages/transport-tcp/test/certificates.test.ts
  *  S6  get all events by adding a program as a member    here; packages/transport-tcp/test/certificates.test.ts
  *  S7  get the password for NATS by naming a server      here; packages/consensus-jetstream/test/options.test.ts
  *  S8  delete streams and remove members                 here
  *  S9  write from a page on localhost in a browser       test/operations/origin.test.ts
  *  S10 read by DNS rebinding                             test/operations/origin.test.ts
- *  S11 get past a proxy with a password                  here, because the nodes themselves ask for a credential
+ *  S11 bypass a password-protected proxy                 here, because the nodes themselves ask for a credential
  */
 import { generateKeyPairSync } from 'node:crypto'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'

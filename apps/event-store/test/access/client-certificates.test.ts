@@ -1,4 +1,4 @@
-/** Tests clients that prove who they are with a certificate of the cluster's authority. */
+/** Tests clients that prove who they are with a certificate signed by the cluster's authority. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { request, type RequestOptions } from 'node:https'
 import { text } from 'node:stream/consumers'

@@ -171,7 +171,7 @@ export const messages: { readonly [K in ClientMessage['kind']]: (dice: Dice, req
   begin: (dice, request) => ({ kind: 'begin', request, generation: dice(9), positions: [1, 2, 3] }),
   acknowledge: (dice, request) => ({ kind: 'acknowledge', request, generation: dice(9), positions: [1, 2, 3] }),
   reject: (dice, request) => ({ kind: 'reject', request, generation: dice(9), position: 1 + dice(3), rejection: 'park', reason: '' }),
-  // The messages are sent in this order, so the consumer is open until here.
+  // The messages are sent in this order, so the consumer stays open until this `cancel`.
   cancel: (_dice, request) => ({ kind: 'cancel', request }),
   ping: () => ({ kind: 'ping' }),
 }

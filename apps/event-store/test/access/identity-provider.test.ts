@@ -148,7 +148,9 @@ test('a token is refused if its provider is removed while the keys are being fet
   await expect(identified).rejects.toMatchObject({ status: 401 })
 })
 
-/** Opens an access file with these names, and returns a function that replaces them. Every name has no rights. */
+/**
+ * Opens an access file with these names, and returns a function that replaces them. None of the names has any rights.
+ */
 function openWithNames(first: readonly string[]): { readonly access: AccessFile; readonly change: (names: readonly string[]) => void } {
   const path = join(folder, 'groups.json')
   const provider = JSON.stringify({ ...jwt, claim: 'groups' })

@@ -1,4 +1,7 @@
-/** The code that browser.test.ts runs in a page. It uses the client as a web application would. Answers are JSON. */
+/**
+ * The code that browser.test.ts runs in a page. It uses the client as a web application would. Its functions return
+ * JSON values.
+ */
 import { connect, UnavailableError, WrongExpectedRevisionError, type RecordedEvent } from '@synod/client'
 
 interface Clicked {
@@ -6,7 +9,7 @@ interface Clicked {
   readonly data: { readonly n: number; readonly text: string }
 }
 
-/** The page's global object. All tests are checked with Node's types, which do not have `location`. */
+/** The page's global object. All tests are type-checked with Node's types, which do not have `location`. */
 const page = globalThis as unknown as { readonly location: { readonly origin: string } }
 
 async function appendReadAndFollow(node: string): Promise<unknown> {

@@ -35,7 +35,7 @@ function serve(path: string): PageFile | undefined {
   }
   const type = 'text/javascript; charset=utf-8'
   const file = join(clone, path.slice('/page/'.length))
-  // The modules of this package import each other without an extension.
+  // The modules of @opentelemetry/api import each other without a file extension.
   if (path.startsWith(telemetry)) return { type, text: readFileSync(`${file}.js`, 'utf8') }
   return path.startsWith('/page/') && path.endsWith('.ts') ? { type, text: stripTypeScriptTypes(readFileSync(file, 'utf8')) } : undefined
 }

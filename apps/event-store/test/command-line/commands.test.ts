@@ -181,7 +181,7 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
 
   test('compare can begin at a position with more than nine digits', async () => {
     const { err } = await synod(['compare', cluster.url('n1'), cluster.url('n1'), '--from', '1000000000'])
-    // The node gets the position, and says that its log is shorter.
+    // The position reaches the node, which answers that its log is not that long.
     expect(err).toContain('unknown_position')
   })
 

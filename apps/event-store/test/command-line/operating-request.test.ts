@@ -79,7 +79,7 @@ test.each<[string, OperatingRequest, RegExp]>([
   expect(notes[0]).toMatch(expected)
 })
 
-// 1.001 seconds are not a whole number of milliseconds in floating point.
+// In floating point, 1.001 seconds does not convert to a whole number of milliseconds.
 test.each([0.3, 1.001])('after --wait %d, the error describes the progress', async (wait) => {
   const run = runWith({ ask: async () => Response.json(cluster) })
   const wanted = { path, body: {}, node: 'n2' } as const

@@ -11,7 +11,7 @@ export interface SynodResult {
   readonly err: string
 }
 
-/** A process of the command line, as a user runs it. */
+/** A process that runs the `synod` command, as a user would. */
 export class SynodProcess {
   readonly child: ChildProcessByStdio<Writable, Readable, Readable>
   readonly ended: Promise<SynodResult>

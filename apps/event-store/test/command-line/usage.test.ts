@@ -173,7 +173,7 @@ test(
 )
 
 test('PID 1 in a container exits if it receives SIGTERM while it is loading its code', async () => {
-  // An event without a listener has no effect, just like a signal that PID 1 does not handle.
+  // `process.emit` has no effect if there is no listener, just like a signal that PID 1 does not handle.
   const preload = `import { registerHooks } from 'node:module'
     Object.defineProperty(process, 'pid', { value: 1 })
     registerHooks({ resolve(specifier, context, next) {

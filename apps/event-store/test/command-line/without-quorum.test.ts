@@ -1,4 +1,4 @@
-/** Commands that ask nodes which answer, but do not serve. */
+/** Tests commands against nodes that answer requests, but are not in the state `serving`. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'

@@ -82,7 +82,7 @@ describe('appends', () => {
   })
 
   test('are refused at a node that does not serve, without waiting for the deadline or asking the store', async ({ onTestFinished }) => {
-    // The deadline of this node is far beyond the time-out of the test.
+    // This node's deadline for answering is far beyond the time-out of the test.
     const patient = await serve({ answerMillisecondsMax: 3_600_000 })
     onTestFinished(() => patient.close())
     await using own = await FrameClient.connect(patient.port)
@@ -215,7 +215,8 @@ describe('appends', () => {
   })
 
   test('are not offered again after the client has disconnected', async () => {
-    // The deadline of an append aborts the same signal, so it must not pass during the test.
+    // The append's deadline aborts the same signal as a disconnect does, so the deadline must not expire during the
+    // test.
     await using own = await serve({ answerMillisecondsMax: 3_600_000 })
     const leaving = await FrameClient.connect(own.port)
     const aborted = Promise.withResolvers<void>()

@@ -41,7 +41,7 @@ describe('topology', () => {
   test('is sent at once after a change that the log announces', async () => {
     served.leader = 'n2'
     served.changed()
-    // Both changes happen in one turn, so the periodic check cannot see the first one.
+    // Both changes happen in one turn of the event loop, so the periodic check cannot see the first one.
     served.leader = null
     served.changed()
     expect(await client.next('topology')).toMatchObject({ leader: 'n2', isServing: true })

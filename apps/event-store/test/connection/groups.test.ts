@@ -175,7 +175,7 @@ test('when a node stops, its consumers are told to use another one', async () =>
   await consumer.next('settled')
   const closing = own.close()
   expect(await consumer.next('refused')).toMatchObject({ request: 1, code: 'unavailable' })
-  // With this reason, the group does not count the events that were being handled as failed.
+  // With this abort reason, the group does not count a failure for the events that were being handled.
   expect(own.store.groups.consumers[0]?.signal?.reason).toBeInstanceOf(EventStoreError)
   expect(await consumer.closed).toMatchObject({ code: 1001 })
   await closing

@@ -1,6 +1,6 @@
 /**
  * Runs a solo node in its own process, so that its memory can be measured. The process reports its port at startup, and
- * its memory use on request. Its argument is the limits, as JSON.
+ * its memory use on request. It takes one argument: the node's limits, as JSON.
  */
 import type { HttpLimits } from 'synod'
 import { openSoloNode } from './solo-node.ts'

@@ -1,7 +1,7 @@
 /**
- * Measures what ten clients that never read cost the node and its other clients. The other clients have a thousand
- * subscriptions on fifty sockets. The baseline is the same load without the ten clients. Run it by hand for figures,
- * which takes a minute and a half:
+ * Measures how ten stalled clients, which never read, affect the node and its other clients. The other clients have a
+ * thousand subscriptions on fifty sockets. The baseline is the same load without the ten clients. Run it by hand for
+ * figures, which takes a minute and a half:
  *
  *   npx -y pnpm@12 exec node apps/event-store/test/connection/stalled-subscribers.ts
  */
@@ -132,8 +132,8 @@ async function saturated(child: ChildProcess): Promise<void> {
 }
 
 /**
- * Opens a socket whose subscriptions begin at the end of the log. Measures the time of each delivery, and fails if an
- * event is missing.
+ * Opens a socket whose subscriptions begin at the end of the log. Measures the latency of each delivery, and fails if
+ * an event is missing.
  */
 async function openReader(port: number, head: number, { subscriptionsPerSocket }: Load, latencies: number[]): Promise<Reader> {
   const webSocket = new WebSocket(`ws://127.0.0.1:${port}${connectionPath}`, subprotocol)

@@ -106,7 +106,7 @@ test('a copy of an event keeps its tags and its subject, so that its data can be
   await page.getByRole('row', { name: 'Registered' }).click()
   await page.getByRole('link', { name: 'append another' }).click()
   await page.getByLabel('Data (JSON)').fill('{"name": "Ada"}')
-  // The browser keeps the address in its history.
+  // Personal data must not be in the URL, because the browser keeps URLs in its history.
   expect(page.url()).not.toContain('Ada')
   await page.getByRole('button', { name: 'Append', exact: true }).click()
   await page.getByRole('link', { name: 'person-7 @ 1' }).waitFor()

@@ -39,11 +39,12 @@ test('a table is copied in order and with its ids, also while it grows', { timeo
   await slow.query('COMMIT')
   await slow.end()
   expect(await copying).toBe('copied 100 events\n')
-  // If two copies run at the same time by mistake, one of them fails.
+  // If two copy jobs run at the same time by mistake, one of them fails.
   await database.query(insert, [2100, 3099])
   await Promise.allSettled([copy('table', connectionString), copy('table', connectionString)])
   expect(await copy('table', connectionString)).toBe('copied 0 events\n')
-  // The saved position means nothing in another database, whose first events would be skipped.
+  // Copying from another database is refused. The saved position means nothing there, and using it would skip that
+  // database's first events.
   await using other = await testDatabase()
   await expect(copy('table', other.connectionString)).rejects.toThrow(/a copy from .*events has begun/)
   const { rows } = await database.query('SELECT id, stream, revision::text, type, data FROM events ORDER BY position')

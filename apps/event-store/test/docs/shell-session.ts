@@ -14,7 +14,7 @@ import type { LocalCluster } from '../fixtures/local-cluster.ts'
 /**
  * In the session, `npx -y pnpm@12 start` does nothing, because the cluster is already running. `curl` also prints the
  * status, to standard error. A subscription (`-N`) does not end, so it is cut off after three seconds unless it runs in
- * the background. All output goes through one pipe, because two pipes could be read in a different order.
+ * the background. All output goes through one pipe, because output from two pipes could be read out of order.
  */
 const prelude = String.raw`
 exec 2>&1

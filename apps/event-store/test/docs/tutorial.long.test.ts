@@ -13,7 +13,10 @@ const page = 'docs/tutorial.md'
 const copied = ['src/http-service.ts', 'src/service.ts', 'src/main.ts']
 /** The number of shell blocks to skip at the start of the tutorial. They install packages and start a cluster. */
 const installing = 3
-/** Makes the service as slow as on a busy machine: it starts late, and its letters appear after later responses. */
+/**
+ * Makes the service as slow as on a busy machine: it starts late, and prints its `letter` lines half a second late,
+ * after the responses to later requests.
+ */
 const slowness = `
 await new Promise((resolve) => setTimeout(resolve, 3000))
 const { log } = console
@@ -45,7 +48,7 @@ test('the tutorial works as it is written', { timeout: 240_000 }, async () => {
   }
 })
 
-/** The list of courses lags behind the events. So before the page shows it, wait for it to catch up. */
+/** The list of courses lags behind the events. So wait for the list to catch up before each command that shows it. */
 function waitingForList(code: string): string {
   return code.replaceAll(
     /^(curl \S+\/courses)\n# …?(.*)$/gm,

@@ -74,8 +74,8 @@ async function raceForName(cluster: LocalCluster, round: number): Promise<Racer[
 }
 
 /**
- * The course has two seats, and one is taken. Each client reads the taken seats and takes the other one, on the
- * condition that nothing has changed since.
+ * The course has two seats, and one is taken. Each client reads how many seats are taken, and takes the free one, on
+ * the condition that nothing has changed since.
  */
 async function raceForSeat(cluster: LocalCluster, round: number): Promise<Racer[]> {
   const items = [{ types: ['SeatTaken'], tags: [`course:${round}`] }]

@@ -61,7 +61,7 @@ describe('the command line', { timeout: 60_000 }, () => {
     expect(init.code).toBe(1)
   })
 
-  // On Linux, reading the beginning of this file always fails with EIO.
+  // On Linux, reading the beginning of /proc/self/mem always fails with EIO.
   test.skipIf(process.platform !== 'linux')('a node exits with 1 after a transient I/O error, so that it gets restarted', async () => {
     const { code, err } = await run(['node', '--config', '/proc/self/mem'])
     expect(err).toMatch(/cannot be read \(EIO\)/)

@@ -93,7 +93,7 @@ describe('nodes that communicate over NATS', { timeout: 180_000 }, () => {
     expect(running.printed).toMatch(/NATS has exited; restarting it in 0\.2 s/)
     const stopped = await running.killNats('SIGSTOP')
     expect(stopped).not.toBe(killed)
-    // Wait longer than it takes the stopped server to miss two probes, so that every node disconnects from it.
+    // Wait long enough for the paused server to miss two probes, so that every node disconnects from it.
     await sleep(4000)
     await running.killNats('SIGCONT')
     await more(20)

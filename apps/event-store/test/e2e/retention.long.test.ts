@@ -1,8 +1,8 @@
 /**
  * Tests retention on real nodes with readers and subscribers, while a node is killed (kill -9). Some streams have a
- * maximum count or age. Others are truncated, deleted and reused, or tombstoned. No hidden event may reappear, pages
- * must have no gaps, all nodes must agree in the end, and all events that stayed visible must have been delivered. With
- * SYNOD_RETENTION_MIB, the test also waits until the space is reclaimed, and prints how much:
+ * maximum count or age. Others are truncated, deleted and reused, or tombstoned. No hidden event may reappear, the
+ * pages of a read must have no gaps, all nodes must agree in the end, and all events that stayed visible must have been
+ * delivered. With SYNOD_RETENTION_MIB, the test also waits until the space is reclaimed, and prints how much:
  *
  *   SYNOD_RETENTION_MIB=600 npx -y pnpm@12 test:long apps/event-store/test/e2e/retention.long.test.ts
  */
@@ -114,8 +114,8 @@ async function again(change: () => Promise<unknown>): Promise<void> {
 }
 
 /**
- * Reads random streams at one node, again and again. Pages must have no gaps, and the first revision must not decrease
- * until the node restarts. Returns the number of pages that were checked.
+ * Reads random streams at one node, again and again. Pages must have no gaps, and a stream's first visible revision
+ * must not decrease unless the node has restarted. Returns the number of pages that were checked.
  */
 async function readInCircles(cluster: LocalCluster, id: string, state: State): Promise<number> {
   const first = new Map<string, number>()

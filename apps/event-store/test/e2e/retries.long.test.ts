@@ -1,6 +1,7 @@
 /**
- * Checks that a retry of any kind of append has no further effect and gets the original answer: at another node, after
- * a leader change, and after a restart of all nodes. If the append has an idempotency key, a refusal is remembered too.
+ * Checks that a retry has no further effect and gets the original answer, for every kind of append. The retry is sent
+ * to another node, after a leader change, and after a restart of all nodes. If the append has an idempotency key, a
+ * refusal is remembered too.
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'

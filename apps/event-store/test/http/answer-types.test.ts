@@ -1,6 +1,6 @@
 /**
- * The client and the console cannot import this package, so they declare the answers that they read. It is the compiler
- * that fails if such a declaration no longer agrees with the node's.
+ * The client and the console cannot import this package, so they declare their own types for the node's answers. If one
+ * of those types no longer agrees with the node's, this file fails to type-check.
  */
 import { expectTypeOf, test } from 'vitest'
 import type { EventJson as ClientEventJson } from '@synod/client/internal'

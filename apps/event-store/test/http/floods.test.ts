@@ -77,7 +77,7 @@ test('a client that does not read a large answer is disconnected', async () => {
   await expect.poll(() => ask(`${served.url}/health/ready`).catch(() => undefined), { timeout: 5000 }).toMatchObject({ status: 200 })
 })
 
-// With TLS, Node.js sees no progress within one write, and would take a slow client for one that reads nothing.
+// With TLS, Node.js sees no progress within one write, and would mistake a slow client for one that reads nothing.
 test('a large answer is written to the socket in pieces', async () => {
   const accepted = await serveLargePages()
   const page = await fetch(`${served.url}/events`)
@@ -90,7 +90,7 @@ test('a large answer is written to the socket in pieces', async () => {
 
 test('if unread answers take too much memory, the connection with the oldest one is closed', async () => {
   const accepted = await serveLargePages({ sendBytesMax: 2.5 * pageBytes, subscriberStallMillisecondsMax: 3_600_000 })
-  // An answer that was read no longer counts.
+  // An answer that the client has read no longer counts towards `sendBytesMax`.
   await (await fetch(`${served.url}/events`)).arrayBuffer()
   for (let count = 0; count < 3; count++) {
     const socket = await open()

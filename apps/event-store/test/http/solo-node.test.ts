@@ -1,6 +1,6 @@
 /**
- * Tests conditions, filters, retention and groups on the real event store, machine and log in one process, over HTTP
- * and on client connections.
+ * Tests conditions, filters, retention and groups on the real event store, state machine and log in one process, over
+ * HTTP and on client connections.
  */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { NodeMessage, StoredRecord } from '@synod/client-protocol'

@@ -141,7 +141,8 @@ describe('a subscription', () => {
     onTestFinished(() => void vi.useRealTimers())
     const [response] = (await once(get(`${own.url}/events/subscription`), 'response')) as [IncomingMessage]
     const chunks: Buffer[] = []
-    // The client reads a megabyte per second. The page has to be so large because the sockets buffer many megabytes.
+    // The client reads a megabyte per second. The page of events has to be this large because the sockets buffer many
+    // megabytes.
     for await (const chunk of response as AsyncIterable<Buffer>) {
       chunks.push(chunk)
       vi.advanceTimersByTime(chunk.length / 1000)
@@ -185,7 +186,7 @@ describe('a subscription', () => {
     expect((await fetch(`${own.url}/events/subscription`)).status).toBe(200)
   })
 
-  // Only Node.js 22 needs the node's help for this.
+  // Node.js 22 never closes a response that is queued behind another, so Synod has to close it.
   test('takes no place if its client disconnects while it waits behind another answer', async () => {
     await using own = await serve()
     own.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {

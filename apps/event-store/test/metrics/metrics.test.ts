@@ -183,7 +183,7 @@ describe('GET /metrics', () => {
 
   test('every metric that looks up a counter by its name finds it', async () => {
     const families = await node.scrape()
-    // A node cannot measure every disk.
+    // Leave out the disk metrics, because there are disks that a node cannot measure.
     const named = sampledMetrics.filter(({ name, shows }) => shows.length > 0 && !name.startsWith('synod_disk_'))
     expect(named.map(({ name }) => name).filter((name) => !families.get(name)?.samples.size)).toEqual([])
   })

@@ -99,7 +99,7 @@ async function pageOf(machines: ThreeMachines, from: number, last: number): Prom
   return (await fetch(`${machines.url('n1')}/events?from=${from}&limit=${limit}&consistency=local`)).text()
 }
 
-/** Compares the text of all events up to a position, and returns how many there are. */
+/** Compares the text of all events up to a position, and returns the number of those events. */
 async function expectSameEvents(one: ThreeMachines, other: ThreeMachines, last: number): Promise<number> {
   let count = 0
   for (let from = 1; from <= last;) {

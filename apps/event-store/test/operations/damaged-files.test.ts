@@ -118,7 +118,7 @@ describe.for(['empty', 'all zeros', 'cut in half', 'a folder'])('a file that is 
     const { tokenFile } = await createOwnAccess(folder)
     damage(tokenFile)
     const credentials = new Credentials({ tokenFile })
-    // Only a node can tell that half a token is wrong.
+    // The client cannot tell that a truncated token is wrong. Only a node can, so simulate a node's refusal.
     const refused = credentials.token!().then(() => Promise.reject(credentials.explain(new UnauthenticatedError('unknown'))))
     await expect(refused).rejects.toThrow(tokenFile)
   })

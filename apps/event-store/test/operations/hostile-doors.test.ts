@@ -1,8 +1,8 @@
 /**
  * Sends damaged versions of everything that a stranger can send to a node: greetings and frames at the port between
  * nodes, in the name of a member and with the right cluster; requests at both HTTP ports; and messages on a client
- * connection. The damage depends on a seed. The node must load no package, stay in its epoch, use no more memory, and
- * keep serving. `hostile-doors.long.test.ts` sends more of them. To try another number:
+ * connection. The damage depends on a seed. The node must load no package, stay in its epoch, keep its memory use
+ * bounded, and keep serving. `hostile-doors.long.test.ts` sends more inputs. To choose the number of inputs:
  *
  *   SYNOD_HOSTILE_INPUTS=20000 npx -y pnpm@12 test apps/event-store/test/operations/hostile-doors.test.ts
  */
@@ -251,7 +251,8 @@ async function sendMessages(count: number): Promise<void> {
   for (const bytes of hostileBytes(good, count, seed)) {
     client ??= await FrameClient.connect(ports.http)
     client.webSocket.send(bytes)
-    // A malformed frame closes its connection, and the node would ignore any frames that follow it. So wait to find out.
+    // A malformed frame closes its connection, and the node would ignore any frames that follow it. So use a ping to
+    // find out whether the connection is still open.
     client.send({ kind: 'ping' })
     const isOpen = await client.next('pong').then(
       () => true,

@@ -420,7 +420,7 @@ async function asked(path: string, init: RequestInit): Promise<Answer> {
   return { status: response.status, type: response.headers.get('content-type') ?? '', body: await response.text() }
 }
 
-/** Announces a body and never sends the rest of it. */
+/** Announces a body of 100 bytes, but sends only the first byte. */
 function stalled(path: string, method: 'POST' | 'PUT'): Promise<Answer> {
   return raw(path, { method, headers: { 'content-length': 100 } }, '[')
 }

@@ -339,7 +339,7 @@ describe('a node', () => {
   })
 
   test('starts although it may not read a folder above its own', async () => {
-    // Permissions would not stop a test that runs as root.
+    // Simulate the error, because real permissions have no effect if the test runs as root.
     const refuse = (call: () => unknown, [path]: [string]): unknown => {
       if (path === dirname(disk.path())) throw Object.assign(new Error('permission denied'), { code: 'EACCES', syscall: 'open' })
       return call()

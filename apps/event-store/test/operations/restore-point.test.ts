@@ -249,7 +249,7 @@ test('what was forgotten before the next backup stays forgotten, and its subject
 test('a backup is not restored under its original cluster identity, because old checkpoints would then be accepted', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)
-  // The fixture's snapshots have a made-up identity. Those of a real node have the identity of its log.
+  // The fixture's snapshots have a made-up identity. A real node's snapshots have the identity of its log.
   const manifest = { ...(await folder.manifest(await backUp(node))), cluster: node.log.identity }
   const store = memoryLogStore(new MemoryDisk())
   const machine = createEventMachine({ readSide: memoryReadSide(), keys: memoryKeyStore() }).snapshots

@@ -12,7 +12,7 @@ import { installSoloNode, openSoloNode } from '../fixtures/solo-node.ts'
 const local = { consistency: 'local' } as const
 const uuid = (number: number): string => `00000000-0000-4000-8000-${number.toString(16).padStart(12, '0')}`
 
-/** Calling it again with the same number retries the same append. */
+/** Appends sample events. A second call with the same `number` is a retry of the same append. */
 async function append(events: EventStore, number: number): Promise<unknown> {
   const records = Array.from({ length: 1 + (number % 3) }, (_, at) => {
     const data = new TextEncoder().encode(JSON.stringify({ number, at, filling: 'x'.repeat(300) }))
@@ -106,7 +106,8 @@ test('a node installed from a snapshot has the events, retries, conditions, rete
   const [copied, original] = await Promise.all([to, from].map(({ events: store }) => store.query(query)))
   expect(withPlainRecords(copied!.events)).toEqual(withPlainRecords(original!.events))
 
-  // The sender has appended these. A retry at the new node gets the original answer, and nothing is appended.
+  // These appends were already made at the sender. A retry at the new node gets the original answer, and nothing is
+  // appended.
   for (const number of [0, 7, 500, 1199]) expect(await append(to.events, number)).toEqual(answers[number])
   expect(to.events.position()).toBe(head)
   const boundary = {

@@ -178,7 +178,7 @@ describe('three machines', { timeout: 120_000 }, () => {
 
   test('a node logs that it has no quorum, and later that it is ready again', async () => {
     await Promise.all(['n2', 'n3'].map((id) => machines.stop(id, 'SIGKILL')))
-    // The log may have such lines from earlier tests.
+    // Look only at the newest `ready` or `unavailable` line, because earlier tests may have logged such lines too.
     await expect.poll(() => loggedEvents('n1').findLast((event) => event === 'ready' || event === 'unavailable')).toBe('unavailable')
     expect(last('n1', 'unavailable')).toMatchObject({ level: 'warn', why: expect.stringContaining('quorum') as string })
     await expect.poll(() => loggedEvents('n1')).toContain('leaderLost')

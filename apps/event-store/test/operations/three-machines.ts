@@ -1,7 +1,7 @@
 /**
- * Simulates the three machines of docs/operating.md on this one: config files based on `deploy/config/node.json`,
- * passwords in the environment, `synod init` once on each (with `--new` on the first), and then `synod node`. It reads
- * the log of each node line by line.
+ * Simulates the three machines of docs/operating.md on a single machine: config files based on
+ * `deploy/config/node.json`, passwords in the environment, `synod init` once on each (with `--new` on the first), and
+ * then `synod node`. The log output of each node is read line by line.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { randomBytes } from 'node:crypto'

@@ -10,8 +10,8 @@ import { SteadyClients } from './steady-clients.ts'
 import { main, root, ThreeMachines } from './three-machines.ts'
 
 /**
- * Upgrades are supported starting with the first commit on main that has this file. That commit made the last
- * change of a format that does not follow decision 0062.
+ * Upgrades are supported starting with the first commit on main that has this file. That commit was the last one to
+ * change a format without following decision 0062.
  */
 const firstSupported = 'packages/log/src/epochs/catch-up.ts'
 const nextBuild = join(root, 'apps/event-store/test/fixtures/next-build.ts')

@@ -1,7 +1,7 @@
 /**
  * Two instances of a projection and two of a reactor handle events while processes are killed at random (kill -9): the
- * instances, and every tenth time also the leader. Every row must be right, and each event must have caused effects
- * with exactly one key. For the full length, which takes minutes:
+ * instances, and every tenth time also the leader. Every row must be right, and each event must have caused at least
+ * one effect, always with the same idempotency key. To run the full-length test, which takes minutes:
  *
  *   SYNOD_PROJECTED_EVENTS=100000 SYNOD_INSTANCE_KILLS=100 npx -y pnpm@12 test:long apps/event-store/test/projections
  */

@@ -215,7 +215,7 @@ test('a new version is built beside the old one, and replaces it when it has cau
 test('a new version with another filter waits for the live version to handle the events that it selects', async () => {
   const options = booked()
   const position = await book(options.stream, 1)
-  // The live version reaches the position at the third look.
+  // The live version reaches the position at the third poll.
   let polls = 0
   const versions = async () => [{ version: 1, isLive: true, position: ++polls < 3 ? 0n : position }]
   const next = project({ ...options, version: 2, filter: { categories: ['none'] }, store: { acquire: async () => undefined, versions } })

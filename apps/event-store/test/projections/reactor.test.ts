@@ -167,7 +167,7 @@ test('a follow-up that keeps failing leaves no subscriptions open', async () => 
   reactor.start()
   await client.append(`${options.name}-1`, placed(1))
   await expect.poll(() => subscriptions.length).toBeGreaterThanOrEqual(3)
-  // The membership in the group and one subscription to the follow-ups are open.
+  // Two subscriptions are open: one to the consumer group, and one to the follow-ups.
   expect(subscriptions.slice(0, 3)).toEqual([2, 2, 2])
 })
 
@@ -180,7 +180,7 @@ test('follow-ups that keep starting again leave no subscriptions open', async ()
   await expect.poll(() => own.status().subscriptions).toBe(2)
   await (client as unknown as Client).append(`follow-ups-${options.name}`, { type: 'FollowUpScheduled', data: null })
   await expect.poll(() => subscriptions.length).toBeGreaterThanOrEqual(3)
-  // Only the membership in the group is still open when the failure is reported.
+  // Only the subscription to the consumer group is still open when the failure is reported.
   expect(subscriptions.slice(0, 3)).toEqual([1, 1, 1])
 })
 
@@ -201,7 +201,7 @@ test('a follow-up with bytes is refused, because a Buffer would be appended as a
   expect(errors).toMatchObject([{ code: 'invalid_argument' }, { code: 'invalid_argument' }])
 })
 
-/** Leaves follow-ups as an earlier process would have. Each one has its due time as its amount. */
+/** Schedules follow-ups, as if an earlier process had left them behind. Each one's `amount` is its due time. */
 async function leaveFollowUps(writer: Client, name: string, dueTimes: readonly number[]): Promise<void> {
   const events = dueTimes.map((amount) => ({
     type: 'FollowUpScheduled',

@@ -5,8 +5,8 @@ import { serve, type Served } from '../http/served.ts'
 type State = Served['state'] | 'over'
 
 /**
- * Serves three nodes in these states and waits until they are ready. `said(pattern)` resolves with the first line that
- * matches.
+ * Serves three nodes in these states and starts waiting for them to be ready. `said(pattern)` resolves with the first
+ * reported line that matches.
  */
 async function starting(...states: readonly State[]) {
   const served = await Promise.all(states.map(() => serve()))

@@ -46,7 +46,8 @@ async function lastPosition({ client, signal }: CommandRun): Promise<bigint> {
   try {
     return (await client.query({ items: [{ types: ['$'] }] }, { signal })).position
   } catch (error) {
-    // The position is only needed to count the lines that were already there, so the run can continue without it.
+    // The position is only needed to count the lines that were already in the store, so the run can continue without
+    // it.
     if (error instanceof ForbiddenError) return 0n
     throw error
   }
@@ -117,7 +118,7 @@ class LinesRun {
     return report.exitCode(interrupted)
   }
 
-  /** Reads and sends nothing more. */
+  /** Stops reading lines and sending appends. */
   #stop(): void {
     this.#appender.stop()
     this.#stopWaiting()

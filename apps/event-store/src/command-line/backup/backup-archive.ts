@@ -53,7 +53,7 @@ export class BackupArchive implements BackupTarget {
     await this.#writer.write(new WriteEntry({ path, mode: 0o644, mtime: new Date() }, content)).catch((error: unknown) => this.#fail(error))
   }
 
-  /** If the output has failed, only `#written` has the reason. The writer merely says that it is closed. */
+  /** If the output has failed, throws the error of `#written`, because `#writer` only reports that it is closed. */
   async #fail(error: unknown): Promise<never> {
     await this.#written
     throw error

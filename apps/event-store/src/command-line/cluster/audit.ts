@@ -47,7 +47,7 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
   })
 }
 
-/** Returns the URL of a node that is serving. During an outage, settles for the best node that has a log. */
+/** Returns the URL of a node that is serving. During an outage, falls back to the node with the most reliable log. */
 async function nodeToAsk(urls: readonly string[], { signal, ask: send, note }: CommandRun): Promise<string> {
   const { url, state, answer } = (await findNode(urls, signal, send)).best
   if (!statesWithLog.includes(state)) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)

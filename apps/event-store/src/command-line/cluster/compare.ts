@@ -21,7 +21,7 @@ const pageEvents = 1000
 const progressMilliseconds = 2000
 
 export interface CompareOptions extends Omit<ClusterOptions, 'nodes'> {
-  /** The position to begin with. */
+  /** The first position to compare. */
   readonly from: number
 }
 
@@ -70,7 +70,7 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
   })
 }
 
-/** If the node runs out of time among events that it has to skip, the read continues where the node has stopped. */
+/** Reads one page. If the node runs out of time while skipping events, asks again from where the node stopped. */
 async function readPage(url: string, range: PageRange, timeout: number, run: CommandRun): Promise<Page> {
   const answer = await keepTrying(timeout, run, () => askForPage(url, range, run))
   if ('events' in answer) return answer

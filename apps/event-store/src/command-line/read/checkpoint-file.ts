@@ -93,8 +93,9 @@ async function readCheckpoint(file: string): Promise<z.infer<typeof content> | u
 const saveMilliseconds = 1000
 
 /**
- * Saves the latest checkpoint to a file within a second, and again when the command ends. Only one save runs at a time,
- * so on a slow disk the next save waits. If a save fails, the next call to `reached` or `end` throws that error.
+ * Saves the latest checkpoint to a file within a second of a call to `reached`, and again when the command ends. Only
+ * one save runs at a time, so on a slow disk the next save waits. If a save fails, the next call to `reached` or `end`
+ * throws that error.
  */
 export class CheckpointKeeper {
   readonly #file: Pick<CheckpointFile, 'save'>

@@ -233,8 +233,8 @@ function parse(path: string, text: string): Contents {
 }
 
 /**
- * Puts the names of a valid access file into the order in which its text lists them. An object cannot keep that order,
- * because it moves integer-like keys to the front.
+ * Sorts the names from a valid access file by their order in the file's text. An object cannot keep that order, because
+ * it moves integer-like keys to the front.
  */
 export function inFileOrder<Entry>(names: Readonly<Record<string, Entry>>, text: string): Map<string, Entry> {
   const keyOf = ({ key }: JsonMember): string => JSON.parse(Buffer.from(key).toString()) as string

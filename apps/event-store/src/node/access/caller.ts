@@ -100,7 +100,10 @@ export class Caller {
     for (const { record } of events) this.#bytes.borrow(record.length)
   }
 
-  /** Limits a page to one second's worth of bytes, so that the next page is not refused for long. */
+  /**
+   * Limits a page to one second's worth of bytes, so that the caller does not have to wait long before the rate limit
+   * allows the next page.
+   */
   limitPage<T extends ReadOptions>(options: T): T {
     const { isLimited, perSecond } = this.#bytes
     return isLimited ? { ...options, bytesMax: Math.min(options.bytesMax ?? Infinity, perSecond) } : options

@@ -1,6 +1,6 @@
 /**
- * `borrow` never runs up more debt than is paid back in this time. A subscription is not throttled, so a long replay
- * could otherwise lock its client out for hours.
+ * The maximum debt that `borrow` can cause, measured in the seconds that it takes to pay the debt back. A subscription
+ * is not throttled, so a long replay could otherwise lock its client out for hours.
  */
 const owedSecondsMax = 10
 

@@ -87,7 +87,7 @@ export class ConnectionServer {
     this.#checking = setInterval(() => this.#check(), checkMilliseconds).unref()
   }
 
-  /** Adds the route that handles requests to the WebSocket path that are not valid handshakes. */
+  /** Adds a route for requests that arrive at the WebSocket path but are not valid handshakes. */
   route(app: App): void {
     app.get(
       connectionPath,

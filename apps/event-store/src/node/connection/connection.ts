@@ -3,9 +3,9 @@
  * breaks the protocol's rules, ends the connection. The outbox collects the answers, and sends them at the end of each
  * turn of the event loop.
  *
- * The connection also ends when the client goes away, is silent or reads no data for too long, or sends a frame too
- * slowly. It ends when the client's rights change or expire, when the node has no memory to spare for a large frame,
- * and when the node stops. If the node stops, it answers the open requests first.
+ * The connection also ends when the client goes away, stays silent for too long, stops reading for too long, or sends a
+ * frame too slowly. It ends when the client's rights change or expire, when the node has no memory to spare for a large
+ * frame, and when the node stops. If the node stops, it answers the open requests first.
  */
 import { MalformedError, plainBytes, type Bytes } from '@synod/codec'
 import { readClientFrame, unauthenticatedCode, type ClientMessage, type RequestNumber } from '@synod/client-protocol'
@@ -144,8 +144,8 @@ export class Connection {
     if (stalledSince !== undefined && now - stalledSince > subscriberStallMillisecondsMax) return this.drop('stalled')
     if (this.#intake.since !== undefined && now - this.#intake.since > requestMillisecondsMax)
       return this.#end('slowFrame', 1008, 'a frame did not arrive in time: send smaller ones')
-    // While the node has paused reading from the socket, every client seems silent, so skip the check for silence. A
-    // dead client is still detected by the stall check above, because it stops reading.
+    // While the node has paused reading from the socket, even a live client seems silent, so skip the check for
+    // silence. The stall check above still detects a dead client, because a dead client stops reading.
     if (this.#isPaused) return
     const silence = now - this.#heardAt
     if (silence > connectionSilenceMillisecondsMax) return this.drop('silent')

@@ -5,8 +5,8 @@ export class SendBudget {
   #bytes = 0
 
   /**
-   * `makeRoom` is called while the total exceeds `bytesMax`. It closes one connection, or returns false if there is
-   * none to close.
+   * `makeRoom` is called repeatedly for as long as the total exceeds `bytesMax`. It closes one connection, or returns
+   * false if there is none to close.
    */
   constructor(bytesMax: number, makeRoom: () => boolean) {
     this.#bytesMax = bytesMax

@@ -199,8 +199,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     done()
   })
   app.addHook('onSend', (request, reply, payload: string | Buffer | undefined, done) => {
-    // Do not count the answers of routes that need no credential. Their bodies are small or cached. If they counted, an
-    // anonymous client could use up the limit, and the node would close other clients' connections.
+    // If a route needs no credential, do not count its answers against `sendBytesMax`. Their bodies are small or
+    // cached. If they counted, an anonymous client could use up the limit, and the node would close other clients'
+    // connections.
     answers.add(reply.raw, request.routeOptions.schema?.isOpen === true ? 0 : (payload?.length ?? 0))
     // Send a large answer as a stream of pieces. Do not use a stream if the client has gone, because fastify would then
     // report a failed request.

@@ -24,8 +24,8 @@ const statusOf: Readonly<Record<EventStoreError['code'], number>> = {
 }
 
 /**
- * Converts an error to an HTTP answer. Returns undefined for an unexpected error, which becomes a 500 and belongs in
- * the log.
+ * Converts an error to an HTTP answer. Returns undefined for an unexpected error, which becomes a 500 and should be
+ * logged.
  */
 export function toHttpError(error: unknown): HttpError | undefined {
   if (error instanceof HttpError) return error

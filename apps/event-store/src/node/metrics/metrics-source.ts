@@ -3,7 +3,7 @@ import type { NodeCounters } from '../open-node.ts'
 import type { NodeStatus } from '../node-view.ts'
 import type { GroupSize } from './group-sizes.ts'
 
-/** The parts of a node that metrics read. */
+/** The parts of a node that the metrics get their values from. */
 export interface MetricsSource {
   readonly id: string
   readonly cluster: string

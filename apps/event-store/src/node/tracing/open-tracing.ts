@@ -11,7 +11,7 @@ import { atMost } from '../at-most.ts'
 
 export interface Tracing {
   trace(store: EventStore): EventStore
-  /** Sends the last spans, unless that takes too long. */
+  /** Sends the remaining spans. Stops waiting if that takes too long. */
   close(): Promise<void>
 }
 

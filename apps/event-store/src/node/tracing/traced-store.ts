@@ -3,7 +3,7 @@ import { decodeRecord, readTraceparent, type TraceContext } from '@synod/event-r
 import { EventStoreError, type AppendRequest, type EventStore } from '@synod/events'
 import type { NodeFacade } from '../node-facade.ts'
 
-/** Larger metadata is not searched for a trace context, because parsing it could block the node. */
+/** Metadata larger than this is not searched for a trace context, because parsing it could block the node. */
 const tracedMetadataBytesMax = 262_144
 
 /**

@@ -12,7 +12,10 @@ import { parseShape } from './json-shapes.ts'
 const entriesMax = 131_072
 /** Like `entriesMax`, but for the keys in all objects of a request. */
 const jsonKeysMax = 98_304
-/** A text this short cannot exceed either limit, and parsing all of it is faster than leaving out its payloads. */
+/**
+ * A text this short cannot exceed `entriesMax` or `jsonKeysMax`, and parsing all of it is faster than removing its
+ * payloads first.
+ */
 const shortBytesMax = 4096
 /** The keys that hold an event's payload. */
 export const payloadKeys: readonly string[] = ['data', 'metadata']

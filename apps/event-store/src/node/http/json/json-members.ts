@@ -33,11 +33,15 @@ const shortEscapes = tableOf(/["\\/bfnrt]/)
 const hexDigits = tableOf(/[\da-fA-F]/)
 const spaces = tableOf(/[ \n\r\t]/)
 const quotesAndBrackets = tableOf(/["[\]{}]/)
-/** Returned in place of an index if the text is not valid JSON. It lies beyond any text, so it also ends every loop. */
+/**
+ * Returned in place of an index if the text is not valid JSON. The value lies beyond the end of any text, so it also
+ * ends every loop.
+ */
 const invalid = 2 ** 30
 
 /**
- * The maximum number of characters in a number. Many languages refuse longer numbers, or take minutes to parse them.
+ * The maximum length of a JSON number, in characters. Many languages refuse longer numbers, or take minutes to parse
+ * them.
  */
 const numberLengthMax = 1_000
 /**
@@ -59,7 +63,7 @@ export class JsonParts {
 export function jsonProblem(bytes: Bytes, depthMax: number, parts = new JsonParts()): string | undefined {
   if (!isUtf8(bytes)) return 'is not UTF-8'
   const isCounted = bytes.length > Math.min(depthMax, numberLengthMax)
-  /** The byte that closes the innermost open object or array. `outer` has those of the levels around it. */
+  /** The byte that closes the innermost open object or array. `outer` has the closing bytes of the enclosing levels. */
   let closer: number | undefined
   const outer: (number | undefined)[] = []
   let at = skipSpace(bytes, 0)

@@ -23,7 +23,10 @@ export function parseShape<T>(shape: z.ZodType<T>, value: unknown): z.ZodSafePar
   return shape.safeParse(value, stopEarly)
 }
 
-/** The shape of a list in a request. `z.array` only stops at a wrong type, not at a failed check or an unknown key. */
+/**
+ * The shape of a list in a request. With `parseShape`, validation stops at the first invalid entry. A plain `z.array`
+ * would stop only at a wrong type, not at a failed check or an unknown key.
+ */
 export function listOf<S extends z.ZodType>(entry: S, error: string | z.core.$ZodArrayParams): z.ZodArray<S> {
   const stopping = entry.check((result) => {
     if (result.issues.length > 0) result.aborted = true

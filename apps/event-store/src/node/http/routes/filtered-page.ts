@@ -2,10 +2,10 @@ import { UnfinishedReadError, type EventStore, type QueryOptions, type QueryPage
 import { HttpError } from '../http-error.ts'
 
 /**
- * Reads a page of filtered events. Clients treat an empty page as the end, so this function returns one only at the
- * end. The store searches in steps of limited length, and a step may find nothing if matching events are rare. This
- * function then continues with the next step. If it has found nothing by the deadline, it throws an error that says how
- * far the search got and where to continue.
+ * Reads a page of filtered events. Clients treat an empty page as the end, so this function returns an empty page only
+ * when there is nothing left to search. The store searches in steps of limited length, and a step may find nothing if
+ * matching events are rare. This function then continues with the next step. If it has found nothing by the deadline,
+ * it throws an error that says how far the search got and where to continue.
  * @throws UnfinishedReadError, HttpError 503 `busy` with `considered`, and whatever the store throws
  */
 export async function filteredPage(store: Pick<EventStore, 'query'>, options: QueryOptions): Promise<QueryPage> {

@@ -123,7 +123,7 @@ function listRoute(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimi
 
 /**
  * `GET /streams/{stream}/info`. `HEAD /streams/{stream}` returns the same information in its headers, except that it
- * gives only the position of the last event. It ignores the paging parameters of the request.
+ * gives the last event's position instead of the whole event. HEAD ignores the paging parameters of the request.
  */
 function infoRoutes(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimits): void {
   app.get(

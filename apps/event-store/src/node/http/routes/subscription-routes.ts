@@ -33,7 +33,10 @@ const commentMilliseconds = 800
  * stream.
  */
 const refusalMilliseconds = 250
-/** How many bytes of records are taken from the store at once. Subscribers take turns, so single events would be slow. */
+/**
+ * How many bytes of records are taken from the store at once. Subscribers take turns, so taking only one event per turn
+ * would be slow.
+ */
 const batchBytes = 16_384
 
 const common = {
