@@ -47,8 +47,8 @@ describe('the list of planted faults', () => {
 
   test('is the same as the list in docs/planted-faults.md', () => {
     const page = textOf(join(root, 'docs/planted-faults.md'))
-    const named = [...page.matchAll(/^\| `([a-z0-9-]+)` \|/gm)].map(([, name]) => name!)
-    expect(named.toSorted()).toEqual([...faults, ...pendingFaults].map(({ name }) => name).toSorted())
+    const listed = [...page.matchAll(/^\| `([a-z0-9-]+)` \|([^|]*)/gm)].map(([, name, rule]) => `${name}: ${rule!.trim()}`)
+    expect(listed.toSorted()).toEqual([...faults, ...pendingFaults].map(({ name, breaks }) => `${name}: ${breaks}`).toSorted())
   })
 })
 
