@@ -24,7 +24,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import { DiskSpace, GroupCommit, missingSlice, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
+import { DiskSpace, GroupCommit, missingSlice, payloadBytes, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
 import { makeFolder } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
 import { JournalFolder } from './journal-folder.ts'
@@ -154,7 +154,7 @@ class JournaledLogStore implements LogStore {
 
   async write(operations: readonly StoreOperation[]): Promise<void> {
     this.#usable().checker.check(operations)
-    return this.#enqueue(operations)
+    return this.#commits.write(operations, payloadBytes(operations))
   }
 
   read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
@@ -207,7 +207,7 @@ class JournaledLogStore implements LogStore {
     await this.#inner.writeKept(epoch, { from, to }, entries)
     // These slots bypass the journal, so the journal cannot restore them. It only records their range, so that the node
     // notices on its next start if the slots have been lost.
-    await this.#enqueue([{ op: 'kept', epoch, from, to }])
+    await this.#commits.write([{ op: 'kept', epoch, from, to }], 0)
   }
 
   async repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void> {
@@ -250,13 +250,6 @@ class JournaledLogStore implements LogStore {
     await this.#opened?.writer.close()
     this.#opened?.folder.close()
     this.#lock?.release()
-  }
-
-  #enqueue(operations: readonly JournalOperation[]): Promise<void> {
-    return this.#commits.write(
-      operations,
-      operations.reduce((sum, operation) => sum + bytesOf(operation), 0),
-    )
   }
 
   async #commit(operations: readonly JournalOperation[]): Promise<void> {
@@ -338,9 +331,4 @@ function merged(saved: readonly StoredSlot[], unsaved: readonly StoredSlot[]): r
     batch.push(slot)
   }
   return batch
-}
-
-function bytesOf(operation: JournalOperation): number {
-  if (operation.op === 'slot') return operation.header.length + operation.entry.length
-  return operation.op === 'meta' ? operation.value.length : 0
 }

@@ -28,6 +28,7 @@ import {
   missingSlice,
   missingSlot,
   reclaimedError,
+  payloadBytes,
   readInBatches,
   StoreOperationChecker,
 } from '@synod/log/store-parts'
@@ -90,10 +91,7 @@ class SqliteLogStore implements LogStore {
 
   async write(operations: readonly StoreOperation[]): Promise<void> {
     this.#usable().checker.check(operations)
-    return this.#commits.write(
-      operations,
-      operations.reduce((sum, operation) => sum + bytesOf(operation), 0),
-    )
+    return this.#commits.write(operations, payloadBytes(operations))
   }
 
   read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
@@ -265,9 +263,4 @@ function cut(file: LogFile, epoch: Epoch, index: Index, wanted: KeptSlot['parts'
 
 function sizeOf(entries: readonly KeptEntry[]): number {
   return entries.reduce((sum, { parts }) => parts.reduce((inner, { bytes }) => inner + bytes.length, sum), 0)
-}
-
-function bytesOf(operation: StoreOperation): number {
-  if (operation.op === 'slot') return operation.header.length + operation.entry.length
-  return operation.op === 'meta' ? operation.value.length : 0
 }

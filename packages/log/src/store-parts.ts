@@ -1,7 +1,7 @@
 /** Building blocks for an implementation of LogStore. */
 export { fencedError, missingSlice, missingSlot, reclaimedError, requireOwner } from './log-store.ts'
 export { DiskSpace } from './store/disk-space.ts'
-export { GroupCommit } from './store/group-commit.ts'
+export { GroupCommit, payloadBytes } from './store/group-commit.ts'
 export { KeptSizeChecker } from './store/kept-size-checker.ts'
 export { readInBatches } from './store/read-in-batches.ts'
 export { checkKept, StoreOperationChecker } from './store/store-operation-checker.ts'

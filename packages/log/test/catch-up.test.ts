@@ -2,9 +2,8 @@ import { decode, encode } from '@synod/codec'
 import { CatchUp, entriesAnswerCodec, indexRangeShape, type EntriesAnswer } from '@synod/log/loglet-parts'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
-import { memoryNetwork } from '@synod/transport/memory'
 import { expect, it } from 'vitest'
-import { openLogPeers } from '../src/peers/log-peers.ts'
+import { openExchanges } from './support/open-exchanges.ts'
 
 it.each([
   { others: 'do not answer', emptyAfterMs: undefined },
@@ -40,15 +39,9 @@ it.each([
 
 /** Opens n1, which catches up from n2. The disk of n2 needs `readMs(n)` for its nth read, and each read yields one entry. */
 function openWithSlowPeer(readMs: (read: number) => number) {
-  const scheduler = new VirtualScheduler()
-  const network = memoryNetwork({ scheduler })
-  const peers = ['n1', 'n2']
-  const [asker, answerer] = peers.map((self) => {
-    const options = { self, transport: network.transport(self, peers), scheduler, nonce: 1, peers }
-    return openLogPeers(options as unknown as Parameters<typeof openLogPeers>[0], new Uint8Array(16), 'ab'.repeat(16), 1).exchange
-  })
+  const { scheduler, asker, answerer } = openExchanges()
   const seen = { reads: [] as number[], learned: [] as number[] }
-  answerer!.answer('entries', async (_, question) => {
+  answerer.answer('entries', async (_, question) => {
     const { from, to } = decode(indexRangeShape, question)
     if (from > to) return entriesAnswerCodec.encode([])
     await pause(scheduler, readMs(seen.reads.push(from)))
@@ -58,7 +51,7 @@ function openWithSlowPeer(readMs: (read: number) => number) {
     peers: () => ['n2'],
     scheduler,
     ask: async (peer, range, timeout) =>
-      entriesAnswerCodec.decode(await asker!.ask(peer, 'entries', encode(indexRangeShape, range), timeout)),
+      entriesAnswerCodec.decode(await asker.ask(peer, 'entries', encode(indexRangeShape, range), timeout)),
   })
   void (async () => {
     for await (const entries of catchUp.chunks()) seen.learned.push(...entries.map(({ index }) => index))

@@ -1,26 +1,17 @@
 import { ByteWriter } from '@synod/codec'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
-import { Faults, memoryNetwork } from '@synod/transport/memory'
 import { expect, it } from 'vitest'
 import { answerMs, LogExchange } from '../src/peers/log-exchange.ts'
-import { openLogPeers } from '../src/peers/log-peers.ts'
 import type { PeerNetwork } from '../src/peers/peer-network.ts'
+import { openExchanges } from './support/open-exchanges.ts'
 
-/** Connects n1, which asks, with n2, which answers. */
 function openPair() {
-  const scheduler = new VirtualScheduler()
-  const faults = new Faults()
-  const network = memoryNetwork({ scheduler, faults })
-  const peers = ['n1', 'n2']
-  const [asker, answerer] = peers.map((self) => {
-    const options = { self, transport: network.transport(self, peers), scheduler, nonce: 1, peers }
-    return openLogPeers(options as unknown as Parameters<typeof openLogPeers>[0], new Uint8Array(16), 'ab'.repeat(16), 1).exchange
-  })
+  const { scheduler, faults, asker, answerer } = openExchanges()
   /** Asks once. The returned function resolves with the length of the answer, or with the error. */
   const ask = (forMs = answerMs) => {
     let ended: number | string | undefined
-    asker!.ask('n2', 'entries', new Uint8Array(0), forMs).then(
+    asker.ask('n2', 'entries', new Uint8Array(0), forMs).then(
       ({ length }) => (ended = length),
       ({ message }: Error) => (ended = message),
     )
@@ -29,7 +20,7 @@ function openPair() {
       return ended
     }
   }
-  return { scheduler, faults, answerer: answerer!, ask }
+  return { scheduler, faults, answerer, ask }
 }
 
 function askOverSlowLink(answerBytes: number, bytesPerSecond: number, forMs = answerMs) {

@@ -2,7 +2,7 @@
  * Group commit: while a transaction is running, new writes wait. They then share the next transaction, in the order in
  * which they were called. Every LogStore that writes to a disk can use this module.
  */
-import { StoreError, type StoreCommit } from '../log-store.ts'
+import { StoreError, type StoreCommit, type StoreOperation } from '../log-store.ts'
 
 interface GroupCommitOptions<O> {
   /** The maximum size of a transaction in bytes, unless a single write is larger. */
@@ -27,6 +27,16 @@ interface WaitingWrite<O> {
   readonly bytes: number
   resolve(): void
   reject(error: StoreError): void
+}
+
+/** Returns the total size in bytes of the headers, entries and values that these operations carry. */
+export function payloadBytes(operations: readonly StoreOperation[]): number {
+  let bytes = 0
+  for (const operation of operations) {
+    if (operation.op === 'slot') bytes += operation.header.length + operation.entry.length
+    else if (operation.op === 'meta') bytes += operation.value.length
+  }
+  return bytes
 }
 
 export class GroupCommit<O> {
