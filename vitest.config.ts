@@ -6,8 +6,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { loadJoinedModules } from './vitest.processes.ts'
 
 /**
- * Returns the rank of a test file in the start order. The simulation seeds and the installation test start first,
- * because both take minutes. The seeds keep every core busy at a low priority, while the installation test mostly
+ * Returns the rank of a test file in the start order. The simulation test and the installation test start first,
+ * because both take minutes. The simulation keeps every core busy at a low priority, while the installation test mostly
  * waits. Next come the cluster tests, which also take a long time. All other files are short, and fill the gaps at the
  * end.
  */
@@ -55,8 +55,8 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
   // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
   // total. A file gets its own process if it measures memory, because garbage from other files would distort and
   // slow down the measurement. The long tests named here also get their own process, because they lower its priority,
-  // fill its heap, or change its environment variables without restoring them. So do the tests that run Emmett, which
-  // replaces the global type parsers of `pg`.
+  // fill its heap, or change its environment variables without restoring them. The tests that run Emmett get their own
+  // process too, because Emmett replaces the global type parsers of `pg`.
   const isAlone = (file: string): boolean =>
     /\/(simulation|explorer|hostile-doors)\.long\./.test(file) ||
     /\/(comparison\/test\/shop|migration\.long|bench\.long)\.test/.test(file) ||

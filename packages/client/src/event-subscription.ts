@@ -1,7 +1,8 @@
 /**
  * An iterator over the messages of a subscription. If its connection is lost, the subscription continues on another
  * one, after the last position received. Received events that the reader has not taken yet stay in the buffer. So no
- * event is missed or delivered twice. If a node sends an older position, that is a protocol violation.
+ * event is missed or delivered twice. If a node sends an event at or before the last position received, that is a
+ * protocol violation.
  *
  * A stored event may be upcast to several events, which are its parts. For every part except the last, the checkpoint
  * contains the position before the stored event and the number of parts delivered so far. For example, `16@5ca1…+1`

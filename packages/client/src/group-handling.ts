@@ -27,8 +27,8 @@ type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Reject
  * window (the number of unanswered events that a node allows a consumer), because a whole window of events may wait
  * behind a handler that hangs.
  *
- * Events that wait for a delayed retry do not count, because they would then hold up events with other keys. The node
- * limits how many such retries there are.
+ * Events that wait for a delayed retry do not count, because counting them would hold up events with other keys. The
+ * node limits how many such retries there are.
  */
 const unhandledMax = 512
 /**

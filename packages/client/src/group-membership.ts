@@ -41,7 +41,9 @@ interface Delivered {
 
 /** An event that has been received but whose handler has not begun. */
 export interface WaitingDelivery {
-  /** Identifies the event. The position is not enough, because positions are used again if the log loses its end. */
+  /**
+   * Identifies the event. The position is not enough, because positions are used again if the end of the log is lost.
+   */
   readonly key: string
   /** The delivery of the stored event as a whole, used to acknowledge or reject it. */
   readonly delivery: GroupDelivery

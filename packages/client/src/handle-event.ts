@@ -9,7 +9,7 @@ import { withOnlyMetadata } from './with-metadata.ts'
 const traceMsMax = 60 * 60 * 1000
 
 /**
- * Calls a handler for an event. `groups.handle` already uses this function, and so do projections for recent events.
+ * Calls a handler for an event. `groups.handle` already uses this function, and projections use it for recent events.
  * Use it yourself in a loop over `subscribe` or `groups.consume`. The handler runs in the trace in which the event was
  * appended, unless the event is more than an hour old. Any events that the handler appends record this event as their
  * cause. `consumer` names the handler in traces and metrics.

@@ -179,12 +179,12 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     const age = this.context.ticker.now - this.#placedAt
     if (age >= refusalTicks) {
       this.#wasTaken = true
-      // Only time resets the pauses after refusals. An answer does not, because a node may accept a consumer and then
-      // refuse it at once, for example if it cannot read the group's next event.
+      // The backoff is reset only after `refusalTicks` without a refusal. An answer does not reset it, because a node
+      // may accept a consumer and then refuse it at once, for example if it cannot read the group's next event.
       this.#backoffs = 0
     }
-    // Let `graceTicks` expire even if no event arrives. A consumer may get no events for a long time, and as long as it
-    // has `graceTicks`, the client takes longer to give up on a node that has failed.
+    // Let `graceTicks` expire even if no event arrives. A consumer may get no events for a long time, and while its
+    // `graceTicks` is above 0, the client takes longer to give up on a node that has failed.
     if (age > 2 * this.graceTicks) this.graceTicks = 0
     if (connection.notServingTicks > notServingTicksMax && this.context.connections.serving() !== undefined) this.#leave()
   }

@@ -6,8 +6,8 @@ export type Notice = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
 
 /**
  * The messages that a subscription has received but its reader has not taken yet, in order. The total size of the
- * buffered events is limited by the credit that the client gives the node. Messages other than events are called notes.
- * Among consecutive notes, the buffer keeps only the newest of each kind.
+ * buffered events is limited by the credit that the client gives the node. Messages other than events are called
+ * notices. Among consecutive notices, the buffer keeps only the newest of each kind.
  */
 export class MessageBuffer {
   #items: (StoredRecord | Notice)[] = []

@@ -49,16 +49,16 @@ export interface ConnectionOwner {
 const pingTicks = 1000 / tickMilliseconds
 const silenceTicksMax = 3000 / tickMilliseconds
 /**
- * How often the time limit for connecting may be doubled. Each failed attempt doubles it, because the handshake may
- * just have been slow. The number is low, because if an attempt's packets are lost, the client waits out the whole time
- * limit before it tries this address again.
+ * How many times the connection timeout may be doubled. Each failed attempt doubles it, because the handshake may just
+ * have been slow. The maximum is low, because if an attempt's packets are lost, the client waits out the whole timeout
+ * before it tries this address again.
  */
 const handshakeDoublingsMax = 2
 /**
- * How long the client stays connected through a load balancer to a node that is not serving. The wait lets the node
- * answer the requests that it accepted while it was serving. Then the client closes the connection, because the load
- * balancer may send a new connection to another node. That may be the client's only way to reach another node. The
- * client assumes a load balancer if the address is not in the list of members.
+ * How long the client stays connected to a node that is not serving, if the node is behind a load balancer. The wait
+ * lets the node answer the requests that it accepted while it was serving. Then the client closes the connection,
+ * because the load balancer may send a new connection to another node. That may be the client's only way to reach
+ * another node. The client assumes a load balancer if the address is not in the list of members.
  */
 const balancedTicksMax = 5000 / tickMilliseconds
 /** The time limit for the caller's token function to return a token. */

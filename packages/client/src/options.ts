@@ -44,8 +44,8 @@ export interface ConnectOptions {
   readonly subscriptionBytesMax?: number
   /**
    * Parses the text of data and metadata when events are read. Defaults to `JSON.parse`, which rounds numbers beyond
-   * 2^53. The text is exactly what was appended, including white space, except for parked events and the `lastEvent` of
-   * `streamInfo` (docs/client.md).
+   * 2^53. The text is exactly what was appended, including white space. That is not guaranteed for parked events or for
+   * the `lastEvent` of `streamInfo` (docs/client.md).
    */
   readonly parseJson?: (text: string) => unknown
   /** Called with a warning if requests wait because no node can be reached. Defaults to `console.warn`. */

@@ -14,7 +14,7 @@
  * - The stream is already past the expected revision, or is tombstoned.
  * - An event id conflicts with a stored event.
  * - An event matches the condition.
- * - An event in `visible` was hidden.
+ * - An event that the append lists in `visible` has been hidden.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { formatUuid, recordIdOffset } from '@synod/event-record'

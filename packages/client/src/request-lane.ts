@@ -32,7 +32,10 @@ export interface LaneOptions {
 
 const backoffMillisecondsMin = 25
 const backoffMillisecondsMax = 1000
-/** A busy node is avoided after this many pauses in which no request was answered. They take about a second in all. */
+/**
+ * A busy node is avoided after this many pauses in which no request was answered. Together, these pauses take about a
+ * second.
+ */
 const busyBackoffsMax = 6
 
 export class RequestLane {

@@ -16,7 +16,7 @@ export interface MetadataOptions {
 }
 
 export interface StreamInfoOptions extends MetadataOptions {
-  /** The node waits until it has applied this position. */
+  /** The node does not answer until it has applied the log up to this position. */
   readonly atLeast?: bigint
 }
 

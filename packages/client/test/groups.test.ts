@@ -470,7 +470,8 @@ describe('consuming', { concurrent: true }, () => {
     dispatcher.deliver(1, [1, 2, 3])
     const delivery = (await first).value!
     await until(() => expect(dispatcher.begun).toEqual([1]))
-    // After its deadline, the event is delivered again, but it is acknowledged before the reader takes it.
+    // After its deadline, the event is delivered again, but it is acknowledged before the reader takes the new
+    // delivery.
     dispatcher.deliver(1, [1], () => 0, 2)
     dispatcher.settles = false
     void delivery.ack()

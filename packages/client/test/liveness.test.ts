@@ -138,7 +138,7 @@ it('a subscription reaches the one node that accepts it, however often it was re
   }
   const taken = takeEvents(client.subscribe(), 1)
   await secondsUntil(() => client.status().counters.resumptions >= 6)
-  // Subscriptions go to the leader last.
+  // Only the leader accepts the subscription from now on, and it is the node that the client tries last.
   nodes[0].intercept = undefined
   expect(await settled(taken)).toHaveLength(1)
 })
@@ -154,7 +154,7 @@ it('a consumer pauses before it joins again if its node keeps accepting it and t
     if (!canRead) connection.refuse(message.request, 'unavailable')
     return true
   }
-  /** Counts the joins after many round trips, during which the client's clock stands still. */
+  /** Waits for many round trips while the client's clock stands still, and then counts the consumer's joins. */
   const joins = async (): Promise<number> => {
     for (let trip = 0; trip < 10; trip++) await client.append('a', event)
     return node.messages('consume').length

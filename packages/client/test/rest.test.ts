@@ -18,7 +18,7 @@ it('a request that a node has refused is sent again at once when the node serves
       return true
     }
   })
-  // The client's pause before a retry ends with a timer, which never fires in this test.
+  // The timer that ends the client's pause before a retry never fires in this test.
   vi.useFakeTimers({ toFake: ['setTimeout'] })
   const appended = client.append('a', { type: 'T', data: 2 })
   await refused

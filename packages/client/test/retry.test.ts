@@ -273,7 +273,7 @@ describe('retrying', { concurrent: true }, () => {
       node.intercept = (message, connection) => {
         if (message.kind !== 'append') return false
         for (const each of nodes) each.intercept = undefined
-        // A valid answer, followed by a message that is cut off.
+        // A valid answer, followed by a truncated message.
         const writer = nodeFrameWriter()
         writer.add({ kind: 'appended', request: message.request, position: 77, revisions: [77] })
         connection.socket.send(Buffer.concat([writer.take(), Buffer.from([65, 0, 0, 0, 1, 0, 0, 0, 200])]))
@@ -286,7 +286,7 @@ describe('retrying', { concurrent: true }, () => {
 })
 
 it('fails as busy if the nodes were busy until the time was up', async ({ world, onTestFinished }) => {
-  // The time must run out between two attempts, because the outcome of an attempt in flight is unknown.
+  // The append must time out between two attempts, because the outcome of an attempt in flight is unknown.
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   onTestFinished(() => void vi.useRealTimers())
   const [node] = await world.nodes(1)

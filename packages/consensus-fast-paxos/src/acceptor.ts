@@ -39,7 +39,7 @@ export class Acceptor {
   onAccept(from: NodeId, { ballot, index, entry }: Extract<FastPaxosMessage, { kind: 'accept' }>): void {
     if (this.#window.answerDecided(from, index)) return
     const held = this.#window.get(index) ?? emptySlot
-    // After its first vote or promise for a slot, a node no longer takes part in the fast round.
+    // After its first vote or promise for a slot, a node casts no new vote in that slot's fast round.
     // @fault second-vote-in-a-fast-round
     const isOpen = ballot.round === fastRound ? held.promised.round === 0 : compareBallots(ballot, held.promised) >= 0
     if (sameBallot(held.accepted, ballot) && sameBallot(held.promised, ballot))

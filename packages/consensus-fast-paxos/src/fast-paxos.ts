@@ -250,8 +250,8 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     // whose window is full may have no room for an entry until all earlier slots are decided.
     const to = Math.min(Math.max(wantTo, window.acceptedHigh, ...rounds.rounds.keys()), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
-      // Start no more rounds here once `repairsMax` are running, counting those for this node's own offers. The first
-      // undecided slot is exempt: every node has room for that slot, and later slots may have to wait for it.
+      // Start no more repairs once `repairsMax` rounds are running, including the rounds for this node's own offers.
+      // The first undecided slot is exempt: every node has room for that slot, and later slots may have to wait for it.
       if (index > from && this.#rounds.size >= settings.repairsMax) return
       if (window.isDecided(index) || this.#rounds.has(index)) continue
       const due =

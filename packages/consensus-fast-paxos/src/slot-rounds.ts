@@ -182,8 +182,8 @@ export class SlotRounds {
     const longestMs = waitMsMax(settings, round.entry)
     if (round.phase !== 'Fast') round.sentAt = clock.now
     // End the fast round only once a classic quorum has answered, because a classic round would need that many answers
-    // too. After `longestMs`, end it regardless. The explorer needs this: it may drop refusals, and relies on a timeout
-    // to start the classic round that they would have started.
+    // too. After `longestMs`, end it regardless. The explorer needs this timeout: it may drop the refusals that would
+    // otherwise start the classic round.
     else if (quorums.phase1(new Set([...round.yes.keys(), ...round.no])) || clock.now - round.sentAt >= longestMs) {
       if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
       return this.#prepare(index, round)

@@ -9,7 +9,7 @@ import { Oracle } from './oracle.ts'
 
 const offersMax = 4
 
-/** Returns the times that the offers took, in ascending order, and the number of collisions. */
+/** Returns the latencies of the offers, in ascending order, and the number of collisions. */
 function contend(seed: number, down?: string): { latencies: number[]; collisions: number } {
   const world = new World({ definition: protocol({}), members: ['n1', 'n2', 'n3'], seed, oracle: ({ members }) => new Oracle(members) })
   world.run(1_000)

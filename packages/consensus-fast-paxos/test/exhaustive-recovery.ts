@@ -1,9 +1,9 @@
 /**
- * Explores every run of one slot that has a fast round with two competing values, and two classic rounds. Messages may
- * be lost, duplicated or delayed. The acceptors run the real core, and each is reopened from its disk before every
- * message. The coordinator calls the real `forcedVote` for every sufficient set of promises. If it is free to propose
- * any value, it tries each one. Members are interchangeable, so states that differ only in the order of the members are
- * counted once.
+ * Explores every run of a single slot. The slot has one fast round, in which two values compete, and two classic
+ * rounds. Messages may be lost, duplicated or delayed. The acceptors run the real core, and each is reopened from its
+ * disk before every message. The coordinator calls the real `forcedVote` for every sufficient set of promises. If it is
+ * free to propose any value, it tries each one. Members are interchangeable, so states that differ only in the order of
+ * the members are counted once.
  */
 import { majorityAndFast, type FastQuorums } from '@synod/consensus/quorums'
 import { decodeSlotHeader, forcedVote, protocol, type FastPaxosMessage, type Vote } from '@synod/consensus-fast-paxos'

@@ -138,7 +138,7 @@ test('an untouched slot is closed with a no-op, and the slot of a dead node with
   lab.node('n3').offer(value('a'))
   lab.flow(({ message }) => message.kind === 'accept' || message.kind === 'accepted')
   expect(lab.decided(1)).toBe('a')
-  // Only n3 votes in slot 2. A read tells n1 that it needs this slot.
+  // Only n3 votes in slot 2. n1 starts a read, and so finds out that this slot has to be decided.
   lab.node('n3').offer(value('b'))
   lab.pool = []
   lab.node('n1').barrier()
@@ -223,7 +223,7 @@ test('an unused slot is closed if it holds up an entry that is too large for any
 
 test('a node proposes nothing beyond its window, even when it looks for unused slots again', () => {
   const lab = new FastLab(undefined, { windowMax: 4, heldBytesMax: 100 })
-  // These entries are too large for any slot but the next one. So the later slots get no votes, and look unused.
+  // Entries this large are accepted only in the first undecided slot. So later slots get no votes, and look unused.
   for (let offer = 1; offer <= 5; offer++) lab.node('n1').offer(value(`v${offer}`.padEnd(101)))
   lab.sync()
   lab.tick(25)

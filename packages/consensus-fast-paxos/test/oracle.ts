@@ -1,6 +1,6 @@
 /**
  * An oracle that throws if a rule of Fast Paxos is broken. It shares no code with the core, except for the codec of
- * slot headers.
+ * slot headers. docs/planted-faults.md explains the bug numbers.
  */
 import { bytesToHex } from '@synod/codec'
 import { noop, Oracle as AnyOracle } from '@synod/consensus/lab'

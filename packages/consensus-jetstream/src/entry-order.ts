@@ -94,8 +94,9 @@ export class EntryOrder {
 
   /**
    * Processes the next message of the stream. Returns undefined if the message was not published by a voter, or has
-   * already been processed. Throws a MismatchError if a message is missing or has changed. Call `begin` before you
-   * continue after that. Throws a different Error if the message was published by a newer version.
+   * already been processed. Throws a MismatchError if a message is missing or has changed. After that error, call
+   * `begin` before you continue. Throws an UnknownVersionError if the message's format version is not the one that this
+   * node uses.
    */
   take({ sequence, data }: SequencedMessage): OrderedMessage | undefined {
     // @fault stream-gap-overlooked

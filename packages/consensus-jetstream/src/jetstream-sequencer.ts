@@ -18,8 +18,8 @@ const prepareRetryMs = 250
 const messageBytesMax = 1024 * 1024
 const unansweredMax = 4096
 /**
- * How long `prepare` keeps retrying after other failures, not counting an election before them. For example, a new
- * stream needs a moment before it accepts messages.
+ * How long `prepare` keeps retrying after failures that are not caused by an election. For example, a new stream needs
+ * a moment before it accepts messages. If there is an election, this time limit starts again when the election ends.
  */
 const prepareMsMax = 5000
 /**
@@ -39,7 +39,7 @@ interface Link {
    */
   readonly published: Map<string, (why: string) => void>
   readonly inbox: string
-  /** The time since which requests on this connection have failed to reach the stream's leader. */
+  /** When requests on this connection started failing to reach the stream's leader. */
   leaderlessSince?: number | undefined
 }
 
@@ -205,9 +205,9 @@ class JetstreamSequencer implements Sequencer {
   }
 
   /**
-   * Handles two missing permissions of this node's NATS user. Without the permission to publish to the stream, the
-   * published messages get no answer. Without the permission to reply to flow control messages, the server stops
-   * delivering. In both cases, the server only reports an error on the connection.
+   * Handles the errors that occur if this node's NATS user lacks one of two permissions. Without the permission to
+   * publish to the stream, the published messages get no answer. Without the permission to reply to flow control
+   * messages, the server stops delivering. In both cases, the server only reports an error on the connection.
    */
   #onServerError(error: Error): void {
     if (!(error instanceof PermissionViolationError)) return

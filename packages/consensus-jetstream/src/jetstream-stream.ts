@@ -139,8 +139,9 @@ export class JetstreamStream {
   }
 
   /**
-   * Whether the stream exists. A server that cannot open its own copy also answers "stream not found", but the list of
-   * streams comes only from the leader of the whole NATS cluster.
+   * Whether the stream exists. The answer "stream not found" proves nothing, because a server also gives it if it
+   * cannot open its own copy. So this method checks the list of streams, which comes only from the leader of the whole
+   * NATS cluster.
    */
   async #isListed(manager: JetStreamManager): Promise<boolean> {
     try {
@@ -224,7 +225,7 @@ export function isLeaderMissing(error: unknown): boolean {
   return cause instanceof TimeoutError || (cause instanceof JetStreamApiError && cause.code === clusterNotAvailable)
 }
 
-/** Whether no server has received the request. This happens if the server runs without JetStream. */
+/** Whether the error means that no server has received the request. This happens if NATS runs without JetStream. */
 export function hasNoResponders(error: unknown): boolean {
   return causesOf(error).some((cause) => cause instanceof RequestError && cause.isNoResponders())
 }

@@ -25,8 +25,9 @@ export interface Sequencer {
   publish(messages: readonly Bytes[], onRefused: (why: string) => void): boolean
   /**
    * Returns the sequence number of the newest message, or 0 for an empty stream. `known` is the number of the last
-   * message that the caller has read. A lower answer suggests that messages were lost, so only the stream's current
-   * leader may give one. If `known` is 0, the stream is created if it does not exist. Rejects with a SequencerError.
+   * message that the caller has read. An answer below `known` suggests that messages were lost, so only the stream's
+   * current leader may give such an answer. If `known` is 0, the stream is created if it does not exist. Rejects with a
+   * SequencerError.
    */
   newest(known: number): Promise<number>
   /**

@@ -57,7 +57,10 @@ class Mismatches {
     if (sequence === this.#sequence) this.#clear()
   }
 
-  /** A gap disappears if the stream also loses the later messages before this node has read them. */
+  /**
+   * Resets the count if the stream now ends before the missing or changed message. A gap disappears in this way if the
+   * stream also loses the messages after the gap before this node has read them.
+   */
   onNewest(sequence: number): void {
     if (sequence < this.#sequence) this.#clear()
   }
@@ -78,7 +81,7 @@ export class StreamFollower {
   #waitingSince: number | undefined
   #reading = new AbortController()
   #failures = 0
-  /** The most recent problem. It is reported as the reason until the stream can be used again. */
+  /** The most recent problem. `why` returns it until the stream can be used again. */
   #why = 'the stream has not been read yet'
   #shortSince: number | undefined
   /**
@@ -149,7 +152,9 @@ export class StreamFollower {
     }
   }
 
-  /** Processes messages up to the first bad one. `order` has counted the ones before it, so they must be handed on. */
+  /**
+   * Stops at the first bad message. The messages before it must still be returned, because `order` has counted them.
+   */
   #take(messages: readonly SequencedMessage[]): { readonly taken: OrderedMessage[]; readonly isIntact: boolean } {
     const taken: OrderedMessage[] = []
     try {

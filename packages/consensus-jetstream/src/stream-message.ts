@@ -48,8 +48,8 @@ export function encodeMarker(publisher: Publisher, number: number): Bytes {
 
 /**
  * Decodes a message from the stream. Returns undefined if it was not published by a node. Throws an UnknownVersionError
- * if its format version is not the one that this node uses. The message cannot simply be skipped, because this node
- * would then have different entries from the nodes that can read it.
+ * if its format version is not the one that this node uses. A message with another version cannot simply be skipped,
+ * because this node would then have different entries from the nodes that can read it.
  */
 export function decodeMessage(data: Bytes): StreamMessage | undefined {
   if (data[0] !== mark) return undefined

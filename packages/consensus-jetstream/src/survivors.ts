@@ -12,7 +12,7 @@ const chainOf = ({ header }: StoredHeader): string => bytesToHex(decodeHeader(he
  * only if the stream has lost messages and received others in their place. The surviving nodes are grouped by the
  * entries they have, and the result begins with the entries of the largest group. The differing entries of a smaller
  * group are added at the end if they may have been acknowledged. An acknowledged entry is in the stores of a majority,
- * so the smaller group and the lost nodes together must form a majority.
+ * so those entries are added only if the smaller group and the lost nodes together form a majority.
  */
 export const survivors: SurvivorRules = {
   vote: (header) => bytesToHex(decodeHeader(header).chain),

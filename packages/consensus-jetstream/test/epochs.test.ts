@@ -222,7 +222,7 @@ test('if the stream is lost for good, another protocol continues with the entrie
   for (const stream of logs.streams.values()) stream.stop()
   await logs.until(() => members.every((id) => logs.logs.get(id)!.status().state === 'unavailable'))
   const to = { protocol: 'external' }
-  // A forced end that changes the protocol must also be told explicitly to accept the lower durability.
+  // Even when an epoch is ended by force, a change to a protocol with lower durability must be accepted explicitly.
   await expect(logs.change('n2', { kind: 'force', to })).rejects.toMatchObject({
     code: 'refused',
     message: expect.stringMatching(/external/),

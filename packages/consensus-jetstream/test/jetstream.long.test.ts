@@ -220,7 +220,8 @@ describe('a NATS server that does not speak for the stream', () => {
       one.onStatus(() => seen.add(one.status().why))
       return seen
     })
-    // The only server that answers has missed the second entry. It reports its own length after ten seconds.
+    // The only server that answers has missed the second entry. After ten seconds, it reports the length of its own
+    // copy of the stream.
     await nats.startOne(behind)
     for (const seen of reasons) await expect.poll(() => [...seen].join(), { timeout: 60_000 }).toMatch(/has no leader/)
     for (const at of others) nats.signal(at, 'SIGCONT')
@@ -238,7 +239,7 @@ describe('a NATS server that does not speak for the stream', () => {
     const manager = await jetstreamManager(connection, { checkAPI: false, timeout: 1000 })
     await expect.poll(() => manager.streams.info(name).catch(String), { timeout: 60_000 }).toMatch(/stream not found/)
     await expect(new JetstreamStream(connection, name, 3, 1000).newest(1)).rejects.toMatchObject({ code: 'unavailable' })
-    // After a restart, each node first connects to the server that has its own number.
+    // After a restart, `members[i]` first connects to `servers[i]`.
     const id = nodes.members[damaged]!
     await nodes.crash(id)
     await nodes.start(id)
@@ -253,7 +254,8 @@ describe('a NATS server that does not speak for the stream', () => {
     const stream = new JetstreamStream(connection, name, 3, 1000)
     await expect.poll(() => stream.newest(1000).catch(String), { timeout: 60_000 }).toBeTypeOf('number')
     for (const at of others) nats.signal(at, 'SIGSTOP')
-    // After four seconds, the others could have elected a new leader. This one continues for at least ten seconds.
+    // After four seconds, the others could have elected a new leader. The old leader still acts as the leader for at
+    // least ten seconds.
     await sleep(4000)
     await expect(stream.newest(1000)).rejects.toMatchObject({ code: 'unavailable' })
   }, 180_000)

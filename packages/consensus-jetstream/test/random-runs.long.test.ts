@@ -10,8 +10,8 @@ const first = Number(process.env.SYNOD_JETSTREAM_SEED ?? 1)
 const rounds = 40
 
 /**
- * Nodes crash and are cut off, and the stream stops, loses and duplicates messages. Acknowledged entries must keep
- * their index on every node.
+ * Nodes crash and are cut off, the stream has outages, and messages are lost and duplicated. Acknowledged entries must
+ * keep their index on every node.
  */
 test.each(Array.from({ length: seeds }, (_, at) => first + at))('random runs, seed %i', async (seed) => {
   const random = seededRandom(`jetstream ${seed}`)

@@ -2,7 +2,7 @@ import type { PeerInfo } from '@nats-io/jetstream'
 import { expect, test } from 'vitest'
 import { isFromCurrentLeader } from '../src/jetstream-stream.ts'
 
-/** A replica as a server lists it. */
+/** Describes a replica in the format that a NATS server reports. */
 function replica(name: string, silentMs: number): PeerInfo {
   return { name, active: silentMs * 1_000_000, current: true, offline: false, lag: 0 }
 }

@@ -353,7 +353,8 @@ export class BasicPaxos implements Mode {
 
   /**
    * Gives up on the offers that have waited too long. The outcome is `abandoned` if the entry may still be decided. It
-   * is `refused` if the entry was never sent in an accept message, or only for slots that other entries have won.
+   * is `refused` if the entry was never sent in an accept message, or was sent only for slots that other entries have
+   * won.
    */
   #expireOffers(): void {
     const { clock, outbox } = this.#core

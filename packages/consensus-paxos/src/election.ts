@@ -29,7 +29,7 @@ export interface ElectionState {
 interface Candidacy {
   readonly ballot: Ballot
   readonly from: Index
-  /** Maps each node that has promised to the index up to which that node knows all decisions. */
+  /** For each node that has promised, the index up to which that node knows all decisions. */
   promised: Map<NodeId, Index>
   /** The vote with the highest ballot that was reported for each index. */
   reported: Map<Index, ReportedSlot>

@@ -271,8 +271,8 @@ export class Leader {
       if (proposal === undefined) continue
       const size = proposal.entry.length
       if (leading.sentBytes > 0 && leading.sentBytes + size > settings.messageBytesMax) break
-      // If the node that offered the entry would get it late, send the entry to all nodes at once. That node needs the
-      // entry to answer its client.
+      // If the node that offered the entry is among those that get entries later, send the entry to all nodes at once.
+      // That node needs the entry to answer its client.
       proposal.later = proposal.origin !== undefined && leading.later.includes(proposal.origin.node) ? [] : leading.later
       if (bytes + size > settings.messageBytesMax || proposal.later !== later) flush()
       later = proposal.later

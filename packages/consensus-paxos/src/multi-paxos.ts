@@ -145,8 +145,8 @@ export class MultiPaxos implements Mode {
   }
 
   /**
-   * The leader that this node follows. Undefined if there is none, if it has been silent for twice `electionTimeoutMs`,
-   * or if this node leads.
+   * The leader that this node follows. Undefined if there is none, if the leader has been silent for twice
+   * `electionTimeoutMs`, or if this node leads.
    */
   #heardLeader(): NodeId | undefined {
     const { leading, leaderBallot } = this.#state

@@ -30,8 +30,8 @@ const basicDefaults: typeof defaults = { ...defaults, offerTimeoutMs: 3_000 }
 
 /**
  * The upper limit for `heldBytesMax`, in MiB. A promise to a new leader contains up to `heldBytesMax` bytes of entries,
- * plus an entry of up to 12 MiB in the first undecided slot, which is exempt from that limit. The total must not exceed
- * 64 MiB (`keptBytesMax` in entry-exchange.ts), or the runtime cannot deliver the message.
+ * plus an entry of up to 12 MiB in the first undecided slot, which does not count towards `heldBytesMax`. The total
+ * must not exceed 64 MiB (`keptBytesMax` in entry-exchange.ts), or the runtime cannot deliver the message.
  */
 const heldMebibytesMax = 48
 

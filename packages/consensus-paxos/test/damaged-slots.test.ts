@@ -205,7 +205,8 @@ test('a dead node without a vote does not prevent the repair of a reclaimed slot
   damage('n2', [4])
   await expect(partOf('n2', 4)).rejects.toMatchObject({ code: 'damaged' })
   await cluster.wait(cluster.start('n1'))
-  // Each failed search makes the next one short. A short search gets the refusal of n1 before n3 has timed out.
+  // Right after a failed search, the next search stops asking once it has asked every peer. It gets n1's refusal before
+  // the question to n3 has timed out.
   const again = () => partOf('n2', 4)
   expect(await again().catch(again).catch(again)).toEqual(right)
 })
@@ -216,7 +217,7 @@ test('a slot that a peer has is repaired, although its repair is queued behind t
   await cluster.crash('n3')
   damage('n1', [11, 20])
   damage('n2', [11])
-  // Both nodes search for slot 11, and each question from n2 makes n1 find that damage again.
+  // Both nodes search for slot 11, and each question from n2 makes n1 rediscover that its own copy is damaged.
   const lost = Promise.allSettled([cluster.node('n1').log.slices([{ slot: 11, offset: 2, length: 6 }])])
   await cluster.scheduler.run(25_000)
   expect(await partOf('n1', 20)).toEqual(right)

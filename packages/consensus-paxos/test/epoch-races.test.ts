@@ -14,8 +14,8 @@ afterEach(async () => {
 
 describe('a node seals an epoch, begins the next one, and dies before any other node knows of the seal', () => {
   /**
-   * Makes the leader seal the epoch without any other node learning of the seal. The other nodes receive the leader's
-   * messages of the next epoch for `hearingMs`, and then the leader crashes.
+   * Makes the leader seal the epoch without any other node learning of the seal. For `hearingMs`, the other nodes
+   * receive the leader's messages of the next epoch. Then the leader crashes.
    */
   async function sealedByOne(hearingMs: number, answers: boolean): Promise<{ leader: string; others: readonly string[] }> {
     cluster = await LogCluster.open()
@@ -96,7 +96,7 @@ test('a node that was down while all members in its config were replaced gets a 
 })
 
 test.each([
-  // A removal waits for the answers of the other members, and a new URL waits for its seal.
+  // A removal waits for the answers of the other members, and a change of a URL waits for its seal to be decided.
   ['close', 'remove'],
   ['crash', 'remove'],
   ['close', 'add'],

@@ -19,8 +19,8 @@ interface Survivors {
   /** The first leader, which has entries that were never decided. */
   readonly former: string
   /**
-   * A node that has accepted a different entry for the same slot as `former`. That entry was acknowledged, but the node
-   * does not know that it is decided.
+   * A node whose entry in one slot differs from the entry that `former` has there. The node's entry was acknowledged,
+   * but the node does not know that it is decided.
    */
   readonly voter: string
   readonly lost: readonly string[]

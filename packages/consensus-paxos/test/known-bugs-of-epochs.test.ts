@@ -133,7 +133,7 @@ describe('bug 20: changes to the members', () => {
       await cluster.startEmpty('n5')
       const leader = cluster.node('n1').log.status().leader!
       const [one, other] = ['n1', 'n2', 'n3'].filter((id) => id !== leader)
-      // Both newcomers catch up first, so that the two changes below are proposed at once.
+      // Both newcomers catch up first, so that the two changes below are proposed without delay.
       for (const id of ['n4', 'n5']) {
         const stop = new AbortController()
         const stopped = cluster

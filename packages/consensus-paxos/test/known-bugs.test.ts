@@ -138,7 +138,7 @@ test('bug 5: a node’s own promise and vote count only when they are durable', 
 test('bug 8: a promise to an earlier boot does not count for the next one', () => {
   const lab = new Lab({})
   /**
-   * Makes n1 a candidate, with the node `grants` giving it its only pre-vote. Afterwards, only n1's prepare messages
+   * Makes n1 a candidate. The only peer that gives n1 a pre-vote is `grants`. Afterwards, only n1's prepare messages
    * remain in the pool.
    */
   const stand = (grants: string): Ballot => {

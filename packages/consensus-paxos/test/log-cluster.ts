@@ -1,7 +1,7 @@
 /**
- * A cluster of complete nodes with core, runtime, log and machine, which begins with three nodes. The test controls
- * their network, disks and time, and each node may have its own clock. The machines flush their state every few slots,
- * and flushed state is durable immediately.
+ * A cluster of complete nodes, each with a core, a runtime, a log and a state machine. It begins with three nodes. The
+ * test controls their network, disks and time, and each node may have its own clock. The state machines flush their
+ * state every few slots, and flushed state is durable immediately.
  */
 import { hostProtocol } from '@synod/consensus'
 import { protocol } from '@synod/consensus-paxos'
@@ -65,9 +65,12 @@ export class LogCluster {
   readonly faults = new Faults({ kindOf: (frame) => `${epochOf(frame)}` })
   /** How long a write takes at each node. Defaults to one millisecond. */
   readonly writeMs = new Map<string, number>()
-  /** How long a read of slots takes at each node. Defaults to 0. The first value takes effect at the next start. */
+  /**
+   * How long a read of slots takes at each node. Defaults to 0. Adding a node to this map takes effect when the node
+   * next starts.
+   */
   readonly readMs = new Map<string, number>()
-  /** The nodes in `readMs` that read each slot in a batch of its own, and need that time for each batch. */
+  /** The nodes in `readMs` that read one slot per batch. Each batch takes the time given in `readMs`. */
   readonly readsSlotBySlot = new Set<string>()
   /** How long each node takes to load a consensus package. Defaults to 0. */
   readonly loadMs = new Map<string, number>()

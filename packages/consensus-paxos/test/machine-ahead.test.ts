@@ -1,6 +1,6 @@
 /**
- * Tests with a log that was set back and ends before the state that its machine has flushed. The node must first fetch
- * the slots in between.
+ * Tests with a log that was set back, so that it ends before the last slot that its state machine has flushed. The node
+ * must first fetch the slots in between.
  */
 import { afterEach, expect, test } from 'vitest'
 import { ByteWriter } from '@synod/codec'
@@ -51,7 +51,7 @@ test('a node whose machine is ahead of its log catches up, and has every slot', 
   expect(slot).toBe(cluster.node('n1').log.status().applied)
 })
 
-/** The machine of n2 has applied the end of epoch 1 and the values from 12 to `last`, but its log is an older copy. */
+/** n2's state machine has applied the end of epoch 1 and the values 12 to `last`, but n2's log is an older copy. */
 async function setBackBehindTheEnd(last: number): Promise<void> {
   await open()
   await append('n1', 1, 11)
@@ -145,7 +145,7 @@ test.each([true, false])('a node with slots that a forced end has discarded is n
   expect(cluster.node('n3').log.configuration()?.voters).toMatchObject([{ node: 'n3' }])
 })
 
-/** A forced end at `survivor` has kept another entry in a slot that `node` has applied. `node` is still down. */
+/** A forced end at `survivor` has kept a different entry in a slot that `node` has applied. `node` is still down. */
 async function keepAnotherEntry(): Promise<{ readonly survivor: string; readonly node: string }> {
   await open()
   await append('n1', 1, 5)
@@ -195,7 +195,7 @@ test('after a forced end, a node is not added while the questions about its hist
   for (const id of [survivor, node]) {
     const { transport } = cluster.node(id)
     const send = transport.send.bind(transport)
-    // Such a question ends with its topic, which is 8, and a body of 80 bytes.
+    // A question about the history ends with its topic, which is 8, and a body of 80 bytes.
     transport.send = (to, frame) => (frame.at(-81) === 8 ? undefined : send(to, frame))
   }
   cluster.faults.heal()

@@ -71,7 +71,7 @@ describe('a follower', () => {
 })
 
 describe('a new entry', () => {
-  /** The nodes to which the leader n1 sends the entry `index`. */
+  /** The nodes to which the leader n1 sends the entry at `index`. */
   const askedFor = (lab: Lab, index: number): readonly string[] =>
     lab.packets('accept').flatMap(({ to, message }) => (message.slots.some((slot) => slot.index === index) ? [to] : []))
   const afterOne = (): Lab => {

@@ -1,4 +1,4 @@
-/** Tests for section 3 of "Paxos Made Simple": there is one leader, and one instance for each command. */
+/** Tests for section 3 of "Paxos Made Simple": there is one leader, and one instance of Paxos for each command. */
 import { describe, expect, test } from 'vitest'
 import { Lab, name, noop, value } from './lab.ts'
 import { accept, answer, ballot, prepare } from './requests.ts'
@@ -44,7 +44,7 @@ describe('3 the state machine', () => {
     }
     for (const index of [135, 140]) answer(lab, 'n3', 'n2', accept(ballot(1, 'n3'), `v${index}`, index))
     lab.sync()
-    // n2 has not heard from that proposer for a while.
+    // n2 has not heard from the previous proposer, n3, for a while.
     lab.tick(2_000, ['n2'])
     lab.pool = []
     lab.elect('n1', (packet) => among('n1', 'n2')(packet) && packet.message.kind !== 'accept')

@@ -99,7 +99,7 @@ test('an operator who vouches for a new store does not give it the vote of the s
   await cluster.converge()
   await cluster.crash('n2')
   await cluster.wipe('n3')
-  // Without a quorum, the replacement cannot finish, so the new store of n3 only learns.
+  // Without a quorum, the replacement cannot finish, so n3, with its new store, remains a learner.
   cluster
     .node('n1')
     .log.reconfigure({ kind: 'replace', node: 'n3' })
@@ -160,9 +160,9 @@ test('if nothing reveals it, the different histories are found, and that of the 
 })
 
 /**
- * Opens the cluster, and returns closed copies of its members, with the same node ids. Both have `shared` entries in
- * common. After those, the cluster has decided two entries, and the copies have decided `other` different ones. If
- * `seals` is set, the copies have then begun another epoch.
+ * Opens the cluster, and returns closed copies of its members, with the same node ids. The cluster and the copies have
+ * `shared` entries in common. After those, the cluster has decided two entries, and the copies have decided `other`
+ * different ones. If `seals` is set, the copies have then begun another epoch.
  */
 async function openWithCopies({ shared, other, seals = false }: { shared: number; other: number; seals?: boolean }): Promise<LogCluster> {
   cluster = await LogCluster.open()
@@ -210,7 +210,7 @@ test('a member of a copy that has continued separately gives none of its history
 })
 
 test('the history of a member of a copy is not compared until that member has replayed its log', async () => {
-  // The machine of the copy has flushed three slots, but its log has not saved a state yet.
+  // The state machine of the copy has flushed three slots, but its log has not saved a state yet.
   const copies = await openWithCopies({ shared: 1, other: 4 })
   await startSlowCopy(copies, 20)
   await cluster.scheduler.run(10_000)
@@ -218,7 +218,7 @@ test('the history of a member of a copy is not compared until that member has re
 })
 
 test('the comparison with a member of a copy also covers decided slots that its machine had not flushed', async () => {
-  // Both machines have flushed only the three shared slots.
+  // Both state machines have flushed only the three shared slots.
   const copies = await openWithCopies({ shared: 3, other: 2 })
   await startSlowCopy(copies, 400)
   void cluster.node('n2').log.propose(command('with the vote of the copy'))
@@ -268,7 +268,8 @@ test('a member counts for a history only if it has confirmed the slots that diff
   const disks = cluster.members.map((id) => ({ log: cluster.disks(id).log.copy(), machine: structuredClone(cluster.disks(id).machine) }))
   await cluster.crash('n1')
   await append('n2', 3, 6)
-  // n1 and n3 continue with another history. The running n2 last compared its history with n1 before they parted.
+  // n1 and n3 continue with another history. n2 keeps running. It last compared its history with n1's before the
+  // histories diverged.
   const others = await LogCluster.of(disks)
   for (let sequence = 1; sequence <= 6; sequence++) await others.propose('n1', `other ${sequence}`)
   await others.converge()

@@ -1,4 +1,4 @@
-/** Tests with peers that always need longer to read an answer than a node waits for a silent peer. */
+/** Tests with peers whose disks are so slow that preparing an answer always exceeds the timeout for a silent peer. */
 import type { LogError } from '@synod/log'
 import { afterEach, expect, test } from 'vitest'
 import { LogCluster, to } from './log-cluster.ts'

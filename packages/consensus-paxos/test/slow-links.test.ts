@@ -13,7 +13,7 @@ test('entries that are just small enough to stay in their messages are decided o
     // Commands proposed in the same turn would become one large entry.
     await cluster.scheduler.run(1)
   }
-  // The link needs 3.4 s for one copy of each entry.
+  // The link needs 3.4 s to send all four entries once.
   await cluster.scheduler.runUntil(() => fates.length === 4, 10_000)
   expect(fates).toEqual(['answered', 'answered', 'answered', 'answered'])
 })

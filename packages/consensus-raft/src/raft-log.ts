@@ -154,7 +154,7 @@ export class RaftLog {
     return lastTerm > ownTerm || (lastTerm === ownTerm && last >= this.last)
   }
 
-  /** Enters a term, with or without a vote. A node has only one vote in each term. */
+  /** Enters a term, and records this node's vote if it has cast one. A node has only one vote in each term. */
   enter(term: number, votedFor: NodeId | undefined): void {
     const state = this.#state
     invariant(
@@ -190,8 +190,8 @@ export class RaftLog {
 
   /**
    * Adds the next decided entry, which came from a peer. The entry is stored and marked as decided in a single write.
-   * This node may not have seen the term in which the entry was decided, so it may still follow a leader of an older
-   * term. If a crash kept the entry but lost the mark, that leader could overwrite the entry.
+   * Otherwise, the entry could survive a crash without its mark, and a leader of an older term could overwrite it. This
+   * node may still follow such a leader, because it may not have seen the term in which the entry was decided.
    */
   learn(index: Index, learned: LogEntry): void {
     const operations = this.termAt(index) === learned.term ? [this.#operation(index, learned.entry)] : this.#replace(index, [learned])

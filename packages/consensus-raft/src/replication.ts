@@ -61,8 +61,8 @@ export class Replication {
     if (progress === undefined || /* @fault raft-stale-refusal-heeded */ sequence <= progress.sequence || previous > log.last) return
     // The follower reports that it lacks an entry that it has acknowledged. Either the reply is late, or the follower's
     // store was set back. In the second case, resending at once would only cause more conflicts, because the follower
-    // first has to fetch the entries that it has lost. So ignore the conflicts of all messages that were sent so far,
-    // and leave the next attempt to `onTick`.
+    // first has to fetch the entries that it has lost. So ignore `conflict` replies to all messages sent so far, and
+    // leave the next attempt to `onTick`.
     if (Math.max(previous, hint) <= progress.match) {
       progress.sequence = reads.next()
       return

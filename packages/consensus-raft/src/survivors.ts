@@ -4,8 +4,8 @@ import { decodeTerms } from './raft-log.ts'
 const termOf = (slot: StoredHeader | undefined): number => (slot === undefined ? 0 : decodeTerms(slot.header).term)
 
 /**
- * Applies the election restriction (Raft paper, section 5.4.1) to the surviving nodes. It picks the longest of the logs
- * whose last entry has the highest term. That log contains every committed entry that any survivor has. Entries of
+ * Applies the election restriction (Raft paper, section 5.4.1) to the surviving nodes. Among the logs whose last entry
+ * has the highest term, it picks the longest. That log contains every committed entry that any survivor has. Entries of
  * different logs must not be mixed, because a higher term at one index proves nothing about the entries before it.
  */
 export const survivors: SurvivorRules = {

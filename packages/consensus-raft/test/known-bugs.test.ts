@@ -28,7 +28,7 @@ test('bug 11: an entry of an older term is not decided by counting (figure 8)', 
   lab.pool = []
   lab.tick(2_000, ['n2', 'n3', 'n4'])
   lab.pool = []
-  // b: n5 leads with the votes of n3 and n4. Only n5 has another entry at index 2.
+  // b: n5 leads with the votes of n3 and n4. n5 writes a different entry at index 2, which reaches no other node.
   lab.elect('n5', (packet) => among('n3', 'n4', 'n5')(packet) && packet.message.kind !== 'append')
   lab.sync()
   lab.node('n5').crash()

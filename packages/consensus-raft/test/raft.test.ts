@@ -61,8 +61,8 @@ test('a suffix that does not continue the snapshot below it is not part of the l
   // With `open(1)`, they continue another log, so the equal term at index 5 proves nothing.
   expect(persisted(open(2))).toEqual(['meta'])
   expect(persisted(open(1))).toEqual(['truncateFrom', 'meta', 'slot'])
-  // The snapshot was decided in term 2, which this node has never entered. Messages from earlier terms are therefore
-  // outdated.
+  // The snapshot's last entry is from term 2. So messages from earlier terms are outdated, although this node has never
+  // entered term 2.
   const [answer] = open(2).step({ kind: 'message', from: 'n2', message: { ...append, term: 1, entries: [] } })
   expect(answer).toMatchObject({ message: { kind: 'outdated', term: 2 } })
   expect(() => {

@@ -82,7 +82,7 @@ const takenChannel = 7
 export const hashBytes = 32
 /** Entries above this size are sent separately. Smaller ones delay heartbeats only briefly. */
 const inlineBytesMax = 1024 * 1024
-/** Entries above this size count as medium, unless they are large (`inlineBytesMax`). */
+/** Entries above this size count as medium, unless they exceed `inlineBytesMax` and so are large. */
 const smallBytesMax = 64 * 1024
 /** Entries up to this size always stay in their messages. */
 const tinyBytesMax = 4 * 1024
@@ -103,8 +103,8 @@ const slowMs = 10_000
 const partBytesMax = 128 * 1024
 /**
  * The maximum number of bytes to request from one peer at once. A link of 40 Mbit/s transfers this much in about a
- * tenth of a second. The entries that come from the same peer share the limit, but at least one part of each is always
- * requested.
+ * tenth of a second. The entries that come from the same peer share the limit, but at least one part of each entry is
+ * always requested.
  */
 const askedBytesMax = /* @fault all-parts-at-once */ 512 * 1024
 /** A probe is sent if no part arrives for this long. */

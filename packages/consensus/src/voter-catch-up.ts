@@ -36,7 +36,10 @@ export class VoterCatchUp {
   readonly #options: VoterCatchUpOptions
   readonly #exchange: LogExchange
   readonly #catchUp: CatchUp
-  /** A voter often has a large entry already, so an answer contains only its hash, as any other message would. */
+  /**
+   * Like other messages, an answer contains only the hash of a large entry, because the receiver often has the entry
+   * already.
+   */
   readonly #answers: EntryReferenceCodec<EntriesAnswer>
   readonly #counters = { fetchesServed: 0, fetchesFailed: 0 }
   #durable: Token = 0

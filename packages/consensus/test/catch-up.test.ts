@@ -7,7 +7,7 @@ import { ByteReader, ByteWriter, type Bytes } from '@synod/codec'
 import { hostProtocol, majority, type Input, type Protocol } from '@synod/consensus'
 import { describe, expect, it } from 'vitest'
 
-/** The test writes and reads the frames of `LogExchange` itself, so that it can delay and repeat answers. */
+/** The test encodes and decodes `LogExchange` frames by hand, so that it can delay and repeat answers. */
 const requestChannel = 8
 const replyChannel = 9
 const entriesTopic = 1
@@ -118,7 +118,7 @@ class Rig {
     this.peers.get(peer)?.send('n1', replyChannel, new ByteWriter().u53(id).u8(1).bytes(answer).u8(0).finish())
   }
 
-  /** The core asks for the entries at the first tick after `afterMs`. */
+  /** Makes the core ask for the entries at the first tick after `afterMs`. */
   fetch(from: number, to: number, peer: string | undefined, afterMs = 0): void {
     let told = false
     this.emit = (input) => {

@@ -1,6 +1,6 @@
 /**
- * Tests how large entries are sent. The core of these tests sends every offer to the peers, and a heartbeat at every
- * tick.
+ * Tests how large entries are sent. The tests use a protocol core that sends every offer to the peers, and sends a
+ * heartbeat at every tick.
  */
 import { hash } from 'node:crypto'
 import { bytes, ByteWriter, messages, u53, type Bytes } from '@synod/codec'
@@ -152,7 +152,8 @@ describe('a large entry', () => {
     let lost = 0
     vi.spyOn(network, 'send').mockImplementation((...frame) => (frame[1] === partChannel && lost++ < 3 ? undefined : send(...frame)))
     void n1.offer(large)
-    // Four parts are requested at a time. If the lost ones kept their places, the others would need 6 s, one by one.
+    // Four parts are requested at a time. If the three lost parts still counted towards that limit, the remaining parts
+    // would be fetched one by one, which would take 6 s.
     expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 4_000)).toBe(true)
     expect(n1.counters()['entryPartsSent']).toBe(large.length / (128 * 1024) + 3)
   })

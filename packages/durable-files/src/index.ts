@@ -56,9 +56,9 @@ export interface WriteOptions {
   /** The owner of the file. Defaults to the user of this process. */
   readonly owner?: { readonly uid: number; readonly gid: number } | undefined
   /**
-   * Set this option if another user has to read the file. If a file is replaced, the new file then keeps its owner, its
-   * group, and the group's permissions. So root can replace a secret without locking out the service that reads it.
-   * The other permissions come from `mode`, without the umask.
+   * Set this option if another user has to read the file. The new file then inherits the owner, the group and the
+   * group's permissions from the file that it replaces. So root can replace a secret without locking out the service
+   * that reads it. The remaining permissions come from `mode`, and the umask does not apply.
    */
   readonly keepsReaders?: boolean
   /** Called when the temporary file is complete. If this function throws, the file at `path` does not change. */
@@ -96,8 +96,8 @@ async function copyReaders(from: string, to: FileHandle, mode: number): Promise<
   if (former === undefined) return
   const { uid, gid } = await to.stat()
   const groupMode = former.mode & 0o070
-  // This process may not be allowed to change the group. So a different group is only a reason to call `chown` if the
-  // old file's group had any permissions.
+  // This process may not be allowed to change the group. So if only the group differs, skip `chown` unless the old
+  // file's group had any permissions.
   if (former.uid !== uid || (groupMode !== 0 && former.gid !== gid)) await to.chown(former.uid, former.gid)
   await to.chmod((mode & 0o707) | groupMode)
 }

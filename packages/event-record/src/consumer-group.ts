@@ -10,8 +10,8 @@ export interface GroupDefinition<N extends number | bigint = number> {
    */
   readonly from?: N | 'end'
   /**
-   * Events with the same key stay in order. The key is `stream` (the default), or the event's first tag that begins
-   * with `tagPrefix`. An event without such a tag uses its stream.
+   * Events with the same key stay in order. The key is the event's stream (`stream`, the default), or its first tag
+   * that begins with `tagPrefix`. If the event has no such tag, the key is its stream.
    */
   readonly partitionBy?: 'stream' | { readonly tagPrefix: string }
   /**

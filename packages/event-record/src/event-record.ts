@@ -1,8 +1,8 @@
 /**
  * An event as bytes. The client encodes it (over HTTP, the node does). After that, only the proposing node changes it:
- * the node adds the time, the id if the client left it out, and the client's name if the node knows it. It also
- * encrypts the data of an event that has a subject. In a command, each event is a blob of its own, so that it can be
- * hashed and read on its own.
+ * the node adds the time, the id (if the client left it out), and the client's name (if known). The node also encrypts
+ * the data of an event that has a subject. In a command, each event is a blob of its own, so that it can be hashed and
+ * read on its own.
  *
  *   record = version u8 (1) · recordedAt u53 · id 16 bytes · content u8 (flags) · type string
  *            · [content type string, if flag 1] · data bytes
@@ -17,8 +17,8 @@
  * offsets. So the state machine can read the id and the type, and the proposing node can write the time, without
  * decoding the rest.
  *
- * If you add a flag or a version of the record, also add a new version of the command. Otherwise, older nodes would
- * reject as malformed a record that newer nodes accept.
+ * If you add a flag or a version of the record, also add a new version of the command. Otherwise, newer nodes would
+ * accept a record that older nodes reject as malformed.
  */
 import { ByteReader, ByteWriter, fnv1a, MalformedError, putU32, u32At, type Bytes } from '@synod/codec'
 import { formatUuid } from './uuid.ts'
@@ -59,7 +59,7 @@ export interface EventPayload {
 }
 
 export interface EventToRecord extends Omit<EventPayload, 'data' | 'metadata'> {
-  /** Text is written as UTF-8, here and in `metadata`. */
+  /** A string is encoded as UTF-8. The same applies to `metadata`. */
   readonly data: Bytes | string
   readonly metadata?: Bytes | string | undefined
   readonly type: string
@@ -118,7 +118,7 @@ export function recordTagsAt(bytes: Bytes): number {
   let at = fixedBytes
   at += 4 + u32(bytes, at)
   at += 4 + u32(bytes, at)
-  // Every record has two fields for the type and the data, and one more for each optional part. Each field begins with
+  // Every record has one field for the type, one for the data, and one for each optional part. Each field begins with
   // its length, so only the number of fields matters here, not their order. Most events are JSON without metadata, so
   // they have no optional parts.
   for (let left = partsBesidesData(content); left > 0; left--) at += 4 + u32(bytes, at)
@@ -187,7 +187,7 @@ export const fingerprintedBytes = recordIdOffset + 16
 
 /**
  * Returns the event's fingerprint: a 31-bit hash of its time and its id, in hexadecimal digits. A checkpoint contains
- * the fingerprint, so that a node notices if another event has taken the checkpoint's position.
+ * the fingerprint, so that a node notices if a different event is now at the checkpoint's position.
  */
 export function fingerprintOf(record: Bytes): string {
   // One bit is dropped, because V8 formats a 31-bit number more than twice as fast as a 32-bit number.
@@ -261,7 +261,8 @@ function readBody(reader: ByteReader): RecordBody {
 
 /**
  * Reads a u32. Returns NaN if the number would extend past the end of `bytes`. Any offset computed from NaN is also
- * NaN. So `recordTagsAt` rejects a truncated record at the end, when it compares its offset with the record's length.
+ * NaN. So a truncated record fails the final check in `recordTagsAt`, which compares the offset with the record's
+ * length.
  */
 function u32(bytes: Bytes, at: number): number {
   return at + 4 <= bytes.length ? u32At(bytes, at) : Number.NaN

@@ -38,7 +38,7 @@ export interface QueryItem {
   readonly tags?: readonly string[] | undefined
 }
 
-/** All fields of a query item or a filter, with an empty list for each one that was absent. */
+/** A query item or a filter in which each absent field has been replaced by an empty list. */
 export type AllLists<T> = { readonly [K in keyof T]-?: NonNullable<T[K]> }
 
 /** An event matches a query if it matches at least one of the items. A query needs at least one item. */
@@ -47,8 +47,8 @@ export interface EventQuery {
 }
 
 /**
- * An event passes a filter if it satisfies all of the fields below. A field that is absent or an empty list matches
- * every event. The node uses its indexes to evaluate the filter.
+ * An event passes a filter if it satisfies all of the fields below. An absent or empty field matches every event. The
+ * node uses its indexes to evaluate the filter.
  */
 export interface EventFilter {
   /** The event matches at least one of these items. */

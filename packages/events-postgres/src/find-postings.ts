@@ -51,8 +51,8 @@ export async function findPostings(
 /**
  * Returns the SQL for one step. The index finds rows by their last position, so it would miss a row that begins inside
  * the range and ends after `high`. The statement therefore also looks at the first row that ends at or after `high`,
- * and includes it if it overlaps the range. There is one branch for each direction, so that Postgres stops reading the
- * index at the row limit.
+ * and includes it if it overlaps the range. The union has one branch for each direction of reading, so that Postgres
+ * stops reading the index at the row limit.
  */
 function statement(schema: string): string {
   const meeting = `select first, last, count, positions, term from "${schema}".postings where term = q.term and last between q.low and

@@ -84,8 +84,8 @@ export class FlushConnection {
     }
     const cellsAdded = await writeCells(client, schema, cells)
     // Postgres only accepts several statements in one message if they have no parameters. So the values are written
-    // into the SQL text, which is safe because they are numbers. The condition with `+ 0` cannot use the index, so it
-    // checks the row itself (see `wrongRow`).
+    // into the SQL text, which is safe because they are numbers. Postgres cannot use the index for the condition with
+    // `+ 0`, so it checks that condition against the row itself (see `wrongRow`).
     await client.query(`with forgotten as (
         delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysForgotten}
           and sequence + 0 <= ${keysForgotten} returning sequence)
@@ -106,8 +106,8 @@ export class FlushConnection {
     })
     await client.connect()
     this.#client = client // from here on, `flush` closes the connection after a failure
-    // If this connection is lost and Postgres does not notice, its open transaction keeps the mark locked. The idle
-    // timeout ends that transaction before the next attempt to flush gives up waiting for the lock.
+    // If this connection is lost and Postgres does not notice, the connection's open transaction keeps the mark locked.
+    // The idle timeout ends that transaction before the next attempt to flush gives up waiting for the lock.
     const idleMs = Math.ceil(this.#settings.statementTimeoutMs / 2)
     await applySessionSettings(client, { synchronous_commit: 'off', idle_in_transaction_session_timeout: `${idleMs}` })
     return client

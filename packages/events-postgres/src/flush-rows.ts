@@ -11,8 +11,8 @@ export interface TableRows {
 
 /**
  * Turns a flush into rows, one table after another. A table may have no rows. Rows are created only when the caller
- * asks for them, and postings come in several parts, because there may be very many. So a large flush needs little
- * memory at a time, and never blocks the event loop for long.
+ * asks for them, and the rows for postings are yielded in several parts, because a flush may have very many postings.
+ * So a large flush needs little memory at a time, and never blocks the event loop for long.
  */
 export function* flushRows(flush: Flush): Iterable<TableRows> {
   yield { table: 'streams', rows: streams(flush) }

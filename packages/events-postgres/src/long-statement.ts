@@ -1,5 +1,5 @@
 /**
- * Runs statements that take long on large tables, such as ANALYZE and DELETE. These statements have no timeout, because
+ * Runs statements that are slow on large tables, such as ANALYZE and DELETE. These statements have no timeout, because
  * a statement that timed out once would time out again on every startup. But a lost connection must still be detected,
  * and Postgres sends nothing until the statement ends. So a second connection regularly asks Postgres whether the
  * statement is still running.
@@ -32,8 +32,8 @@ export async function runLongStatement(client: PostgresClient, options: CheckedO
 }
 
 /**
- * Resolves when two checks in a row have found that the session has stopped. One check is not enough, because the
- * answer may still be on its way. Rejects if the signal aborts first.
+ * Resolves when two consecutive checks have found that the session is idle or has ended. One check is not enough,
+ * because the statement's result may still be on its way. Rejects if the signal aborts first.
  */
 async function untilLost(pid: number, options: CheckedOptions, signal: AbortSignal): Promise<void> {
   for (let stopsInARow = 0; stopsInARow < 2;) {

@@ -18,15 +18,16 @@ export interface PostgresReadSideOptions {
    */
   readonly readConnectionsMax?: number
   /**
-   * How long to retry after a connection is lost before a flush or a read fails as `unavailable`, in
-   * milliseconds. Default 20,000.
+   * How long a flush or a read is retried after its connection is lost, in milliseconds. After that, it fails as
+   * `unavailable`. Default 20,000.
    */
   readonly reconnectTimeoutMs?: number
   /** How long one statement may take before its connection is considered lost, in milliseconds. Default 30,000. */
   readonly statementTimeoutMs?: number
   /**
-   * How often the tables are checked for rows that a disk has lost, in milliseconds. With 0, they are not checked at
-   * the start either, but only when a snapshot is taken. Default 86,400,000 (a day).
+   * How often the tables are checked for rows that a disk has lost, in milliseconds. 0 turns off both the periodic
+   * check and the check at startup, so the tables are checked only when a snapshot is taken. Default 86,400,000 (a
+   * day).
    */
   readonly rowCheckIntervalMs?: number
 }

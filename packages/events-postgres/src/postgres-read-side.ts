@@ -351,8 +351,8 @@ class PostgresReadSide implements ReadSide {
   }
 
   /**
-   * Throws if a restoration was begun but not finished. After a finished one, counting begins again (row-counts.ts).
-   * Also deletes pages that earlier snapshots have left behind.
+   * Throws if a restoration was begun but not finished. After a finished restoration, resets the row counts
+   * (row-counts.ts). Also deletes the pages that earlier snapshots have left behind.
    */
   async #refuseIncomplete(): Promise<void> {
     const { pool } = this.#reads

@@ -1,7 +1,8 @@
 /**
- * The rows of postings. A row has the positions that one flush added to a term, up to `postingsRowMax` of them. So
- * thousands of events of a few types need only a few rows. The key is (term, last position), so one index lookup finds
- * the row that holds a position, or the next one after it. The rows of a term do not overlap.
+ * The rows of the table `postings`. A row has the positions that one flush added to a term, up to `postingsRowMax` of
+ * them. So thousands of events of a few types need only a few rows. The key is (term, last position), so one index
+ * lookup finds the row that holds a position, or else the first row after that position. The rows of a term do not
+ * overlap.
  *
  *   positions = version u8 (1) · [difference from the previous position varint]…
  *

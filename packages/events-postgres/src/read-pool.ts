@@ -117,8 +117,8 @@ export class ReadPool {
   async #verify(client: pg.ClientBase, done: (error?: Error) => void): Promise<void> {
     let failure: Error | undefined
     try {
-      // Check the settings of the Postgres server. The log checks only its own database, and the read side may be in
-      // another one.
+      // Check the settings of the Postgres server. The log store checks only its own database, and the read side may be
+      // in another one.
       if (this.lastMark === undefined)
         await refuseUnsafeSettings(client, (message) => new ReadSideError('unsafe_settings', `the read side's ${message}`))
       await applySessionSettings(client)

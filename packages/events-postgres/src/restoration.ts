@@ -72,8 +72,8 @@ export class Restoration implements MachineRestoration {
     if (this.#isFinished) return
     const { slot, position, streams } = this.#mark
     const analyze = `analyze ${tableNames.map((table) => `"${this.#schema}".${table}`).join(', ')}`
-    // This commit waits for the disk, which makes all pages durable. ANALYZE is necessary because Postgres has no
-    // statistics for planning queries yet.
+    // This commit waits for the disk, which makes all restored pages durable. ANALYZE is necessary because Postgres has
+    // no statistics for planning queries yet.
     await this.#transaction(async () => {
       await this.#client.query(`set local synchronous_commit = on`)
       await this.#client.query(`update "${this.#schema}".mark set slot = $1, position = $2, streams = $3, settings = $4`, [

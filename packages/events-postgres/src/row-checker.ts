@@ -1,7 +1,7 @@
 /**
- * Counts the rows of the tables, to find out whether any have vanished (row-counts.ts). Without those rows, the node
- * would give wrong answers, and would apply appends differently from its peers. So a wrong count stops the read side.
- * Small tables are counted when the read side is opened. After that, counting continues in the background.
+ * Counts the rows of the tables, to detect lost rows (row-counts.ts). If rows were missing, the node would give wrong
+ * answers, and would apply appends differently from its peers. So a wrong count stops the read side. Small tables are
+ * counted when the read side is opened. After that, counting continues in the background.
  */
 import { ReadSideError } from '@synod/events'
 import { applySessionSettings, connectionOptions, PostgresClient } from '@synod/postgres-schema'
@@ -15,7 +15,10 @@ import { tableNames, type TableName } from './tables.ts'
 
 /** Only tables up to this size are counted during `open`, so that counting does not delay the start by much. */
 const smallTableBytesMax = 64 * 1024 * 1024
-/** Larger tables are first counted this long after `open`, when the node has usually caught up. */
+/**
+ * Tables above `smallTableBytesMax` are counted for the first time this long after `open`. By then, the node has
+ * usually caught up.
+ */
 const largeTableDelayMs = 60_000
 /** If a background count cannot be completed, it is repeated after this delay. */
 const retryDelayMs = 3_600_000
@@ -106,7 +109,8 @@ export class RowChecker {
         await this.#updateMark(`suspect = '${table}'`).catch(() => {}) // the damage is the more important error
         throw error
       }
-      // Do not stop. If the connection is lost or a page is unreadable, reads fail instead of giving wrong answers.
+      // There is no need to stop the read side. A lost connection or an unreadable page makes reads fail, but does not
+      // make them give wrong answers.
       this.counters.read_side_counts_failed++
       return false
     }

@@ -2,10 +2,11 @@
  * Says how many rows each table must have. Postgres treats a page of zeros as an empty page, so rows can vanish without
  * an error.
  *
- * The mark already has the number of streams and events. For each of the other tables, the mark's row has two columns,
- * whose sum is the number of rows. Every flush updates `<table>_added`. `<table>_base` is null until the table has been
- * counted once (row-checker.ts). A restoration fills the tables without counting, so the next `open` sets the bases to
- * null again. The column `suspect` names the table whose last count was wrong, if any.
+ * The mark already has the number of streams and events, which covers the tables `streams`, `runs` and `slots`. For
+ * each of the other tables, the mark's row has two columns, whose sum is the number of rows. Every flush updates
+ * `<table>_added`. `<table>_base` is null until the table has been counted once (row-checker.ts). A restoration fills
+ * the tables without counting, so the next `open` sets the `_base` columns to null again. The column `suspect` names
+ * the table whose last count was wrong, if any.
  */
 import { damaged } from './row.ts'
 import type { TableName } from './tables.ts'

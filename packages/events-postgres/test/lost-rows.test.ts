@@ -9,7 +9,7 @@ import { everything, flush, term } from './flushes.ts'
 const damageIn = (table: string) => ({ code: 'damaged', message: expect.stringContaining(`the table ${table} `) as string })
 const patiently = { timeout: 30_000 }
 
-/** Returns the n-th flush with an idempotency key. Only the two newest keys are kept. */
+/** Returns the n-th flush, and adds an idempotency key to it. Only the two newest keys are kept. */
 function keyedFlush(n: number): Flush {
   const key = { sequence: n, principal: 'p', key: `key ${n}`, digest: Uint8Array.of(1), answer: Uint8Array.of(2) }
   return { ...flush(n), keys: [key], keysForgotten: Math.max(0, n - 2) }

@@ -356,7 +356,8 @@ test('a snapshot is restored however long its statistics take', async () => {
   await holder.query('begin; lock table synod_events.slots in share update exclusive mode')
   const finished = restoration.finish()
   finished.catch(() => {}) // awaited below
-  // Each check whether ANALYZE is still running opens a connection. Two checks would be enough to give up on it.
+  // The read side opens a connection each time it checks whether ANALYZE is still running. Wait for a third check,
+  // because it could wrongly give up on ANALYZE after two.
   const connecting = vi.spyOn(pg.Client.prototype, 'connect')
   onTestFinished(() => connecting.mockRestore())
   await Promise.race([finished, vi.waitUntil(() => connecting.mock.calls.length >= 3, 50_000)])

@@ -101,7 +101,7 @@ test.each(['analyze', 'delete from'])('a restoration fails if "%s" gets no answe
     await restoration.close()
   }
   await restore('b'.repeat(64))
-  // A restoration uses DELETE only while a dump holds the tables. The setting shortens the wait for the lock.
+  // A restoration uses DELETE only while a dump holds locks on the tables. The setting shortens the wait for the lock.
   const dump = new pg.Client({ connectionString })
   await dump.connect()
   await using _ = { [Symbol.asyncDispose]: () => dump.end() }

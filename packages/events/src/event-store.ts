@@ -75,7 +75,7 @@ export interface ReadOptions {
   readonly consistency: Consistency
   /**
    * The read waits until this node has applied this position. For example, pass the position that an append returned.
-   * The read then sees that append even with consistency `local`, no matter which node handled it.
+   * The read then sees that append even with consistency `local`, no matter which node handled the append.
    */
   readonly atLeast?: number
   readonly signal?: AbortSignal
@@ -197,8 +197,7 @@ export interface EventStore {
   /**
    * Lists the streams that have visible events. When sorted by `lastChange`, all pages describe the streams as they
    * were when the first page was read. So no stream is missed or listed twice, even if streams change in the meantime.
-   * There is one exception: a stream may be missing if retention hides the event that was its last when the first page
-   * was read.
+   * There is one exception: a stream may be missing if retention hides its last event (as of the first page).
    */
   listStreams(options: ListStreamsOptions): Promise<StreamPage>
   /** Reads and changes stream metadata, which determines how long events are kept. Also deletes streams. */

@@ -424,7 +424,7 @@ test.each([
 test('an append that would create more than 2^31 - 1 streams is refused, and existing streams still accept events', async () => {
   const storage = memoryReadSideStorage()
   storage.mark = { ...storage.mark, streams: 2 ** 31 - 2 }
-  // These streams have no rows, so the node must not get to read their names.
+  // These streams have no rows, so the lookup of their names is made to hang.
   const readSide = memoryReadSide({ storage })
   vi.spyOn(readSide, 'streamsNumbered').mockReturnValue(new Promise(() => {}))
   const { store } = await openNode({ readSide })

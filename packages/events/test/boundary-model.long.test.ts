@@ -1,8 +1,8 @@
 /**
- * Applies random appends and retention changes to the machine, and compares every verdict with the verdict of a model
- * that knows only the log. The appends include writes, checks, keys, ids, retries, and conditions that were looked up a
- * while ago. The batches are random too. Flushes happen before, during and after the prefetch of a batch. Crashes set
- * the read side back to an earlier flush, or empty it.
+ * Applies random appends and retention changes to the state machine, and compares every verdict with the verdict of a
+ * model that knows only the log. The appends include writes, checks, keys, ids, retries, and conditions that were
+ * looked up a while ago. The batches are random too. Flushes happen before, during and after the prefetch of a batch.
+ * Crashes set the read side back to an earlier flush, or empty it.
  */
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
@@ -117,7 +117,7 @@ test('every verdict follows from the log alone', async () => {
       for (const text of verdicts.flat()) kinds.set(text.split(' ')[0]!, (kinds.get(text.split(' ')[0]!) ?? 0) + 1)
       await replay(slots, verdicts, steps, { ...pinned, ...tight })
     }),
-    // Shrinking a failure can take minutes, and the test's timeout cannot end it, because it never yields to timers.
+    // Shrinking a failure can take minutes. It never yields to timers, so the test's timeout cannot interrupt it.
     { numRuns: 200, interruptAfterTimeLimit: 110_000, markInterruptAsFailure: true },
   )
   for (const kind of ['appended', 'violated', 'conditionTooBroad', 'eventIdConflict', 'keyReused', 'streamTombstoned'])
@@ -175,7 +175,7 @@ async function open(storage: MemoryReadSideStorage, delays: number, machineLimit
   return [machine, storage] as const
 }
 
-/** Restores a snapshot of the given machine on another node, and returns the storage of that node's read side. */
+/** Restores a snapshot of the given state machine on another node, and returns the storage of that node's read side. */
 async function moved({ snapshots }: EventMachine, limits: Partial<EventMachineLimits>): Promise<MemoryReadSideStorage> {
   const storage = memoryReadSideStorage()
   const pages: Uint8Array[] = []

@@ -233,7 +233,7 @@ describe('the machine', () => {
   })
 })
 
-/** Applies the slots to a new machine. Returns its verdicts, and what it has flushed. */
+/** Applies the slots to a new state machine. Returns its verdicts, and what it has flushed. */
 async function replay(
   slots: readonly Uint8Array[],
   limits: Partial<EventMachineLimits>,

@@ -1,7 +1,7 @@
 /**
- * Compares random appends, retries, reads, flushes, crashes and restarts with a simple model. The limits are so small
- * that all of them are reached. A subscriber resumes after each restart and must receive all events in the order of the
- * model.
+ * Runs random appends, retries, reads, flushes, crashes and restarts, and compares the results with a simple model. The
+ * limits are so small that all of them are reached. A subscriber resumes after each restart and must receive all events
+ * in the order of the model.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

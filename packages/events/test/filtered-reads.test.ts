@@ -1,5 +1,5 @@
 /**
- * Compares filtered reads, and other reads where some events are hidden, with a linear search of a list. Flushes are
+ * Compares reads with a linear search of a list. The reads have a filter, or some of the events are hidden. Flushes are
  * random, caches are tiny, the read side answers late, and events are appended during the reads.
  */
 import fc from 'fast-check'
@@ -479,7 +479,7 @@ describe('a read that waits for a position', () => {
     const { log } = it.node
     const look = log.read.bind(log)
     for (const consistency of ['local', 'linearizable'] as const) {
-      // Only the head lookups that make the reads linearizable succeed. Any further lookup of the log's head fails.
+      // Each of the two reads may look up the log's head once, if it is linearizable. Any further lookup fails.
       let looks = consistency === 'linearizable' ? 2 : 0
       log.read = () => {
         log.isolated = looks-- <= 0

@@ -194,7 +194,7 @@ describe('a filtered subscription moves its checkpoint', () => {
     const node = await openNode({ scheduler, limits: { checkpointIntervalMs: 800, checkpointEventsMax: 10 } })
     let said: string[] = []
     void words(node, { filter: quiet }, 30).then((all) => (said = all))
-    // The first checkpoint comes early anyway, so let it pass. The next interval then ends after 825 ms.
+    // The first checkpoint comes early anyway, so let it pass. The next one is then due at 825 ms, one interval later.
     await scheduler.run(50)
     await append(node, 30)
     await scheduler.runUntil(() => said.length > 0, 200)

@@ -8,8 +8,8 @@ test('tags that no other event has count like events towards the limit of unflus
   const append = (at: number, tags: readonly string[]) =>
     appendEvents(store, { stream: 'a-1', events: [event('x', at, { id: uuid(at), tags })], expected: 'any' })
   for (let at = 0; at < 20; at++) await append(at, ['one', 'other'])
-  // An event counts as one less than the number of its new terms, but at least as one. The first event has four new
-  // terms, so it counts as three. The other 19 have none, and count as one each.
+  // In `unflushedEvents`, an event with n new terms counts as n - 1 events, but at least as one. The first event has
+  // four new terms, so it counts as three. The other 19 have none, and count as one each.
   expect(machine.counters()).toMatchObject({ unflushedEvents: 22, flushes: 0 })
   for (let at = 20; at < 50; at++) await append(at, ownTags(at))
   expect(machine.counters()).toMatchObject({ unflushedEvents: 22 + 30 * 63, flushes: 0 })

@@ -213,7 +213,7 @@ test('a consumer joins and leaves while another one on its node always has somet
   const toldBefore = busy.told.length
   await world.scheduler.run(50)
   expect((await world.ask(world.groups.get('g'))).consumers).toHaveLength(1)
-  // The consumer has left only after its acknowledgements were settled.
+  // `other` left the group only after the events that it had acknowledged were settled.
   await world.settles(1000)
   expect(acknowledged).not.toEqual([])
   expect(busy.told.slice(toldBefore).filter((told) => acknowledged.includes(told.split(' ')[0]!))).toEqual([])
@@ -232,7 +232,7 @@ test('every consumer that cannot join gives up, even while an earlier one is sti
 test('lists of groups are built one after the other, and one that has waited too long is refused', async () => {
   const world = await World.open({}, [])
   const lists = [1, 2, 3].map(() => world.groups.list({ consistency: 'local' }))
-  // The first list takes its caller four seconds to encode.
+  // Pretend that the caller takes four seconds to encode the first list.
   const now = world.scheduler.now()
   void lists[0]!.then(() => (world.scheduler.now = () => now + 4000))
   expect(await world.ask(Promise.allSettled(lists))).toMatchObject([

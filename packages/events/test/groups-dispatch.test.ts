@@ -26,8 +26,8 @@ interface Delivery {
 }
 
 /**
- * Several nodes with consumers of one group, in virtual time. Each has its own store, and all of them share one
- * machine. A node that is killed proposes nothing more.
+ * Several nodes with consumers of one group, in virtual time. Each node has its own store, and all nodes share one
+ * state machine. A node that is killed proposes nothing more.
  */
 class World {
   readonly scheduler = new VirtualScheduler()

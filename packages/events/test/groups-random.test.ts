@@ -133,7 +133,9 @@ class History {
     return isSettlement && this.#happens('unknown') ? { fate: 'unknown', why: 'timeout' } : outcome
   }
 
-  /** Like the client, this runs one handler per event at a time, and ignores an event that it has finished with. */
+  /**
+   * Like the client, this never runs two handlers for the same event at once, and ignores events it has finished with.
+   */
   async #consume(): Promise<void> {
     const ending = new AbortController()
     this.#consumers.push(ending)
@@ -195,7 +197,9 @@ class History {
       if (!isHidden && acknowledgedIn.size === 0) this.problems.push(`Position ${position} was never handled.`)
   }
 
-  /** Returns true if no replayed event is open, and each partition is done or rightly says that it waits for room. */
+  /**
+   * Returns true if no replayed event is open, and each partition is either done or stopped at the `parkedMax` limit.
+   */
   #isAtRest(): boolean {
     const { owners, setAside, definition } = this.#group
     return owners.every((_owner, partition) => {

@@ -1,8 +1,8 @@
 /**
  * Compares the replicated state of groups with a simple model after each command: which events are open, settled and
- * parked. Stale commands change nothing, however often they are applied. A machine that restarts from an earlier flush
- * and applies the later commands again has the same state. Assignments are checked by their properties, not against an
- * algorithm.
+ * parked. Stale commands change nothing, however often they are applied. A state machine that restarts from an earlier
+ * flush and applies the later commands again has the same state. Assignments are checked by their properties, not
+ * against an algorithm.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -340,7 +340,7 @@ test('groups say what the model says, through every command, repetition, flush a
 test('a partition accepts repeated failures and those of replayed events, but only a limited number of others', () => {
   const room = groupFormat.settledAboveMax
   const state = new PartitionState(0)
-  /** Reports a failure for each event of the nth run of `room` events. */
+  /** Reports a failure for each of `room` consecutive events, starting at position `run * room + 1`. */
   const fail = (run: number, attempt: number, parks = false): boolean => {
     const positions = Array.from({ length: room }, (_, at) => run * room + at + 1)
     const failures = positions.map((position) => ({ ...placeOf(position), attempt, key: keyOf(position), parks, reason: 'r' }))
@@ -351,7 +351,7 @@ test('a partition accepts repeated failures and those of replayed events, but on
     for (let at = 1; at <= room; at++) state.reopen(run * room + at, 2)
   }
   expect([fail(0, 1, true), fail(1, 1, true), fail(2, 1)]).toEqual([true, true, true])
-  // A node reads replayed events first, so the events that have failed before do not take up its room.
+  // A node reads replayed events first, before the other failed events can fill the partition's feed.
   replay(1)
   expect([fail(1, 1), fail(1, 2)]).toEqual([true, true])
   replay(0)

@@ -561,7 +561,7 @@ describe('a consumer', () => {
     await reader.until('settled', 1)
     const propose = log.propose.bind(log)
     const makeRoom = (): Promise<unknown> => store.groups.put('g', { partitions: 1, parkedMax: 2 })
-    // Event 3 is read while event 2 is being reported. Room for one of them appears just before the next report.
+    // Event 3 is read while event 2 is being reported. Just before the next report, there is room to park one of them.
     let reports = 0
     log.propose = async (command) => {
       const report = isSettlement(command) ? ++reports : 0

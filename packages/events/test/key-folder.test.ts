@@ -130,7 +130,7 @@ test.for(['saved', 'loaded'])('a node stops if keys that it has %s get damaged, 
   const unavailable = expect.objectContaining({ name: 'EventStoreError', code: 'unavailable' }) as Error
   expect(() => keys.key('ada', 0)).toThrow(unavailable)
   expect(() => keys.key('ada', 0)).toThrow(part)
-  // A node without peers keeps running, because it could not fetch the keys after a restart.
+  // A node without peers keeps running, because after a restart it would have nowhere to fetch the keys from.
   expect(onFailure).not.toHaveBeenCalled()
   expect(keys.key('grace', 0)).toHaveLength(32)
   keys.connect({ nodes: () => ['n2'], isRemoved: () => false, ask: () => new Promise(() => {}), answer() {} })

@@ -118,7 +118,7 @@ test.for(['forward', 'backward'] as const)('a small page does not look up flushe
   await machine.flush()
   using namesOf = vi.spyOn(machine.index.streams, 'namesOf')
   expect(await store.readAll({ direction, limit: 100, bytesMax: 1000, consistency: 'local' })).toHaveLength(2)
-  // Each event has its own stream. The third event shows that the page is full.
+  // Each event has its own stream. A third event is looked up to find out that the page is full.
   expect(namesOf.mock.calls.flatMap(([streams]) => [...streams])).toHaveLength(3)
 })
 

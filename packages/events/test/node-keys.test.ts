@@ -139,7 +139,7 @@ test('a snapshot reads its keys page by page, and keys may be forgotten in betwe
     await keys.addPage(page)
   })
   await keys.open(tree)
-  // Some of the keys are missing, so their page was read after the first page had been handed on.
+  // Some of the keys are missing. This shows that their page was read after the callback had received the first page.
   expect(late.filter((subject) => keys.key(subject, 0) === undefined)).not.toEqual([])
   for (const subject of late) expect(keys.key(subject, 1)).toEqual(a.keys.key(subject, 1))
 })

@@ -6,7 +6,7 @@ import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { openNode, take, type TestNode } from './node.ts'
 import { append, turns } from './subscribing.ts'
 
-/** Starts a consumer that has acknowledged the only event, which is not settled yet. */
+/** Starts a consumer and has it acknowledge the only event. Returns before the event is settled. */
 async function acknowledgeOne(node: TestNode): Promise<void> {
   await node.store.groups.put('g', { partitions: 1 })
   await append(node, 'a')

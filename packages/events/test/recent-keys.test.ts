@@ -27,8 +27,8 @@ test('the keys of the last numbers are found, whether they were added in front o
 test('a client that knows the numbers of its streams cannot choose ids that all have the same hash', () => {
   const keys = new RecentKeys(1_000_000)
   const id = Buffer.alloc(16)
-  // An earlier hash function had a random seed, but these ids cancelled out the number of the stream. Each key was then
-  // compared with all earlier ones, and this loop made the test time out.
+  // An earlier hash function had a random seed, but these ids cancelled out the stream number, so all hashes collided.
+  // Each key was then compared with all earlier ones, and this loop made the test time out.
   for (let stream = 1; stream <= 150_000; stream++) {
     id.writeInt32BE(Math.imul(stream, 0xc2b2_ae35))
     keys.add(id, 0, stream, 0)

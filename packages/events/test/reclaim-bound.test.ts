@@ -1,4 +1,4 @@
-// The voters, the log and the machine each limit how far a node may reclaim. Tests that the lowest limit applies.
+// The voters, the log and the state machine each limit how far a node may reclaim. Tests that the lowest limit applies.
 import { startReclaiming } from '@synod/events'
 import type { LogSpace } from '@synod/log'
 import { expect, test, vi } from 'vitest'
@@ -29,7 +29,7 @@ test.each([
   await node.store.close()
 })
 
-// A log of a terabyte has 4,000 pieces. Listing them again for each one blocked the node for seconds, in every pass.
+// A log of a terabyte has 4,000 pieces. Listing all of them once per piece blocked the node for seconds, in every pass.
 test('a pass does not list the pieces again for each piece that it skips', async () => {
   const node = await openNode()
   await node.store.retention.setMetadata('s', { maxCount: 1 })
@@ -50,7 +50,7 @@ test('a pass does not list the pieces again for each piece that it skips', async
   await node.store.close()
 })
 
-// Otherwise, a crash could make an event visible again whose bytes are gone.
+// Otherwise, a crash could make an event visible again after its bytes have been deleted.
 test('the change that hides an event is durable before the event is reclaimed', async () => {
   const node = await openNode({ machine: { flushDelayMs: 60_000 } })
   await appendEvents(node.store, { stream: 's', events: [event('A')] })

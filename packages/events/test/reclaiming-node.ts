@@ -25,7 +25,10 @@ export function freshRemains(pieceBytes = 2048): NodeRemains {
   return { disk: new MemoryDisk({ pieceBytes }), storage: memoryReadSideStorage(), slots: [] }
 }
 
-/** A node that reads payloads from a LogStore. Its pieces are reclaimed up to the slot that the machine has flushed. */
+/**
+ * A node that reads payloads from a LogStore. Its pieces are reclaimed up to the slot that the state machine has
+ * flushed.
+ */
 export class ReclaimingNode {
   readonly remains: NodeRemains
   readonly machine: EventMachine
@@ -102,7 +105,7 @@ export class ReclaimingNode {
     return this.#reclaiming.counters()['reclaimPasses'] ?? 0
   }
 
-  /** Reclaims everything that can be reclaimed now. The retention of some stream must have been changed. */
+  /** Reclaims everything that can be reclaimed now. Call it only after some stream's retention has been changed. */
   async reclaimAll(): Promise<void> {
     await this.machine.flush()
     await this.storeSlots()

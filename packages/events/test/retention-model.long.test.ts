@@ -1,7 +1,7 @@
 /**
- * Compares the machine with a simple model under random changes of retention, appends, ticks with wrong clocks, flushes
- * and restarts. A restart may set the read side back to an earlier flush or to nothing. At the end, a machine that is
- * built from the log alone has the same state. Hidden events never come back.
+ * Compares the state machine with a simple model under random changes of retention, appends, ticks with wrong clocks,
+ * flushes and restarts. A restart may set the read side back to an earlier flush or to nothing. At the end, a state
+ * machine that is built from the log alone has the same state. Hidden events never come back.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

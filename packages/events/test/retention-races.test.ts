@@ -1,5 +1,5 @@
 /**
- * Reads the metadata of streams while they change, are flushed and drop out of the cache, with a slow read side. Every
+ * Reads stream metadata while the streams change, are flushed and drop out of the cache. The read side is slow. Every
  * answer includes all changes that were applied when the read began.
  */
 import { expect, test, vi } from 'vitest'

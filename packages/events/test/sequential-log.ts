@@ -1,7 +1,7 @@
 /**
  * A minimal log in memory. It decides commands in the order in which they are proposed, encodes entries like every log,
- * and applies them in order. It can be crashed and opened again on the same slots with another machine. Commands that
- * are proposed in one turn may share a slot, and there are some no-ops between them.
+ * and applies them in order. It can be crashed and opened again on the same slots with another state machine. Commands
+ * that are proposed in one turn may share a slot, and there are some no-ops between them.
  */
 import type { Bytes } from '@synod/codec'
 import {
@@ -48,7 +48,7 @@ export class SequentialLog<O> implements Pick<OrderedLog<O>, 'propose' | 'read' 
     return log
   }
 
-  /** Stops deciding and applying. The machine is not closed, so everything that it has not flushed is lost. */
+  /** Stops deciding and applying. The state machine is not closed, so everything that it has not flushed is lost. */
   async crash(): Promise<Bytes[]> {
     this.#crashed = true
     await this.#running

@@ -162,7 +162,7 @@ test('all pages together list each stream once, whatever is appended, deleted or
           if (during !== undefined && during.kind !== 'restart') await run.step(during)
           const { streams, cursor: next } = await reading
           for (const one of after) await run.step(one)
-          // The list may or may not have a stream that was deleted.
+          // A stream that was deleted during the listing may or may not be in the list.
           for (const one of meanwhile[page] ?? []) if (one.kind === 'delete') touched.add(one.stream)
           // This concurrent append may have been applied before the listing began.
           if (page === 0 && during?.kind === 'append') touched.add(during.stream)

@@ -85,7 +85,7 @@ test('a subject stays forgotten after a restart, and when the read side is rebui
 test('an append that was encrypted before its subject was forgotten gets the new key', async () => {
   const node = await openNode()
   await appendEvents(node.store, { stream: 's', events: [personal('first')] })
-  // The append is encrypted in the same turn in which the forget command is proposed. It is decided after that command.
+  // The append is encrypted in the same turn in which the forget command is proposed. The command is decided first.
   const [, appended] = await Promise.all([
     node.store.subjects.forget(subject),
     appendEvents(node.store, { stream: 's', events: [personal('second')] }),

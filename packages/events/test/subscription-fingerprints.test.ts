@@ -11,7 +11,7 @@ async function append(store: EventStore, stream: string, ...ids: readonly number
   for (const id of ids) await appendEvents(store, { stream, events: [event('x', 'x'.repeat(1000), { id: uuid(id) })] })
 }
 
-/** Returns the options to resume after the `caughtUp` of a new subscription. */
+/** Subscribes, waits for `caughtUp`, and returns the options for resuming from there. */
 async function checkpointOf(store: EventStore, range: SubscribeOptions): Promise<SubscribeOptions> {
   const last = (await take(store.subscribe(range), isCaughtUp)).at(-1)
   if (last?.kind !== 'caughtUp') throw new Error('the subscription has ended')

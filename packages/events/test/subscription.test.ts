@@ -53,7 +53,7 @@ describe('a subscription', () => {
       return { node, caughtUpWithin }
     }
 
-    // A node is unavailable just after it has started. A serving node refuses a read if too many are waiting.
+    // A node is `unavailable` just after it has started. A `serving` node refuses a read if too many reads are waiting.
     test.each([
       ['unavailable', 9_000],
       ['serving', 60_000],

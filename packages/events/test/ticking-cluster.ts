@@ -1,6 +1,6 @@
 /**
- * Several nodes that tick into one log, in virtual time. Their processes start and stop. Their monotonic clocks are
- * correct, and a test decides how wrong their wall clocks are.
+ * Several nodes that propose ticks to one log, in virtual time. Their processes start and stop. Their monotonic clocks
+ * are correct, and a test decides how wrong their wall clocks are.
  */
 import { startTicking, type Ticking, type Verdict } from '@synod/events'
 import type { OrderedLog } from '@synod/log'
@@ -86,7 +86,7 @@ export class TickingCluster {
     return this.#time.run(ms)
   }
 
-  /** Lets this time pass, and then returns the revisions that a read shows. */
+  /** Lets `afterMs` pass, and then returns the revisions that a read shows. */
   async shows(stream: string, afterMs: number): Promise<readonly number[]> {
     await this.run(afterMs)
     const events = await this.#node.store.readStream(stream, { limit: 100, consistency: 'local' })

@@ -1,4 +1,4 @@
-// Tests when nodes tick. Three nodes tick into one log, in virtual time.
+// Tests the times at which nodes propose ticks. Three nodes share one log, in virtual time.
 import { expect, test } from 'vitest'
 import { startTicking, type Ticking, type Verdict } from '@synod/events'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'

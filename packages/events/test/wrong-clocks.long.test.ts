@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { openNode } from './node.ts'
 import { begin, day, hour, minute, TickingCluster } from './ticking-cluster.ts'
 
-/** Stream `hour` keeps events for one hour and `days` for three days. Each has one event. */
+/** Stream `hour` keeps events for one hour, and stream `days` keeps them for three days. Each stream has one event. */
 async function open(...wrongMs: readonly number[]): Promise<TickingCluster> {
   const cluster = new TickingCluster(await openNode(), wrongMs)
   await cluster.keep('hour', hour)

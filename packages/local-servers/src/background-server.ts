@@ -17,7 +17,7 @@ const stopMillisecondsMax = 10_000
 
 /**
  * Starts a server that writes to a log file. It runs in its own session, so that Ctrl-C at the terminal does not stop
- * it before its owner has shut down. The server exits soon after this process does, even if this process is killed.
+ * it before this process has shut down. The server exits soon after this process does, even if this process is killed.
  * @param folder a temporary folder that only this server uses
  */
 export function startInBackground(path: string, parameters: readonly string[], folder: string, logFile: string): BackgroundServer {

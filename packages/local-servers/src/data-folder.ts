@@ -12,7 +12,7 @@ export interface DataFolder {
  * Returns the folder in which `synod start` keeps its data: `SYNOD_DATA` if set, otherwise `.synod` in the current
  * folder. The default folder is never inside `node_modules`, because `npm ci` deletes everything there.
  *
- * If this process is root, Postgres runs as another user, who may be unable to reach the current folder. In that case,
+ * If this process is root, Postgres runs as another user, who may be unable to access the current folder. In that case,
  * the default is `/var/lib/synod/<hash of the current folder's path>`, and `notice` says so.
  */
 export function dataFolder(options: { readonly current?: string; readonly environment?: NodeJS.ProcessEnv } = {}): DataFolder {

@@ -102,7 +102,7 @@ function writerOf(dataFolder: string): number | undefined {
   const file = join(dataFolder, 'PG_VERSION')
   if (!existsSync(file)) return undefined
   const major = Number.parseInt(readSmallFile(file), 10)
-  // A single digit means that the file was cut short.
+  // A single-digit version means that the file was truncated.
   if (major >= 10) return major
   throw new ServerError(
     'data_folder_damaged',

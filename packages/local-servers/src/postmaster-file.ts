@@ -14,9 +14,9 @@ export function readPostmasterFile(folder: string): { readonly pid: number; read
 }
 
 /**
- * Stops the processes that a killed owner has left running in `folder`, and removes a stale `postmaster.pid`. The old
- * server is not reused, because it might have open transactions and outdated settings. The caller must hold the
- * folder's lock, so that no live owner is affected.
+ * Stops the Postgres processes that were left running in `folder` when its owner was killed, and removes a stale
+ * `postmaster.pid`. The old server is not reused, because it might have open transactions and outdated settings. The
+ * caller must hold the folder's lock, so that no live owner is affected.
  * @throws ServerError `server_did_not_stop`
  */
 export async function stopLeftover(folder: string): Promise<void> {
@@ -42,7 +42,7 @@ export async function stopLeftover(folder: string): Promise<void> {
       'server_did_not_stop',
       `processes ${remaining.join(', ')} are still running in ${folder} after SIGKILL: check whether the disk has stopped responding`,
     )
-  // Remove the file, now that no Postgres process is running in this folder. If the id in the file had been reused by
-  // an unrelated process, Postgres would refuse to start.
+  // Remove the file, now that no Postgres process is running in this folder. If the file stayed and an unrelated
+  // process had reused the id in it, Postgres would refuse to start.
   rmSync(join(folder, 'postmaster.pid'), { force: true })
 }

@@ -20,7 +20,7 @@ export function isAlive(pid: number): boolean {
  */
 export function startedAt(pid: number): string {
   if (process.platform === 'linux') return statFields(pid)[19] ?? ''
-  // Every process must get the same text, whatever its time zone and language.
+  // The text must be the same whatever the caller's time zone and locale.
   return ps(pid, 'lstart=', { TZ: 'UTC', LC_ALL: 'C' })
 }
 

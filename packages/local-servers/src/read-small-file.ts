@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { ServerError } from './server-error.ts'
 
-/** Returns the text of a file. @throws ServerError `data_folder_damaged` if a folder has taken its place */
+/** Returns the text of a file. @throws ServerError `data_folder_damaged` if the path is a folder */
 export function readSmallFile(file: string, advice = 'restore the file, or replace this node'): string {
   try {
     return readFileSync(file, 'utf8')

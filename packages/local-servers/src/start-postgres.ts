@@ -52,9 +52,9 @@ export interface PostgresServer {
 const logBytesMax = 16 * 1024 * 1024
 
 /**
- * Starts Postgres on loopback. It runs in its own session, so that Ctrl-C at the terminal does not stop it before its
- * owner has shut down. If the owner is killed, Postgres keeps running, and the next start in the same folder stops it
- * first.
+ * Starts Postgres on loopback. It runs in its own session, so that Ctrl-C at the terminal does not stop it before this
+ * process has shut down. If this process is killed, Postgres keeps running, and the next start in the same folder stops
+ * it first.
  * @throws ServerError `postgres_not_found`, `data_folder_in_use`, `data_folder_foreign`, `data_folder_unreachable`,
  * `data_folder_damaged`, `no_free_port`, `server_did_not_start`, `server_did_not_stop`
  */

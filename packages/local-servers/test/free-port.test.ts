@@ -48,7 +48,7 @@ test('blocks do not overlap, and a port can be reserved again after its release'
 })
 
 test('the search gives up and names its range if every port is reserved', async () => {
-  // Really reserving every port would take them away from the tests that run at the same time.
+  // Mock `bind`, because really reserving all ports would leave none for the tests that run at the same time.
   using _ = vi.spyOn(Socket.prototype, 'bind').mockImplementation(function (this: Socket) {
     this.emit('error', new Error('bind EADDRINUSE'))
     return this

@@ -1,7 +1,7 @@
 /**
  * Links the inner store to its journal. The store contains the name of the journal, and the number of the last record
  * that was copied into the store. Both are written in the same transaction as that record's contents. If the link does
- * not match the journal's files, either the store or the journal has lost data or is an older copy.
+ * not match the journal's files, then the store or the journal has lost data, or has been replaced by an older copy.
  */
 import { ByteReader, ByteWriter, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import type { StoreOperation } from '@synod/log'

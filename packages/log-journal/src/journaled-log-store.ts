@@ -3,8 +3,8 @@
  * times a second, the new data is copied to the inner store, which holds the whole log. Until then, reads find the data
  * in memory.
  *
- * With the journal, a node notices if the end of its log is lost. If the inner store has forgotten its last commits,
- * they are restored from the journal. If that is impossible, `open` reports that the store was set back.
+ * With the journal, a node notices if the end of its log is lost. If the inner store has lost its last commits, they
+ * are restored from the journal. If that is impossible, `open` reports that the store was set back.
  */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
@@ -160,8 +160,8 @@ class JournaledLogStore implements LogStore {
   read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
     return readInBatches(from, to, async (next) => {
       this.#usable()
-      // Read memory before the inner store. A slot is removed from memory as soon as the inner store has it. So in the
-      // other order, a slot that is copied between the two reads would be missed.
+      // Read memory before the inner store. A slot is removed from memory as soon as the inner store has it. If the
+      // inner store were read first, a slot that is copied between the two reads would be missed.
       const unsaved = this.#unsaved.slots(epoch, next, to)
       const saved = await firstBatch(this.#inner.read(epoch, next, Math.min(to, this.#unsaved.voidFrom(epoch) - 1)))
       return merged(saved, unsaved)

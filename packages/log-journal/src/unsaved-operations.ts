@@ -46,7 +46,7 @@ export class UnsavedOperations {
   /** The copies that the inner store does not have yet, oldest first. */
   readonly #copies: Copy[] = []
   #sequence = 0
-  /** The last record that is part of a copy. `#newBytes` is the size of the later records. */
+  /** The number of the last record that is part of a copy. `#newBytes` is the size of the later records. */
   #packedThrough = 0
   #newBytes = 0
 

@@ -48,7 +48,7 @@ test('copying continues after the database has failed to report its checkpoint',
   await write(1)
   await write(2)
   await copied(2)
-  // The next copy becomes due while the question about the checkpoint is still open.
+  // The next copy becomes due while the request for the inner store's checkpoint is still pending.
   await write(3)
   await new Promise((resolve) => setTimeout(resolve, 150))
   checkpoint.reject(new StoreError('unavailable', 'the connection was lost'))

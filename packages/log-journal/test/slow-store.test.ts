@@ -1,4 +1,4 @@
-/** An inner store limits the time of each write. So the journal copies a backlog in several writes. */
+/** An inner store has a timeout for each write. So the journal copies a backlog in several writes. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ const slot = (index: number, fill: number, bytes = 3 * MiB): StoreOperation => {
   return { op: 'slot', epoch: 1, index, header: new Uint8Array(0), entry: new Uint8Array(bytes).fill(fill) }
 }
 
-/** These writes need three copies. The later ones overwrite and truncate slots of the earlier ones. */
+/** These writes are copied in three batches. Later writes overwrite and truncate the slots of earlier writes. */
 const backlog = (): StoreOperation[][] => [
   [slot(1, 1), { op: 'decidedThrough', epoch: 1, index: 1 }],
   [slot(2, 1), slot(3, 1, 1), slot(4, 1, 1)],
@@ -47,7 +47,7 @@ async function copyBacklog(onCopy: (bytes: number, store: LogStore) => Promise<v
     await write(operations)
   }
   for (const operations of backlog()) await store.write(operations)
-  // A repair first copies everything. If a copy fails, the test finds that out from the disk.
+  // A repair first copies everything. Its error is ignored, because the disk's contents show whether a copy failed.
   await store.repair(1, []).catch(() => {})
   await store.close()
   return { disk, folder }

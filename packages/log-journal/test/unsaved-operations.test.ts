@@ -1,4 +1,4 @@
-/** The conformance suites write too little to fill a copy. In this test, every few records fill one. */
+/** The conformance suites write too little to reach the size limit of a copy. Here, a few records reach it. */
 import type { StoreOperation } from '@synod/log'
 import { MemoryDisk } from '@synod/log/memory'
 import fc from 'fast-check'

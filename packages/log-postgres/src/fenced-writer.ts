@@ -34,7 +34,7 @@ import type { RowCounter } from './row-counts.ts'
 import { connectForWriting } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
 
-/** The connection is replaced after this many new pieces (see `#addPiece`). */
+/** The connection is replaced each time this many pieces have been added (see `#addPiece`). */
 const piecesAConnection = 64
 /**
  * The maximum number of bytes in a transaction that combines several writes. A larger write has a transaction of its
@@ -180,8 +180,8 @@ export class FencedWriter {
       if (!isSlotDamage(error)) throw error
       const { directory, salvage } = this.#options
       await this.#retried(async (client) => {
-        // Retrying is safe, because the old table is dropped only after the commit has been answered. If an earlier
-        // attempt got no answer, the old table is simply copied again.
+        // Salvaging copies a piece into a new table. Retrying is safe, because the old table is dropped only after the
+        // commit has been answered. If an earlier attempt got no answer, the old table is simply copied again.
         for (const piece of new Set(merged.slots.map(({ epoch, index }) => directory.holding(epoch, index)!))) await salvage(client, piece)
       })
       await this.#execute(merged)

@@ -1,8 +1,8 @@
 /**
- * Reclaims pieces, one at a time, on a dedicated connection. First, it copies the parts to be kept into another table,
- * in small transactions that block no write. Then one short transaction replaces the piece in the table `pieces`, so
- * that the next boot finds either the old piece or the new one. This transaction delays only writes that are retried
- * or that add a piece. Finally, the old table is dropped.
+ * Reclaims pieces, one at a time, on a dedicated connection. First, the reclaimer copies the parts to be kept into
+ * another table, in small transactions that block no write. Then one short transaction replaces the piece in the table
+ * `pieces`, so that the next boot finds either the old piece or the new one. This transaction delays only writes that
+ * are retried or that add a piece. Finally, the old table is dropped.
  *
  * Small reclaimed pieces are merged, so that a log with few visible events has few tables. This happens when a piece is
  * reclaimed for the first time: if the previous piece is reclaimed and still small, the parts are copied into the
@@ -235,8 +235,9 @@ export class PieceReclaimer {
 
 /**
  * Drops the tables that do not belong to any piece. An interrupted reclaim may have left them. Returns the names of the
- * tables that remain, because another session has locked them. If another process has taken over the store, no table is
- * dropped. That process may have added tables that are missing from our directory, and they would look unused.
+ * tables that could not be dropped because another session has locked them. If another process has taken over the
+ * store, no table is dropped. That process may have added tables that are missing from our directory, and they would
+ * look unused.
  */
 export async function dropUnnamedTables(
   client: ClientBase,
@@ -252,7 +253,8 @@ export async function dropUnnamedTables(
         and (select boot from "${schema}".fence) = $2::bigint`,
     [schema, boot],
   )
-  // If there are tables of slots but no pieces, the pieces have been lost. This works even if their count is lost too.
+  // If there are tables of slots but no pieces, the pieces have been lost. This check works even if the saved count of
+  // pieces is lost too.
   if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostRowsError(schema, 'pieces')
   const locked: string[] = []
   for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)

@@ -69,7 +69,7 @@ export async function readPieces(client: ClientBase, schema: string): Promise<re
 /**
  * Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than the saved count. Without the
  * count, a lost piece would seem to have been merged into the previous one, and its table would be dropped as unused.
- * The count is not among the row counts in the fence row, because a reclaim would then block writes.
+ * Unlike the other row counts, this one is not stored in the fence row, because a reclaim would then block writes.
  */
 export async function readCheckedPieces(client: ClientBase, schema: string): Promise<readonly PieceRow[]> {
   const pieces = await readPieces(client, schema)

@@ -42,7 +42,7 @@ const readBatchBytesMax = 4 * 1024 * 1024
  * faster, although it returns the bytes as text.
  */
 const copiedBytesMin = 32 * 1024
-/** This is added to each slice's length when choosing COPY, to allow for the rest of its blocks. */
+/** Added to each slice's length when deciding whether to use COPY, because a slice is fetched as whole blocks. */
 const sliceExtraBytes = 256
 /** The number of recent pieces that have their own prepared statements. Older pieces have none. */
 const namedPieces = 32
@@ -155,11 +155,12 @@ export class SlotReader {
     await this.pool.end()
   }
 
-  /** `which` is an SQL condition for the index. */
+  /** `which` is an SQL condition on the column `index`. */
   #rows({ epoch, slots }: KnownPiece, which: string): Promise<readonly CopiedRow[]> {
     const { schema } = this.#settings
     // Adding up the sizes is cheap: Postgres knows the `octet_length` of an entry without reading the entry, even if it
-    // is stored outside its row. The block checksums are selected only so that the slot is repaired if they are unreadable.
+    // is stored outside its row. The block checksums are not used here. They are selected so that the query fails if
+    // they are unreadable, and the slot is then repaired.
     const query = `select index, checksum, header, entry, block_checksums from (
         select *,
           sum(octet_length(header) + octet_length(entry)) over (order by index rows between unbounded preceding and 1 preceding) as before
@@ -175,7 +176,7 @@ export class SlotReader {
     const kept = `"${schema}".kept_${piece.kept}`
     await this.#keptSizes.check(piece.epoch, piece, from, async () => {
       // A concurrent reclaim cannot change this sum: it either writes a new table, or adds rows after `piece.to`.
-      // With `where` instead of `filter`, Postgres would use the index, and could count a row twice.
+      // With `where` instead of `filter`, Postgres would use the table's index, and could count a row twice.
       const [row] = await this.#query<{ bytes: string }>({
         text: `select coalesce(sum(octet_length(bytes)) filter (where index <= $1::bigint), 0) as bytes from ${kept}`,
         values: [piece.to],

@@ -106,8 +106,8 @@ async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slot
 }
 
 /**
- * Inserts slots whose rows are missing. Throws a StoreError `damaged` if Postgres finds any row for one of them, or if it
- * finds too many rows afterwards. The caller must then roll back.
+ * Inserts slots whose rows are missing. Throws a StoreError `damaged` if Postgres finds a row for any of them before
+ * the insert, or the wrong number of rows after it. The caller must then roll back.
  */
 async function insertMissing(client: ClientBase, table: string, piece: KnownPiece, slots: readonly StoredSlot[]): Promise<void> {
   const requireRows = async (count: number): Promise<void> => {

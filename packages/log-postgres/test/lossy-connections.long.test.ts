@@ -1,7 +1,8 @@
 /**
  * Writes, reclaims, repairs and reopens a store at random, through a proxy that loses statements and answers, and
- * delivers statements late. Whatever happens, every part that was acknowledged and not given up must remain readable.
- * The seed chooses the steps and the faults. The speed of the machine only decides how late a late statement is.
+ * delivers statements late. Whatever happens, every acknowledged part of an entry must remain readable, unless a
+ * reclaim was asked to discard it. The seed chooses the steps and the faults. The speed of the machine only decides how
+ * late a late statement is.
  */
 import { Readable } from 'node:stream'
 import { seededDice } from '@synod/codec'

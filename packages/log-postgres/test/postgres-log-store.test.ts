@@ -7,7 +7,7 @@ import { run } from './store-fixture.ts'
 let database: ReturnType<typeof testDatabase> | undefined
 let disks = 0
 
-// The store may share its process with a library that changes how pg parses values, such as Emmett.
+// The store may share its process with a library, such as Emmett, that changes how pg parses values.
 beforeAll(replaceTypeParsers)
 
 logStoreConformance({

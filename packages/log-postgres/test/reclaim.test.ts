@@ -119,7 +119,7 @@ it('tables that a dump has kept from being dropped are dropped after the next re
   const dump = new pg.Client({ connectionString })
   await dump.connect()
   await using _ = { [Symbol.asyncDispose]: () => dump.end() }
-  // This table was left over before the store was opened.
+  // This leftover table already exists when the store is opened.
   await dump.query('create schema synod_log; create table synod_log.kept_99 ()')
   await dump.query('begin; lock table synod_log.kept_99 in access share mode')
   const store = postgresLogStore({ connectionString, pieceBytes: MiB / 2 })

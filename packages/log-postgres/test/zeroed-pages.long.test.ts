@@ -124,7 +124,8 @@ it.each([
 })
 
 it('a slot whose block checksums are lost counts as damaged, so that it is repaired', async () => {
-  // The checksums of such a large entry are stored outside its row too. The last page of the TOAST table has nothing else.
+  // The entry is so large that its block checksums are also stored outside its row. The last page of the TOAST table
+  // contains only checksums.
   const entry = Buffer.alloc(6_000_000, 'a')
   const { store } = await zeroed('toast', (former) => former.write([slot(1, entry.toString()), decided(1)]), {
     page: 'true order by chunk_id desc, chunk_seq desc',

@@ -93,7 +93,7 @@ export class LogFile {
 
   /**
    * Calls `work`, and adds its changes to the sum of the votes. Every change to slots or decided indexes must be made
-   * in such a call. Triggers could do the same, but they would nearly double the cost of writing a small slot.
+   * in such a call. Triggers could maintain the sum too, but they would nearly double the cost of writing a small slot.
    */
   tallyVotes(work: () => void): void {
     this.#sql(`UPDATE node SET votes = votes - (${votesFound})`).run()

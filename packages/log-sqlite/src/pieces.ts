@@ -18,7 +18,7 @@ export class Pieces {
   readonly #sql: (text: string) => StatementSync
   readonly #bytesMax: number
   readonly #open = new Map<Epoch, OpenPiece>()
-  /** A cache of the table. The scrub and snapshots ask for all pieces at every step. */
+  /** A cache of the table. Scrubbing and taking a snapshot both ask for all pieces at every step. */
   readonly #complete = new Map<Epoch, readonly Piece[]>()
 
   constructor(sql: (text: string) => StatementSync, bytesMax: number) {

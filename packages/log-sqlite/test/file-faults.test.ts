@@ -49,7 +49,7 @@ async function loseWrite(name: string, operations: StoreOperation[]): Promise<vo
   page(name, (bytes) => old.copy(bytes))
 }
 
-/** The fifth byte of a page is the low byte of its number of rows. */
+/** The fifth byte of a page is the low byte of the page's row count. */
 const dropRow = (bytes: Buffer): number => bytes[4]!--
 
 beforeEach(async () => {

@@ -22,11 +22,11 @@ import { completeOptions, defaultLimits, type VirtualLogOptions } from './virtua
 import { VirtualLog } from './virtual-log.ts'
 
 /**
- * Opens the store, the machine and the loglet of the current epoch, and begins to apply entries. Closing the log closes
- * all of these, and the transport as well. If the store is empty or belongs to another node or cluster, the node takes
- * no part in the cluster, and the status of its log says why. Rejects with a StoreError if the store fails, or with a
- * SnapshotError if a required snapshot cannot be installed. Can also reject with a LogError, for example if this build
- * does not know the log's formats, or if the log has to be opened again (`restart`).
+ * Opens the store, the state machine and the loglet of the current epoch, and begins to apply entries. Closing the log
+ * closes all of these, and the transport as well. If the store is empty or belongs to another node or cluster, the node
+ * takes no part in the cluster, and the status of its log says why. Rejects with a StoreError if the store fails, or
+ * with a SnapshotError if a required snapshot cannot be installed. Can also reject with a LogError, for example if this
+ * build does not know the log's formats, or if the log has to be opened again (`restart`).
  */
 export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<OrderedLog<O>> {
   const options = completeOptions(given)
@@ -136,8 +136,8 @@ async function continueAtNextStart(store: LogStore, error: unknown): Promise<nev
 }
 
 /**
- * Throws a StoreError if this start would have to reapply slots that have been reclaimed. The machine would never see
- * the events in those slots.
+ * Throws a StoreError if this start would have to reapply slots that have been reclaimed. The state machine would never
+ * see the events in those slots.
  */
 function refuseReclaimed(self: string, { epochs }: Recovered, chain: EpochChain, saved: Slot, flushed: Slot): void {
   const reclaimed = epochs.map(({ epoch, reclaimedThrough = 0 }) =>

@@ -24,9 +24,9 @@ export interface StateMachine<O> {
    */
   readonly commandVersion?: number
   /**
-   * Gives the machine a way to query the machines on other nodes. Called once, before `open`. Such queries are meant
-   * for data that must not be in the log, and the result of a command must not depend on their answers. A machine that
-   * never queries its peers can omit this method.
+   * Gives the machine a way to query the state machines on other nodes. Called once, before `open`. Such queries are
+   * meant for data that must not be in the log, and the result of a command must not depend on their answers. A machine
+   * that never queries its peers can omit this method.
    */
   connect?(peers: MachinePeers): void
   /**

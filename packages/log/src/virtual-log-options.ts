@@ -30,7 +30,7 @@ export interface VirtualLogLimits {
 
 /**
  * The maximum number of blobs in one slot, unless a single command has more. A slot is applied without a pause, and the
- * time for that depends on the number of blobs (events) rather than on their size.
+ * time that this takes depends on the number of blobs (events) rather than on their size.
  */
 export const batchBlobsMax = 1024
 

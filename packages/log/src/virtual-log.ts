@@ -296,7 +296,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
   }
 
   reconfigure(change: Change, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Configuration> {
-    // A forced change exists to end an unavailable epoch, so do not refuse it just because the epoch is unavailable.
+    // The purpose of a forced change is to end an unavailable epoch, so do not refuse it just because the epoch is
+    // unavailable.
     const why = change.kind === 'force' && this.#readiness().state === 'unavailable' ? undefined : this.#refusal()
     return why === undefined ? this.#reconfiguration.apply(change, signal) : Promise.reject(new LogError('unavailable', why))
   }

@@ -28,7 +28,7 @@ it.each([
     [Symbol.asyncIterator]()
     .next()
     .then(() => (hasLearned = true))
-  // A core repeats its request after each election timeout. n5 is always the peer that was heard least recently.
+  // A core repeats its request after each election timeout. n5 is always the peer that was heard from least recently.
   for (let times = 0; times < 20; times++) {
     for (const peer of peers.toReversed()) catchUp.onHeard(peer)
     catchUp.want({ from: 1, to: 1 }, 'n2')
@@ -56,7 +56,7 @@ function openWithSlowPeer(readMs: (read: number) => number) {
   void (async () => {
     for await (const entries of catchUp.chunks()) seen.learned.push(...entries.map(({ index }) => index))
   })()
-  /** Asks for the first three entries as a core does, which repeats its request after each election timeout. */
+  /** Asks for the first three entries. Like a consensus core, it repeats the request after each election timeout. */
   const wantFor = async (ms: number): Promise<void> => {
     while (scheduler.now() < ms && seen.learned.length < 3) {
       catchUp.want({ from: seen.learned.length + 1, to: 3 })

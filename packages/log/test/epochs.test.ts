@@ -106,7 +106,7 @@ it('two members stop reporting a split once they are in the same epoch and branc
   n1.router.onOtherEpoch('n2', 2)
   await scheduler.run(2000)
   expect([n1.others.split?.members, n2.others.split?.members]).toEqual([['n2'], ['n1']])
-  // Neither may keep believing in the split just because the other one does.
+  // Neither node may keep believing that the log is split just because the other node does.
   chains.n2 = chains.n1
   await scheduler.run(10_000)
   expect([n1.others.split, n2.others.split]).toEqual([undefined, undefined])

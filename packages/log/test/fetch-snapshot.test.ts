@@ -68,8 +68,9 @@ it('if a peer cannot take a snapshot, the node gets one from another peer', asyn
 })
 
 /**
- * Installs a snapshot in a learner. Its first peer, n2, needs `readMs` to read the state of its machine. Ten seconds
- * pass for n2 with each request. Returns the peer that sent the snapshot, and the warnings of n2.
+ * Installs a snapshot in a learner. The learner's first peer, n2, needs `readMs` to copy the state of its state
+ * machine. Each request advances n2's clock by ten seconds. Returns the peer that sent the snapshot, and the warnings
+ * of n2.
  */
 async function installWithSlowPeer(readMs: number, other: 'able' | 'unable') {
   const { common, snapshots, ...sources } = await openSources()

@@ -1,4 +1,7 @@
-/** Tests the comparison of two nodes with answers that the test delays. Whole clusters are in consensus-paxos. */
+/**
+ * Tests how two nodes compare their histories when answers are delayed. The tests with whole clusters are in
+ * consensus-paxos.
+ */
 import { setImmediate as turn } from 'node:timers/promises'
 import type { Bytes } from '@synod/codec'
 import { expect, test } from 'vitest'

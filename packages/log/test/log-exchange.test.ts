@@ -112,7 +112,7 @@ it('a node soon gives up again on a peer that has not been slow for five minutes
     return ask()(readMs + 100)
   }
   expect(await askAfter(0, 7000)).toMatch(/^n2 is still working/)
-  // Quick answers between slow ones do not shorten the wait.
+  // Quick answers between slow ones do not reset the doubled time limit.
   for (let round = 0; round < 2; round++) expect([await askAfter(200_000, 0), await askAfter(0, 7000)]).toEqual([7, 7])
   expect(await askAfter(301_000, 0)).toBe(7)
   expect(await askAfter(0, 7000)).toMatch(/^n2 is still working/)

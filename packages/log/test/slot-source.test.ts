@@ -18,7 +18,7 @@ interface Reaction {
 /**
  * Searches for slot 1 among n2 and n3. Each peer reacts to its questions as listed, and repeats its last reaction.
  * Each read of the node's own damaged copy takes `ownReadMs`.
- * Returns the peer that sent the slot or the other outcome, how long the search took, and the number of questions.
+ * Returns the outcome (the peer's name, if one sent the slot), how long the search took, and the number of questions.
  */
 async function search(reactions: Record<NodeId, readonly Reaction[]>, ownReadMs = 0) {
   const scheduler = new VirtualScheduler()

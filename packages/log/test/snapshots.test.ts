@@ -419,7 +419,7 @@ it('if the pages of a snapshot are lost, a new one is taken', async () => {
   let taken = 0
   from.machine.snapshots.take = async (onPage) => {
     const snapshot = await machine.take(onPage)
-    // The pages are lost, as they are if a machine keeps them in unlogged tables and its database crashes.
+    // The pages are lost, as they are if a state machine keeps them in unlogged tables and its database crashes.
     return ++taken > 1 ? snapshot : { ...snapshot, page: () => Promise.reject(new Error('no page')) }
   }
   const on = disks()
@@ -454,7 +454,7 @@ it('a snapshot is dropped when nobody requests it any more', async () => {
     store: from.store,
     machine: from.machine.snapshots,
     chain: () => EpochChain.begin(genesis.configuration),
-    // This is longer than transferring a page takes, even on a busy machine. If the snapshot were dropped too early,
+    // Transferring a page takes less time than this, even on a busy computer. If the snapshot were dropped too early,
     // the installation would start over.
     idleMsMax: 500,
   })
@@ -631,7 +631,7 @@ it('reclaiming continues as soon as a backup has ended, unless a node has recent
   expect(source.isHeld).toBe(true)
 })
 
-// The parts to keep are chosen by the machine's current state, but the snapshot's older state may need more of them.
+// The machine's current state determines which parts are kept, but the snapshot's older state may need other parts too.
 it('a reclaim that is under way is given up if a snapshot has been begun in the meantime', async () => {
   const node = await start(new Sequencer(), disks())
   for (let round = 0; round < 3; round++) await propose(node, 30)

@@ -301,7 +301,7 @@ describe('the log', () => {
     })
     other.admit('n1')
     let questions = 0
-    // The answer has the id of the question and is no refusal, but its body is empty.
+    // The answer has the id of the question and is not a refusal, but its body is empty.
     other.on(1, (from, question) => {
       questions++
       other.send(from, 2, [question.subarray(0, 8), Uint8Array.of(1)])

@@ -4,9 +4,9 @@
  * nats.js does not give access to its sockets, which causes three problems. First, an attempt that times out leaves its
  * socket open. This happens, for example, with a suspended server, which accepts connections but does not answer.
  * Second, if a server stops answering, nats.js closes the socket only after writing its last bytes. With a dead server,
- * that never happens. Third, after a connection has been closed, the kernel still delivers the bytes that it has
- * buffered, however old they are. So this class closes the sockets itself. It gets them from Node, which reports each
- * new socket on a diagnostics channel. The asynchronous context shows which attempt a socket belongs to.
+ * that write never completes. Third, after a connection has been closed, the kernel still delivers the bytes that it
+ * has buffered, however old they are. So this class closes the sockets itself. It gets them from Node, which reports
+ * each new socket on a diagnostics channel. The asynchronous context shows which attempt a socket belongs to.
  *
  * Reconnecting is turned off, because nats.js would hold messages back in the meantime and deliver them late. To get a
  * new connection, make a new attempt.

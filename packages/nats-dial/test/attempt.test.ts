@@ -49,7 +49,7 @@ test('tries the next server, and closes its connection when it is abandoned', as
 
 test('a successful attempt closes the socket to an earlier server that it could not reach', async () => {
   await using nats = await startNats()
-  // The first socket waits for its address forever, so it is in the same state as one whose packets are dropped.
+  // The first socket waits forever for its DNS lookup, so it is in the same state as one whose packets are dropped.
   const connect = vi.spyOn(Socket.prototype, 'connect').mockImplementationOnce(function (this: Socket) {
     return this.connect({ host: 'nats.invalid', port: 4222, lookup: () => {} })
   })

@@ -12,7 +12,7 @@ export interface PostgresFailure {
   readonly remedy: string
 }
 
-/** Describes any error of pg, for the messages of the log store and the read side. */
+/** Describes any error from pg. The log store and the read side use the result in their error messages. */
 export function describeFailure(error: unknown): PostgresFailure {
   const cause = error instanceof Error ? error : new Error(String(error))
   const code = error instanceof pg.DatabaseError ? (error.code ?? '') : ''

@@ -40,7 +40,7 @@ export async function firstUseOfSchema<T>(pool: pg.Pool, schema: string, refusal
         'invalid_options',
         `the role in the connection string must own the schema ${schema} and its tables (${error.message}). If the schema does not exist, run: CREATE SCHEMA "${schema}" AUTHORIZATION <role>;`,
       )
-    // 42P07 means that one of our table names is taken, and 42703 that a table with such a name has other columns.
+    // 42P07 means that one of our table names is taken, and 42703 that such a table lacks a column we expect.
     if (error.code === '42P07' || error.code === '42703') throw refusal('invalid_options', sharedSchema(schema, error.message))
     throw error
   }

@@ -1,6 +1,6 @@
 import pg from 'pg'
 
-/** How long Postgres has to close its side of a connection after the session has been ended. */
+/** How long to wait for Postgres to close its side of a connection after the session has been ended. */
 const endMsMax = 1000
 
 /**
@@ -18,7 +18,7 @@ export class PostgresClient extends pg.Client {
     this.connection.on('error', () => this.cut())
   }
 
-  /** Closes the connection without waiting. The outcome of a running statement is unknown. It fails with `reason`. */
+  /** Closes the connection without waiting. A running statement fails with `reason`, and its outcome is unknown. */
   cut(reason?: Error): void {
     this.connection.stream.destroy(reason)
   }

@@ -57,7 +57,8 @@ export class FollowUps {
 
   /** Schedules a follow-up. Has no effect if a follow-up with this id was scheduled before. */
   async schedule(id: string, due: Date, stream: string, event: NewEvent): Promise<void> {
-    // Refuse bytes, because the follow-up is stored as JSON, which would silently turn a Buffer into a plain object.
+    // Reject binary data, because the follow-up is stored as JSON, which would silently turn a Buffer into a plain
+    // object.
     if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
       throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
     const tags = [tagOf(id)]

@@ -14,7 +14,9 @@ const retryMsMax = 30_000
  * events that are older than this, provided that their follow-ups have been appended.
  */
 const keptMs = 30 * 24 * 60 * 60 * 1000
-/** How far the horizon is moved ahead. All follow-ups are searched once in this time. */
+/**
+ * How far into the future `#horizon` is set. The full list of follow-ups is searched once per interval of this length.
+ */
 const horizonMs = 60_000
 
 export interface FollowUp {
@@ -29,8 +31,9 @@ export interface FollowUp {
 }
 
 /**
- * Sets the time of the next attempt after a failure. The time is rounded up to a multiple of the pause. That way,
- * several failing follow-ups tend to get the same time, so they are retried together and reported in one error.
+ * Sets the time of the next attempt after a failure. This is the current time, rounded up to a multiple of the retry
+ * delay. That way, several failing follow-ups tend to get the same time, so they are retried together and reported in
+ * one error.
  */
 export function postpone(followUp: FollowUp): void {
   const pause = Math.min(retryMsMin * 2 ** followUp.failures++, retryMsMax)

@@ -55,7 +55,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   readonly #work: BackgroundWork
   readonly #lag: LagMetric
   #isActive = false
-  /** The functions that are called when this instance saves a position. They wake the calls of `waitFor`. */
+  /** The functions that are called when this instance saves a position. They wake up pending `waitFor` calls. */
   readonly #onSaved = new Set<() => void>()
 
   constructor(options: ProjectionOptions<In, Out, Db> & { readonly version: number; readonly leaseMs: number }) {

@@ -1,6 +1,6 @@
 /**
- * A projection builds a read model: rows in a database that are derived from events. The rows that a handler writes and
- * the position of the event are saved in one transaction, so each event changes the rows exactly once, no matter what
+ * A projection builds a read model: rows in a database that are derived from events. One transaction saves both the
+ * event's position and the rows that the handler writes, so each event changes the rows exactly once, no matter what
  * crashes.
  */
 import type { Client, EventFilter, EventType, FilterOf, OnlyTypes, RecordedEvent, Selected } from '@synod/client'
@@ -21,7 +21,7 @@ export interface ProjectionTarget<Db> {
  * spread it into the options of `project`.
  */
 export interface ProjectionDefinition<Out extends EventType, Db, F extends EventFilter = FilterOf<Out>> {
-  /** A letter or `_`, followed by up to 40 letters, digits and `_`. */
+  /** A letter or `_`, followed by up to 40 letters, digits or underscores. */
   readonly name: string
   /**
    * Defaults to 1. To rebuild the read model, increase the version. The new version begins with the first event, and
@@ -53,7 +53,7 @@ export interface ProjectionOptions<
    * 5,000.
    */
   readonly leaseMs?: number
-  /** Called with the error when the projection has failed, before it starts again. Defaults to `console.error`. */
+  /** Called with the error after the projection has failed and before it restarts. Defaults to `console.error`. */
   readonly onError?: (error: Error) => void
 }
 

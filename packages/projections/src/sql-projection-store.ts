@@ -194,7 +194,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
 
 /**
  * Returns an expression for a `returning` clause. If the dialect supports it, the expression limits how long the
- * transaction may be idle. Every transaction that locks the row needs this expression.
+ * transaction may be idle. Every transaction that locks a version's row needs this expression.
  */
 function idleTimeout({ idleTimeoutSql }: SqlDialect, milliseconds: number): string {
   return idleTimeoutSql?.(milliseconds) ?? 'version'

@@ -74,7 +74,7 @@ test('an instance that pauses within a transaction does not keep the lease', asy
     insert: () => undefined,
   }))
   const options = { name: 'seats', version: 1, create: () => undefined }
-  // On a busy machine, such a short lease can end the transaction that acquires it.
+  // On a busy machine, `acquire` may fail, because this short lease is also its transaction's idle timeout.
   const paused = await vi.waitFor(() => database.store().acquire({ ...options, leaseMs: 200 }), 30_000)
   const resumed = Promise.withResolvers<void>()
   const saving = paused?.save({ position: 1n, checkpoint: '1@log' }, false, async (db) => {

@@ -99,7 +99,7 @@ function hiddenAs(
 }
 
 /**
- * Reads from each node all events that are visible after the slot `applied`. It waits until all nodes have applied the
+ * Reads from each node all events that are visible as of the slot `applied`. Waits until all nodes have applied the
  * same slots, and starts over if a later slot may have changed the events during the read.
  */
 async function readAtSameSlot(

@@ -57,8 +57,8 @@ async function requireVotesRegained(run: Run, quorum: readonly SimNode[], return
 
 /**
  * Waits until each node has accepted an append and answered a linearizable read. Reports a violation if a node is too
- * slow. No violation is reported if the cluster cannot continue because too many disks, or the keys for personal data,
- * are lost.
+ * slow. No violation is reported if the cluster cannot continue because it has lost too many disks, or has lost the
+ * keys for personal data.
  */
 export async function requireServing(run: Run, nodes: readonly SimNode[], when: string, msMax = convergeMsMax): Promise<boolean> {
   const { world, clients, tally, violations, onViolation } = run

@@ -80,8 +80,8 @@ export interface SeedResult {
 }
 
 /**
- * After this many turns, no more faults are injected. Without this limit, a tenth of the seeds would take as long as
- * all the other seeds together.
+ * After this many turns of the simulation (`world.turns`), no more faults are injected. Without this limit, a tenth of
+ * the seeds would take as long as all the other seeds together.
  */
 const faultyTurnsMax = 60_000
 /** The limit on recorded violations. One is enough to fail the seed, and a few more help to find the cause. */
@@ -292,8 +292,8 @@ function configurationOf(members: readonly NodeId[], plan: SeedPlan): Configurat
     voters: members.map((node, at) => ({
       node,
       incarnation: (at + 1).toString(16).padStart(2, '0').repeat(16),
-      // Record the founding members' addresses in the log if nodes move to new addresses in this run. Normally, the log
-      // only has the addresses that were given in requests to add a member.
+      // If nodes move to new addresses in this run, record the founding members' addresses in the log. Normally, the
+      // log only has the addresses that were given in requests to add a member.
       ...(plan.faults.move > 0 && { address: node, url: `http://${node}` }),
     })),
   }

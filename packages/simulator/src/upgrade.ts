@@ -1,6 +1,6 @@
 /**
- * Some clusters are upgraded while faults are being injected. Once the quorum serves again, an operator finishes the
- * upgrade, one node after another. The cluster must then begin to use the next version's commands
+ * Some clusters are upgraded while faults are being injected. Once a quorum serves requests again, an operator finishes
+ * the upgrade, one node after another. The cluster must then begin to use the next version's commands
  * (`world/next-build.ts`) on its own.
  */
 import { requireServing } from './liveness.ts'

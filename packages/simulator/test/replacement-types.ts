@@ -27,8 +27,8 @@ export async function typeErrorsOf(modules: readonly Module[]): Promise<string[]
     const errors: string[] = []
     for (const [file, text] of texts)
       for (const { pos, code, text: message } of await program.getSemanticDiagnostics(file)) {
-        // Errors outside a replacement do not count. They arise because the added code prevents a type's narrowing.
-        // The exception is a missing module, because all its names would have the type `any`.
+        // Errors outside a replacement do not count, because they arise when the added code prevents type narrowing.
+        // But a missing module always counts, because everything imported from it would have the type `any`.
         const name = code === cannotFindModule ? file : switchAt(text, pos)
         if (name !== undefined) errors.push(`${name}: ${message}`)
       }
@@ -40,7 +40,7 @@ export async function typeErrorsOf(modules: readonly Module[]): Promise<string[]
 
 /**
  * Puts each replacement in front of its marked expression, between `<name>` and `</>`. The marked expression stays, so
- * that one fault does not change the types that another one sees.
+ * that one fault's replacement does not change the types that another replacement sees.
  */
 function withAllReplacements({ text, changes }: Module): string {
   // Inner switches come first, because a replacement may copy the switches inside its expression.
@@ -54,8 +54,9 @@ function withAllReplacements({ text, changes }: Module): string {
 }
 
 /**
- * Makes the compiler compare the properties of an object literal with those of the marked expression. Other
- * replacements are not compared, because many of them rightly have another type, for example in a condition.
+ * If the replacement is an object literal, makes the compiler compare its properties with those of the marked
+ * expression. Other replacements are not compared, because many of them legitimately have a different type, for example
+ * in a condition.
  */
 function compared(replacement: string): string {
   return replacement.startsWith('{') ? `isLike($, ${replacement})` : replacement

@@ -6,11 +6,13 @@ import { describe, expect, test } from 'vitest'
 const seeds = 500
 const threads = Math.min(2, availableParallelism())
 const hour = 3_600_000
-// Tests of real clusters run at the same time and have time limits. The threads inherit this low priority.
+// Tests of real clusters run at the same time and have time limits. So this test lowers its priority, which its threads
+// inherit.
 setPriority(19)
 /**
- * In `.ci/run`, the seeds only get the processor time that all other steps leave, so they end last. This time-out must
- * therefore be well above the duration of the whole run. `SeedThread` stops an endless seed much earlier.
+ * In `.ci/run`, the seeds only get the processor time that the other steps leave unused, so the seeds finish last. This
+ * time-out must therefore be well above the duration of the whole CI run. `SeedThread` stops an endless seed much
+ * earlier.
  */
 const seedsMsMax = 2 * hour
 
@@ -84,7 +86,8 @@ describe('simulation', () => {
     expect((await runSeed({ mode, seed })).violations).toEqual([])
   })
 
-  // A seed's run changes with the product, so it may no longer reach the situation in its title (see CONTRIBUTING.md).
+  // When Synod's code changes, so does a seed's run. It may then no longer reach the situation in the test's title (see
+  // CONTRIBUTING.md).
   test.each([
     ['fast', 9926, 'a node whose removal was under way when the others were healed need not serve'],
     ['multi', 17532, 'a node that was stopping when it was healed is looked at when it is back'],

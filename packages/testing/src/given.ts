@@ -1,7 +1,7 @@
 /**
- * Tests deciders, projections and reactors without a store: given these events, when this decision is made, then these
- * events follow. The events pass through the client's own encoding. So the functions under test get the events exactly
- * as a read would return them, and events that the client would refuse are refused here too.
+ * Tests deciders, projections and reactors without a store, in the style "given these events, when this decision is
+ * made, then these events follow". The events pass through the client's own encoding. So the functions under test get
+ * the events exactly as a read would return them, and events that the client would refuse are refused here too.
  */
 import { deepStrictEqual, throws } from 'node:assert/strict'
 import type { EventType, Fold, NewEvent, RecordedEvent, StreamWrite } from '@synod/client'

@@ -118,7 +118,7 @@ test('a running reactor does not append a follow-up whose subject was forgotten'
       await followUp(`after-${stream}`, { type: 'CustomerForgotten', data: {} }, { at: new Date() })
     },
   })
-  /** Returns when the reactor has read all follow-ups that were scheduled so far, and appended those that are due. */
+  /** Waits until the reactor has read all follow-ups that were scheduled so far, and appended those that are due. */
   const visit = async (stream: string): Promise<void> => {
     await client.append(stream, { type: 'CustomerForgotten', data: {} })
     await expect.poll(() => client.streamMetadata(`after-${stream}`)).toMatchObject({ state: 'open' })

@@ -56,7 +56,10 @@ export function countersFromZero() {
     dialsFailed: 0,
     /** Messages that cannot be decoded. */
     messagesMalformed: 0,
-    /** Messages from a node that is not a peer, and greetings in a peer's name from a subject that is not the peer's. */
+    /**
+     * Messages from a node that is not a peer, and greetings that name a peer as their sender but do not come from that
+     * peer's subject.
+     */
     messagesFromStrangers: 0,
     /** Messages for another node. */
     messagesMisaddressed: 0,

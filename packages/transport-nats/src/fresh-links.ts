@@ -1,7 +1,8 @@
 import type { NodeId } from '@synod/codec'
 
 /**
- * The maximum number of instances to remember for each peer. The oldest one is forgotten first.
+ * The maximum number of instances (`instance` in message.ts) to remember for each peer. The oldest one is forgotten
+ * first.
  */
 const instancesMax = 4
 

@@ -60,7 +60,9 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   protected readonly counts = countersFromZero()
   readonly #subject: string
   readonly #options: NatsOptions
-  /** Like `confirmBytesMax`, but lower if the queue is small, so that the queue keeps room for the largest frame. */
+  /**
+   * Like `confirmBytesMax`, but lower if `queueBytesMax` is small, so that the queue keeps room for the largest frame.
+   */
   readonly #confirmBytes: number
   /** Identifies this instance of the node. */
   readonly #instance = randomBytes(6).readUIntBE(0, 6)
@@ -275,7 +277,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
 
   /**
    * Refuses a process that has a peer's name, but does not listen on the peer's subject. It may be running on a copy of
-   * the peer's data, and so may have the peer's certificate. It sends no frames as long as it is not welcomed.
+   * the peer's data, and so may have the peer's certificate. The process sends no frames until it gets the answer
+   * `welcome`.
    */
   #onImpostor(question: Question): void {
     const { from, answerTo } = question

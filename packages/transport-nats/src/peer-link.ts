@@ -1,7 +1,7 @@
 /**
  * Sends this node's frames to one peer. A NATS server does not say whether anybody receives a message. So the peer gets
- * a `hello` every `pingMs`, and frames are published only while it answers. As with TCP, the two directions are
- * independent of each other.
+ * a `hello` every `pingMs`, and frames are published only as long as the peer keeps answering. As with TCP, the two
+ * directions are independent of each other.
  *
  * Bytes count as queued until the server has confirmed them, whether they are in this turn's batch, in the NATS client
  * or in a socket. `queueBytesMax` limits the queued bytes, so memory stays bounded if the server hangs.
@@ -165,7 +165,7 @@ export class PeerLink implements Link<string> {
 
   /**
    * Called when an instance of the peer has named the subject on which it listens. Answers carry no subject, so a
-   * late answer can bring the link up on the wrong one. This method corrects that.
+   * late answer can bring the link up on the wrong subject. This method corrects that.
    */
   onListening(instance: number, subject: string): void {
     const turn = this.#subjects.indexOf(subject)
@@ -216,8 +216,8 @@ export class PeerLink implements Link<string> {
    * `session` is the session that sealed it.
    */
   onAnswer(instance: number, session: Session | undefined): void {
-    // Ignore an unsealed answer once the peer has proven who it is. The real peer would have sealed its answer, so this
-    // one could be from anyone.
+    // Ignore an unsealed answer once the peer has proven who it is. The real peer would have sealed its answer, and an
+    // unsealed answer could be from anyone.
     if (session === undefined && this.#session !== undefined) return
     this.#session = session
     this.#answeredBy = instance

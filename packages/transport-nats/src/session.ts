@@ -1,6 +1,6 @@
 /**
  * Seals (encrypts and authenticates) the messages between two nodes that have proven to each other who they are. Other
- * users of the NATS server cannot read, change or repeat a sealed message.
+ * users of the NATS server cannot read, change or replay a sealed message.
  *
  * The nodes prove who they are in a TLS handshake (handshakes.ts), which also yields the keys, as in RFC 5705. The
  * messages themselves cannot use that TLS connection, because the connection would break as soon as a message was lost

@@ -11,8 +11,8 @@ beforeAll(async () => void (server = await startNats()), 180_000)
 afterAll(() => server?.stop())
 
 /**
- * Frames count towards this limit until the server confirms them. So the limit is set higher than what any test sends,
- * except for the test of the limit itself.
+ * Frames count towards this limit until the server confirms them. So the limit is set high enough that only the test of
+ * the limit itself reaches it.
  */
 const queueBytesMax = 32 * 1024 * 1024
 let worlds = 0

@@ -1,4 +1,5 @@
-// Tests the decoder directly, because hundreds of thousands of hostile messages through a server would take minutes.
+// Tests the decoder directly, because sending hundreds of thousands of hostile messages through a server would take
+// minutes.
 import { MalformedError, seededDice } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
 import {
@@ -96,7 +97,7 @@ describe('messages', () => {
   })
 })
 
-/** Returns random bytes, random bytes after a valid beginning, or valid messages that were changed or cut. */
+/** Returns random bytes, random bytes after a valid beginning, or valid messages that were changed or truncated. */
 function hostile(number: number, roll: (below: number) => number): Uint8Array {
   const message = good[roll(good.length)]!.slice()
   if (number % 4 === 0) return Uint8Array.from({ length: roll(200) }, () => roll(256))

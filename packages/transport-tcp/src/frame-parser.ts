@@ -1,7 +1,7 @@
 /**
- * Splits a stream of bytes into frames. A frame that lies within one chunk is a view of it, not a copy. A frame that
- * spans several chunks is copied into a buffer that grows as its bytes arrive, so a bogus length cannot force a large
- * allocation.
+ * Splits a stream of bytes into frames. A frame that lies within one chunk is a view into that chunk, not a copy. A
+ * frame that spans several chunks is copied into a buffer that grows as its bytes arrive, so a bogus length cannot
+ * force a large allocation.
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import { pingLength } from './frame-batch.ts'

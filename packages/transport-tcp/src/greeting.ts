@@ -1,7 +1,7 @@
 /**
  * The first bytes of a connection, in both directions. The connecting node sends its own id and the id of the node that
- * it wants to reach, so that a wrong address is noticed before any frame is sent. The answer names the node that was
- * reached, and the largest frame that it accepts.
+ * it wants to reach, so that a wrong address is noticed before any frame is sent. The answer gives the id of the node
+ * that was reached, and that node's maximum frame size.
  *
  *   hello     "SYNh" · length u8 of the rest · version u8 · [length u8, id] of the sender · [length u8, id] that it wants to reach ·
  *             [length u8, identity] of its cluster, empty before it has joined one · token u53 · pingMs u32

@@ -19,8 +19,8 @@ import type { TcpOptions } from './tcp-options.ts'
  */
 const signOfLifeMsMin = 100
 /**
- * The peer sends probes at its own `pingMs` interval. It is considered dead when this many probes in a row have failed
- * to arrive.
+ * The peer sends probes at its own `pingMs` interval. The peer is considered dead when this many probes in a row have
+ * failed to arrive.
  */
 const pingsMissedMax = 3
 const pingMsMax = 60_000

@@ -1,9 +1,9 @@
 /**
- * Accepts connections and limits their number. At most `strangersMax` connections that have not sent a greeting yet may
- * be open. If there are more, the oldest one is closed. So a flood of idle connections cannot keep out the peers, which
- * send their greetings immediately. A peer runs only one process at a time, so the connections of its previous process
- * are closed once a greeting from its new process has been confirmed. One process may have up to four connections,
- * because a broken network may leave old ones behind.
+ * Accepts connections and limits their number. At most `strangersMax` connections may be open without having sent a
+ * greeting. If there are more, the oldest one is closed. So a flood of idle connections cannot keep out the peers,
+ * which send their greetings immediately. A peer runs only one process at a time, so the connections of its previous
+ * process are closed once a greeting from its new process has been confirmed. One process may have up to four
+ * connections, because a broken network may leave old ones behind.
  */
 import { createServer, type Server, type Socket } from 'node:net'
 import { type Credentials, TransportError } from '@synod/transport'
@@ -32,7 +32,7 @@ export class Incoming {
   readonly #with: IncomingOptions
   readonly #server: Server
   readonly #acceptor: TlsAcceptor
-  /** Connections without a greeting, by `originOf`. */
+  /** Connections that have not sent a greeting yet, keyed by `originOf`. */
   readonly #strangers = new Map<string, Stranger>()
   /** Connections whose greeting has not been confirmed yet, by the node named in the greeting. */
   readonly #greeted = new Map<NodeId, Set<IncomingConnection>>()

@@ -9,8 +9,8 @@
  * With credentials, both connections use TLS 1.3, and each side proves with a certificate which node it is. If
  * certificates are not required yet, connections without TLS are also allowed.
  *
- * Frames sent from one callback leave together in one write. A frame is never kept for later. Without a connection, it
- * is dropped, because it would be outdated by the time the connection is back.
+ * Frames sent from one callback leave together in one write. A frame is never kept for later. If there is no
+ * connection, the frame is dropped, because it would be outdated by the time the connection is back.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { checkNodeId, LinkedTransport, WarningThrottle, TransportError, type Credentials, type LinkState } from '@synod/transport'

@@ -1,5 +1,5 @@
-// Tests whose frames are accepted when nodes have certificates. In these tests, a stranger uses the address of a member
-// that is down.
+// Tests which senders a node accepts frames from when nodes have certificates. In these tests, a stranger uses the
+// address of a member that is down.
 import dns from 'node:dns'
 import { once } from 'node:events'
 import { connect } from 'node:net'

@@ -32,7 +32,7 @@ describe('a link that stops answering', () => {
     }
     expect(performance.now() - stopped).toBeLessThan(10_000)
     expect(n1.counters()).toMatchObject({ droppedQueueFull: expect.toSatisfy((count: number) => count > 100) })
-    // This allows for the queue, and for frames that have not been garbage-collected yet.
+    // The limit leaves room for the queue, and for frames that have not been garbage-collected yet.
     expect(most).toBeLessThan(20 * queueBytesMax)
     n2.kill('SIGCONT')
     await echoed(n1, 'n2')

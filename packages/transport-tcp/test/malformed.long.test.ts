@@ -1,4 +1,5 @@
-// Tests the parsers without sockets, because 200,000 hostile inputs over sockets would take minutes and all ports.
+// Tests the parsers without sockets, because 200,000 hostile inputs over sockets would take minutes and use up all
+// ports.
 import { MalformedError, seededDice } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
 import { FrameBatch } from '../src/frame-batch.ts'

@@ -31,7 +31,7 @@ export class Nodes {
     return node
   }
 
-  /** Starts a node that sends every frame back, in its own process. */
+  /** Starts a node in its own process. The node sends every frame back. */
   async spawn(self: string, options: object = {}): Promise<ChildProcess> {
     const places = [...this.addresses].map(([node, address]) => `${node}=${address}`)
     const script = fileURLToPath(new URL('peer-process.ts', import.meta.url))

@@ -1,6 +1,6 @@
 /**
- * The Transport port sends frames between nodes. A frame is a sequence of bytes that the transport does not interpret.
- * The transport may lose, duplicate, delay and reorder frames, but it never alters or invents one. There are no remote
+ * A Transport sends frames between nodes. A frame is a sequence of bytes that the transport does not interpret. The
+ * transport may lose, duplicate, delay and reorder frames, but it never alters or invents one. There are no remote
  * procedure calls and no guarantees of delivery, so the layers above must never wait for a frame without a timeout.
  */
 import type { Bytes, NodeId } from '@synod/codec'

@@ -1,7 +1,8 @@
 import type { Scheduler } from '@synod/scheduler'
 
 /**
- * Virtual time without promises, so that a whole run is one synchronous call. Timers run in the order of their times.
+ * Virtual time without promises, so that a whole run is one synchronous call. Timers run in the order in which they are
+ * due.
  */
 export class StepScheduler implements Scheduler {
   #now = 0

@@ -104,7 +104,7 @@ function startsOf(wanted: readonly StoreKey[]): readonly StoreStart[] {
   return stores.filter(({ keys }) => keys.some((key) => wanted.includes(key)))
 }
 
-/** Starts all stores at the same time, and adds them to `running` in the order of `starting`. */
+/** Starts all stores at the same time, and adds them to `running` in the order in which `starting` lists them. */
 async function startStores(
   starting: readonly StoreStart[],
   options: BenchOptions,

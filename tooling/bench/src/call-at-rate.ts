@@ -4,7 +4,7 @@ export interface Rate {
   readonly perSecond: number
   /** The number of calls. */
   readonly count: number
-  /** Ends the calls early. */
+  /** Once this signal is aborted, no further calls are made. */
   readonly signal: AbortSignal
 }
 

@@ -1,6 +1,6 @@
 /**
- * Measures how fast a node catches up. A follower is frozen while events are appended at a fixed rate. It is then killed,
- * so that `synod start` starts it again, and the appends go on until it has caught up.
+ * Measures how fast a node catches up. A follower is frozen while events are appended at a fixed rate. The follower is
+ * then killed, so that `synod start` starts it again, and the appends go on until it has caught up.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { request } from 'undici'
@@ -24,7 +24,7 @@ export interface CatchUpFigures extends Pick<CatchUpOptions, 'missedEvents' | 'a
    * The number of events that the node applied while catching up, including those that were appended in the meantime.
    */
   readonly appliedEvents: number
-  /** The time from the first answer of the new process until it had caught up. */
+  /** The time from the restarted node's first answer until the node had caught up. */
   readonly seconds: number
   readonly failedAppends: number
 }

@@ -26,8 +26,8 @@ const inFlight = 64
 
 /**
  * Measures three things in turn, with the same load: appends without a condition, appends with a condition that holds,
- * and etcd's puts. Both kinds of appends have the same kind of event. Only the first store that supports conditions is
- * measured.
+ * and etcd's puts. Appends with and without a condition write the same kind of event. Only the first store that
+ * supports conditions is measured.
  */
 export async function conditionalWork(targets: readonly Target[], { plan, report, signal }: WorkOptions): Promise<ConditionalFigures[]> {
   const target = targets.find((one) => one.conditional !== undefined)

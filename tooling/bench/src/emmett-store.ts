@@ -5,8 +5,8 @@ import { streamsCount, type RunningStore } from './target.ts'
 
 /**
  * Starts Emmett with its defaults, on a single Postgres server. The server has the same settings as a Synod node's
- * server, except that new WAL files are filled with zeros in advance. That is Postgres' default, and is better when
- * every append needs a sync. The pool has ten connections; more did not make it faster.
+ * server, except that new WAL files are filled with zeros in advance. Filling them is Postgres' default, and is better
+ * when every append needs a sync. The pool has ten connections; more did not make it faster.
  */
 export async function startEmmett(): Promise<RunningStore> {
   const server = await temporaryPostgres({ settings: { wal_init_zero: 'on' } })

@@ -12,9 +12,9 @@ const prefixBytes = 5
  * Starts three etcd servers with their defaults. An append puts a new key.
  *
  * The load generator uses etcd's native protocol, gRPC over one HTTP/2 connection, and encodes the two fields of a
- * PutRequest itself. In a direct comparison, @grpc/grpc-js used three times the processor time for the load, which made
- * etcd look a third slower at 256 appends in flight. The JSON gateway doubled etcd's own processor time and halved its
- * rate.
+ * PutRequest itself. In a direct comparison, @grpc/grpc-js used three times as much processor time to generate the
+ * load, which made etcd look a third slower at 256 appends in flight. Using etcd's JSON gateway doubled etcd's own
+ * processor time and halved its rate.
  * @throws ServerError `etcd_not_found` if etcd is neither installed nor available for download
  */
 export async function startEtcd(): Promise<RunningStore> {

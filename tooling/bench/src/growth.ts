@@ -1,6 +1,6 @@
 /**
- * Measures how much slower appends get as a store grows. It compares appends to random streams of a large store with
- * the usual append workload on a store that started empty.
+ * Measures how much slower appends get as a store grows. It compares two workloads: appending to random streams of a
+ * large store, and the usual append workload on a store that started empty.
  */
 import { compareClusters, comparedReport, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
 import { growthGoal } from './goals.ts'

@@ -32,8 +32,8 @@ export async function startJetstream(signal: AbortSignal): Promise<RunningStore>
     const connection = await connect({ servers: servers ?? [], ignoreClusterUpdates: true })
     connections.push(connection)
     // This sends a request to JetStream's API. A server subscribes to the API's answers only when it forwards its first
-    // request, and an answer is lost if it comes from a third server that has not seen the subscription yet. Any server
-    // may answer the creation of a consumer, so that must not be the first request.
+    // request, and an answer is lost if it comes from a third server that has not seen the subscription yet. A request
+    // to create a consumer may be answered by any server, so it must not be the first request.
     await jetstreamManager(connection)
     return connection
   }

@@ -141,7 +141,7 @@ clearTimeout(deadline)
 
 /**
  * Creates a command-line option that runs another benchmark instead of the usual comparison. The option cannot be
- * combined with one that selects yet another benchmark.
+ * combined with any other option that selects a benchmark.
  */
 function alone(flags: string, description: string): Option {
   const option = new Option(flags, description)

@@ -11,7 +11,7 @@ export interface MemoryFigures {
   readonly seconds: number
   readonly appendsPerSecond: number
   readonly nodes: readonly NodeMemory[]
-  /** Why the figures cannot be trusted: a node ended, or an append failed. */
+  /** Why the figures cannot be trusted: a node exited, or an append failed. */
   readonly failure?: string
 }
 
@@ -43,8 +43,8 @@ export async function memoryWork(targets: readonly Target[], { plan, report, sig
   const nodes = await target.nodes()
   const milliseconds = plan.memoryMilliseconds
   report(`memory: ${target.name}, ${inFlight} in flight for ${milliseconds / 1000} s`)
-  // Reset the peak that the kernel records for each node. We use the kernel's figure because sampling would miss a peak
-  // between two samples.
+  // Reset the memory peak that the kernel records for each node. We use the kernel's figure because sampling would miss
+  // a peak between two samples.
   for (const { pid } of nodes) forgetPeak(pid)
   const samples = nodes.map((): number[] => [])
   const sample = (): void => nodes.forEach(({ pid }, index) => samples[index]?.push(residentBytes(pid)))

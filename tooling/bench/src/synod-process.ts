@@ -45,7 +45,7 @@ export async function startSynod(
 ): Promise<SynodProcess> {
   const ports = await reservePortBlock()
   const folder = mkdtempSync(join(tmpdir(), 'synod-bench-'))
-  // Postgres runs as another user if this process is root, and has to be able to enter the folder.
+  // If this process runs as root, Postgres runs as another user. That user must be able to enter the folder.
   chmodSync(folder, 0o711)
   const options = ['--port', String(ports.port), '--transport', transport, ...more]
   const main = join(root, 'apps', 'event-store', 'src', 'main.ts')

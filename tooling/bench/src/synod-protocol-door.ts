@@ -31,7 +31,7 @@ async function countsOf(urls: readonly string[]): Promise<ClusterCounts> {
   }
 }
 
-/** Adds up all series of a metric in pages of the Prometheus text format. */
+/** Adds up all series of a metric across the given pages, which are in the Prometheus text format. */
 function sumOf(pages: readonly string[], metric: string): number {
   const series = pages.flatMap((page) => [...page.matchAll(new RegExp(`^${metric}(?:\\{.*\\})? (\\S+)$`, 'gm'))])
   return series.reduce((sum, [, value]) => sum + Number(value), 0)

@@ -1,6 +1,6 @@
 /**
- * Synod with JetStream as its sequencer: three nodes, and three nats-servers that keep the order in a stream with three
- * replicas.
+ * Synod with JetStream as its sequencer: three nodes, and three nats-servers that record the order of the entries in a
+ * JetStream stream with three replicas.
  */
 import { jetstreamManager } from '@nats-io/jetstream'
 import { connect } from '@nats-io/transport-node'

@@ -22,8 +22,8 @@ export interface SynodStoreOptions {
 }
 
 /**
- * Starts three nodes with `synod start`, each with its own Postgres. HTTP is measured only for the default
- * configuration.
+ * Starts three nodes with `synod start`, each with its own Postgres. Appends over HTTP are measured only for the
+ * default configuration.
  * @throws BenchError with the output of `start`
  */
 export async function startSynodStore(options: SynodStoreOptions, signal: AbortSignal): Promise<RunningStore> {

@@ -45,8 +45,8 @@ export interface ProtocolDoor {
   readonly name: string
   counts(): Promise<ClusterCounts>
   /**
-   * Each function kills one process with SIGKILL and resolves with a description of it. The store must keep accepting
-   * appends after the process is killed. The functions are called in this order.
+   * Each function kills one process with SIGKILL and resolves with a description of that process. The store must keep
+   * accepting appends after the process is killed. The functions are called in this order.
    */
   readonly kills: readonly (() => Promise<string>)[]
 }

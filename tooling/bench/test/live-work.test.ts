@@ -38,7 +38,7 @@ it('reports how many events never arrived, even if others arrived twice', { time
   })
   const [figures] = await liveWork([target], oneRound)
   expect(figures?.rounds[0]?.missing).toBe(5)
-  // Sending 50 events takes at least 98 ms, and only 45 of them count.
+  // Sending 50 events takes at least 98 ms, and only the 45 that arrive count towards the rate.
   expect(figures?.rounds[0]?.eventsPerSecond).toBeLessThan(460)
 })
 

@@ -3,7 +3,7 @@ import { measurePause, type Target } from '@synod/bench'
 import { expect, it, vi } from 'vitest'
 
 it('measures the longest time without an acknowledgement after the kill, not before it', { timeout: 60_000 }, async () => {
-  // The clock advances only during the two pauses, so a stall of this process does not count as one.
+  // The clock advances only during the two pauses, so a stall of this process does not count as a pause.
   let now = 0
   let pause = 450
   using _clock = vi.spyOn(performance, 'now').mockImplementation(() => now)

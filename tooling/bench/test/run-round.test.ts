@@ -51,7 +51,8 @@ it('takes the median of odd and even numbers of values', () => {
 })
 
 it('counts the processor time of the store, including its child processes', { timeout: 60_000 }, async () => {
-  // The work begins when the append does, and the processes stay alive until they have been measured.
+  // The child starts to use processor time when the append begins, and the processes stay alive until they have been
+  // measured.
   const burner = `process.stdin.on('data', () => {
     const before = process.cpuUsage()
     while (process.cpuUsage(before).user < 400_000);

@@ -21,7 +21,7 @@ export interface ChaosOptions extends ClusterOptions {
 
 export interface Struck {
   readonly fault: string
-  /** When the fault took effect, and when the cluster was healthy again. */
+  /** `from` is when the fault took effect, and `to` is when the cluster was healthy again. */
   readonly from: number
   readonly to: number
   /** The time from the fault to the first acknowledgement of an append that was sent after the fault. */

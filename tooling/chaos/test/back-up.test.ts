@@ -4,7 +4,9 @@ import { expect, test } from 'vitest'
 const succeed = (): Promise<string> => Promise.resolve('')
 const fail = (message: string) => (): Promise<string> => Promise.reject(new Error(message))
 
-/** The faults are over as soon as the first backup has begun. Returns the number of backups that count. */
+/**
+ * Runs `backUp`, with faults that end after the first attempt at a backup. Returns the number of successful backups.
+ */
 async function backups(first: typeof succeed, last: typeof succeed, verify: typeof succeed): Promise<number> {
   const history = new History()
   const faults = new AbortController()

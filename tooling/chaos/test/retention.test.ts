@@ -5,7 +5,10 @@ import { afterEach, expect, test, vi } from 'vitest'
 
 afterEach(() => void vi.restoreAllMocks())
 
-/** The random numbers that choose what follows an append. The limit is always two events. */
+/**
+ * The random numbers that make the client delete the stream, limit it, or do nothing after an append. The limit is
+ * always two events.
+ */
 const draws = { delete: 0, limit: 0.07, nothing: 0.5 }
 
 interface Case {

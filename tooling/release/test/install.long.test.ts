@@ -19,7 +19,7 @@ import { UserMachine, type RunningCluster } from './user-machine.ts'
 const clientBytesMax = 30_000
 const readyMillisecondsMax = 30_000
 const published = publishedPackages().map(({ manifest }) => manifest.name)
-/** The packages with code to import. The console only has a page. */
+/** The packages with code to import. The console package contains only a web page. */
 const libraries = published.filter((name) => name !== '@synod/console')
 /** The first TypeScript code block in the README. */
 const [, firstCode = ''] = /^```ts\n(.*?)^```$/ms.exec(readFileSync(join(clone, 'README.md'), 'utf8')) ?? []
@@ -140,7 +140,7 @@ test('all packages can be installed together', { timeout: 120_000 }, async () =>
   await user.run('npm', 'install', ...published)
 })
 
-// On Node 22, native code gets a null pointer for some empty arrays. Newer versions do not show that.
+// On Node 22, native code gets a null pointer for some empty arrays. Newer versions do not have this problem.
 test('on the oldest Node, the stores read back empty byte arrays', { timeout: 120_000 }, async () => {
   await using database = await testDatabase()
   const code = `

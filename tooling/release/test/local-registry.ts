@@ -30,7 +30,7 @@ export class LocalRegistry implements AsyncDisposable {
     this.#end = end
   }
 
-  /** Keeps its packages in `folder`. */
+  /** Starts a registry that keeps its packages in `folder`. */
   static async start(folder: string): Promise<LocalRegistry> {
     const { stdout } = await run('npm', ['config', 'get', 'registry'])
     const everybody = { access: '$all', publish: '$all' }
@@ -68,7 +68,7 @@ export class LocalRegistry implements AsyncDisposable {
   /** Builds and publishes all packages of the clone, with the same command as a real release. */
   async publishAll(): Promise<void> {
     const settings = join(this.#folder, 'npmrc')
-    // The registry lets everybody publish, but the client refuses to do so without a token.
+    // The registry lets everybody publish, but pnpm refuses to publish without a token.
     writeFileSync(settings, `registry=${this.url}/\n//${new URL(this.url).host}/:_authToken=nobody\n`)
     const environment = { ...process.env, NPM_CONFIG_USERCONFIG: settings, npm_config_registry: `${this.url}/` }
     for (const { folder } of publishedPackages()) if (folder !== 'apps/console') removeOrphans(join(clone, folder))

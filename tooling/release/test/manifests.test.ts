@@ -1,6 +1,6 @@
 /**
- * Checks the `package.json` and README of every published package, and that it can be installed without the private
- * packages.
+ * Checks the `package.json` and README of every published package. Also checks that each package can be installed
+ * without the private packages.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

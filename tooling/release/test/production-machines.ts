@@ -14,7 +14,7 @@ import { clone } from './published-packages.ts'
 import type { UserMachine } from './user-machine.ts'
 
 const readyMillisecondsMax = 120_000
-/** The settings of the unit that decide when systemd restarts a node. */
+/** The settings in the systemd unit file that decide when a node is restarted. */
 const restartMilliseconds = 1_000
 const codeWithoutRestart = 78
 

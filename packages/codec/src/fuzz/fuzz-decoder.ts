@@ -17,7 +17,10 @@ export interface FuzzOptions {
    * refusal. Any other error ends the test, which then reports the bytes.
    */
   readonly isRefusal?: (error: unknown) => boolean
-  /** Measures the memory use. Pass `process.memoryUsage` where it exists. Without it, `grownBytesMax` is 0. */
+  /**
+   * Measures the memory use. Pass `process.memoryUsage` if the platform has it. Without this option, the report's
+   * `grownBytesMax` is 0.
+   */
   readonly memory?: () => { readonly heapUsed: number; readonly arrayBuffers: number }
 }
 

@@ -29,7 +29,7 @@ export class SimulatedStream {
   readonly scheduler: Scheduler
   readonly messageBytesMax: number
   faults: StreamFaults = { lossRate: 0, duplicateRate: 0, delayMsMax: 2 }
-  /** Each of the next readers takes one function from this list, and reads a copy of the stream that it has damaged. */
+  /** Each new reader takes the next function from this list, if any. The function damages what that reader sees. */
   readonly damagedCopies: ((messages: SequencedMessage[]) => SequencedMessage[])[] = []
   readonly #random: () => number
   #messages: Bytes[] = []

@@ -130,7 +130,10 @@ export class Scenario {
   }
 }
 
-/** A message is selected if it has one of the links and one of the kinds, and is not excluded. */
+/**
+ * A message is selected if it matches one of the given links (such as `n1>n2`) and one of the given kinds, and is not
+ * excluded.
+ */
 function selection(words: readonly string[]): (packet: Packet) => boolean {
   const excluded = words.filter((_, at) => words[at - 1] === 'not')
   const wanted = words.filter((word, at) => word !== 'not' && words[at - 1] !== 'not')

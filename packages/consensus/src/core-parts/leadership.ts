@@ -2,8 +2,8 @@
  * The protocol-independent rules for when a leader keeps its role and when it steps down. Heartbeats are numbered. An
  * answer to a heartbeat proves that the answering node still followed this leader when the heartbeat was *sent*. The
  * leader steps down in three cases: no quorum answers (check-quorum), its disk is stuck while the other nodes' disks
- * are not, or the runtime asks it to. In the last two cases, it asks the follower with the longest log to take over. A
- * read is confirmed by a heartbeat that was sent after the read arrived.
+ * are not, or the runtime asks it to step down. In the last two cases, it asks the follower with the longest log to
+ * take over. A read is confirmed by a heartbeat that was sent after the read arrived.
  */
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'

@@ -25,8 +25,8 @@ export interface OutboxState<M> {
   lastToken: Token
   durableToken: Token
   /**
-   * When the disk last made progress, which is when a write last became durable. It is also reset when a write starts
-   * while no others are outstanding.
+   * When the disk last made progress, which is when a write last became durable. It is also set to the current time
+   * when a write starts while no others are outstanding.
    */
   progressAt: number
   /** Large writes that have not completed yet. They get extra time, because they are slow even on a healthy disk. */
@@ -50,7 +50,7 @@ export interface OutboxState<M> {
   reportedRole: Role | undefined
 }
 
-/** The role of a node, for operators and for nodes that have to choose which peer to ask. */
+/** The role of a node. Operators see it, and nodes use it to choose which peer to ask. */
 export type Role = Omit<Extract<Effect<never>, { kind: 'role' }>, 'kind'>
 
 const persistDecidedMs = 1_000

@@ -3,7 +3,7 @@ import type { NodeId } from '@synod/codec'
 import type { CoreParts } from './outbox.ts'
 import { largeEntryDelayMs } from './large-entry-delay.ts'
 
-/** The timeouts for forwarded offers and barriers, and the maximum number of them that can be waiting for an answer. */
+/** The timeouts for forwarded offers and barriers, and how many such requests may wait for an answer at once. */
 interface RequestBounds {
   readonly offerTimeoutMs: number
   readonly readTimeoutMs: number

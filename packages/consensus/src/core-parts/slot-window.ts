@@ -150,8 +150,8 @@ export class SlotWindow {
   }
 
   /**
-   * Returns the slots to report in a promise: all accepted and decided slots from the index `from` onwards, in
-   * ascending order.
+   * Returns the slots to report in a promise: all accepted or decided slots at or above the index `from`, in ascending
+   * order.
    */
   report(from: Index): ReportedSlot[] {
     return [...this.#state.slots]

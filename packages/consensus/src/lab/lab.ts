@@ -68,7 +68,10 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
     }
   }
 
-  /** Answers each fetch with entries from the peer that was asked, or from the first other node if none was named. */
+  /**
+   * Answers each fetch with entries from the peer that was asked, or from the first other node if the fetch names no
+   * peer.
+   */
   serve(): void {
     for (const { by, from, to, peer } of this.fetches.splice(0)) {
       const [any] = [...this.nodes.keys()].filter((id) => id !== by)

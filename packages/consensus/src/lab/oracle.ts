@@ -1,7 +1,7 @@
 /**
  * Observes everything that the nodes do, and throws if they break a rule. This class checks the rules that apply to
- * every protocol: each index has only one entry, and a read sees everything that was delivered before it. Protocols
- * extend this class with their own rules, without using any of the core's code.
+ * every protocol: each index has only one entry, and a read sees everything that was delivered before the read began.
+ * Protocols extend this class with their own rules, without using any of the core's code.
  */
 import { type Bytes, bytesToHex, type NodeId } from '@synod/codec'
 import type { Index, StoreOperation } from '@synod/log'

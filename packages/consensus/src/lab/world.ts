@@ -1,6 +1,6 @@
 /**
- * A cluster in virtual time, with network and disk faults. Everything is determined by the seed and the calls. `fork`
- * copies a world, so that a program can return to it later, and continue in a different way.
+ * A cluster in virtual time, with network and disk faults. Everything is determined by the seed and by the calls to the
+ * world's methods. `fork` copies a world, so that a program can return to it later, and continue in a different way.
  */
 import { drawRandom, type Bytes, type NodeId, type RandomState } from '@synod/codec'
 import type { Index, StoredSlot } from '@synod/log'
@@ -107,7 +107,7 @@ export class World<M> {
   readonly #options: WorldOptions<M>
   readonly #random: RandomState
   readonly #events = new TimerHeap<Event<M>>()
-  /** How far the clock of each node is ahead. */
+  /** How many milliseconds each node's clock is ahead of the world's time. */
   readonly #skew = new Map<NodeId, number>()
   #now = 0
   #count = 0

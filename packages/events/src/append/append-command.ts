@@ -174,7 +174,7 @@ function readKey(reader: ByteReader): IdempotencyKey {
   return { key: reader.string(formatLimits.idempotencyKeyBytesMax), digest: reader.raw(digestBytes) }
 }
 
-/** Returns the maximum number of bytes that the condition takes if no event was found. */
+/** Returns the maximum number of bytes that the encoded condition takes if its lookup found no event. */
 function conditionBytes({ items }: Condition): number {
   let bytes = 19
   for (const { types, tags } of items) {

@@ -155,7 +155,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
 
   #refusal({ writes, checks, condition, visible }: AppendCommand, states: readonly StreamState[]): JudgedAppend | undefined {
     // A position beyond the end of this log must have come from a different log. Check this before the expected
-    // revisions: if they also come from that log, any match is a coincidence.
+    // revisions: if those also come from the other log, they can only match by coincidence.
     let newest = condition === undefined ? 0 : Math.max(condition.after, condition.through)
     if (visible !== undefined) for (const { position } of visible) newest = Math.max(newest, position)
     // @fault condition-after-what-is-not-there
@@ -186,9 +186,9 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {
-    // The state is missing only if `streamsOf` left the stream out, because no stream's retention had ever been changed
-    // when the batch was prefetched. A command that has changed this stream's retention since then would have loaded
-    // the stream. So a stream without a loaded state has no hidden events.
+    // The state is missing only if `streamsOf` left the stream out. That happens only if, when the batch was
+    // prefetched, no stream's retention had ever been changed. If a command had changed this stream's retention since
+    // then, it would have loaded the stream. So a stream without a loaded state has no hidden events.
     const state = this.#streams.get(stream)
     return state !== undefined && !isVisible(this.#visibility.hiddenIn(state), revision, position)
   }

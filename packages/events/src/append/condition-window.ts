@@ -8,11 +8,11 @@
  * Two terms may have the same mark. This does no harm, because a match only means that the condition has to be looked
  * up again.
  *
- * A slot may hold a thousand conditions, so a check must not visit each event. Positions are therefore grouped in
- * blocks of 32. For each mark and block, a hash table has a 32-bit mask that says which events of the block have the
- * mark. A check takes about one step per block for each mark of the condition. Each process chooses its hash function
- * at random, so that a client cannot choose tags that all land in one bucket. The choice does not affect the result of
- * a check.
+ * A slot may hold a thousand conditions, so checking a condition must not visit every event in the window. Positions
+ * are therefore grouped in blocks of 32. For each mark and block, a hash table has a 32-bit mask that says which events
+ * of the block have the mark. A check takes about one step per block for each mark of the condition. Each process
+ * chooses its hash function at random, so that a client cannot choose tags that all land in one bucket. The choice does
+ * not affect the result of a check.
  */
 import type { Term } from '../read-side/terms.ts'
 
@@ -47,8 +47,8 @@ export class ConditionWindow {
   /** For each mark, the low 32 bits of its event's position. */
   #positions = new Uint32Array(1024)
   /**
-   * For each mark, a mask with one bit per event of the block. The bits are set for the mark's own event, and for
-   * earlier events that have the same mark.
+   * For each mark, a mask with one bit per event of the block. The bits are set for the mark's own event, and for the
+   * block's earlier events that have the same mark.
    */
   #bits = new Uint32Array(1024)
   /** For each mark, where the next older mark of its bucket is. A bucket lists a mark only once per block. */
@@ -149,8 +149,9 @@ export class ConditionWindow {
   }
 
   /**
-   * Keeps only the candidates that have at least one of the marks. Returns false if no candidate is left. The marks of
-   * the candidates begin at `start`, and their first block begins at the position `base`.
+   * Keeps only the candidates that have at least one of the marks. Returns false if no candidate is left. `start` is
+   * the index of the first mark of the events being checked. `base` is the position at which the first block of these
+   * events begins.
    */
   #narrow(marks: readonly number[], start: number, base: number): boolean {
     const candidates = this.#candidates

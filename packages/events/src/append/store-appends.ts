@@ -136,10 +136,10 @@ class ConditionLookup {
 
   async #lookUp(condition: Condition, signal: AbortSignal | undefined): Promise<Condition> {
     const { after, items, found } = condition
-    // An item without types and tags matches every event, which makes the other items irrelevant.
+    // An item with no types and no tags matches every event, which makes the other items irrelevant.
     const filter = items.every(({ types, tags }) => types.length + tags.length > 0) ? { items } : {}
-    // Every term costs steps, even in an empty store. So a condition gets more steps if it is longer than the default
-    // limit.
+    // Every term counts towards the scan limit, even in an empty store. So the scan limit is raised for a condition
+    // that has more terms than the default `conditionTermsMax`.
     const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, termCount(items) / eventLimits.conditionTermsMax)
     const page = { backward: true, limit: 1, bytesMax: 1, scanMax, signal }
     for (let from = found === undefined ? Math.max(after, condition.through) : after; ;) {

@@ -1,6 +1,6 @@
 /**
  * Reads the commands in the log to find out who requested which change. A command is in the log even if it was refused
- * when it was applied, for example because a stream was not as expected.
+ * when it was applied, for example because a stream was not at its expected revision.
  */
 import { recordTimeOf } from '@synod/event-record'
 import type { AppliedEntry, Envelope, Slot } from '@synod/log'

@@ -54,7 +54,7 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       return begun
     }
 
-    /** Checks that the restored side equals the original, and that it accepts the next flush. */
+    /** Checks that the restored read side equals the original, and that it accepts the next flush. */
     const expectRestored = async ({ samples }: Taken): Promise<void> => {
       to.samples = samples
       to.side = await to.reopen()

@@ -1,5 +1,5 @@
 /**
- * The commands of consumer groups, and the machine's answers. A member represents a consumer in a group, and is
+ * The commands of consumer groups, and the state machine's answers. A member represents a consumer in a group, and is
  * identified by (instance, number). An instance is one run of a node: each time the node opens its store, it becomes a
  * new instance with a unique name. A heartbeat covers all members of an instance. If a consumer leaves while its node
  * is running, the node proposes `leave`.
@@ -37,8 +37,8 @@ export interface PartitionReport {
    */
   readonly through: number
   /**
-   * The positions of events that were acknowledged, skipped or hidden since the last report. Positions at or before
-   * `through` are left out, unless the event was replayed, had failed or was parked.
+   * The positions of events that were acknowledged, skipped or hidden since the last report. A position at or before
+   * `through` is listed only if its event was replayed, had failed or was parked.
    */
   readonly settled: readonly number[]
   readonly failures: readonly Failure[]

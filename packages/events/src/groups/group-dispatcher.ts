@@ -8,8 +8,8 @@
  * A dispatcher proposes only one command at a time. Acknowledgements that arrive in the meantime go into the next
  * command. `#next` and `#giveUp` ensure that one kind of command cannot keep the others waiting forever.
  *
- * If the outcome of a command is unknown, the command is proposed again, because applying it twice does no harm. There
- * is one exception: a join that is applied after its consumer has left creates a member without a consumer.
+ * If the outcome of a command is unknown, the command is proposed again, because applying it twice does no harm. The
+ * exception is a join: if it is applied after its consumer has left, it creates a member without a consumer.
  * `StoreGroups` removes such members.
  */
 import type { Rejection } from '@synod/event-record'
@@ -105,7 +105,7 @@ export class GroupDispatcher {
     return consumer
   }
 
-  /** Ends the consumer, and lets it leave once everything that it has acknowledged is settled. */
+  /** Ends the consumer. Its member leaves the group once all events that the consumer has acknowledged are settled. */
   remove(consumer: LocalConsumer, error?: EventStoreError): void {
     if (!this.#consumers.has(consumer)) return
     consumer.end(error)
@@ -226,8 +226,8 @@ export class GroupDispatcher {
   }
 
   /**
-   * Ends the consumers of the deleted group. A new consumer may be meant for a later group of the same name, which this
-   * node may not know yet. Such a consumer is kept, and ends only if its join is refused.
+   * Ends the consumers of the deleted group. A new consumer may be trying to join a newer group with the same name,
+   * which this node may not know about yet. Such a consumer is kept, and ends only if its join is refused.
    */
   #onDeleted(isCreatedAgain: boolean): void {
     this.#local = undefined
@@ -287,8 +287,8 @@ export class GroupDispatcher {
     const { group, instance } = this.#options
     const settlement = local && GroupSettlement.begin(local, group, instance, this.#isProgressDue)
     if (settlement === undefined) return undefined
-    // `#isProgressDue` is only cleared here, where there is something to report. Until then it stays set, so that the
-    // progress is reported as soon as the scan has made some.
+    // `#isProgressDue` is only cleared once there is something to report. Until then it stays set, so that a report is
+    // sent as soon as the scan makes progress.
     this.#isProgressDue = false
     this.#isAfterSettlement = true
     return {

@@ -31,7 +31,7 @@ interface GroupLivenessOptions {
 
 export class GroupLiveness {
   readonly #options: GroupLivenessOptions
-  /** The last known heartbeat of each instance, and when it was first seen. */
+  /** The last known heartbeat of each instance, and when this node first saw that heartbeat. */
   readonly #heard = new Map<string, { readonly seen: number; readonly at: number }>()
   readonly #stopListening: () => void
   #isSending = false
@@ -108,8 +108,9 @@ export class GroupLiveness {
       const isSilent = heard?.seen === seen && now - heard.at >= limits.groupMemberSilenceMs
       if (isSilent || wasThisNode) {
         this.#heard.set(instance, { seen, at: now })
-        // A failure can be ignored, because this node repeats the proposal after another `groupMemberSilenceMs`. For
-        // its own earlier instance, it does so at the next check. The other nodes also propose to expire the instance.
+        // A failure can be ignored, because this node repeats the proposal after another `groupMemberSilenceMs`. If the
+        // instance is an earlier run of this node, the proposal is repeated at the next check. The other nodes also
+        // propose to expire the instance.
         void propose({ kind: 'expire', instance, seen }).catch(() => {})
       }
     }

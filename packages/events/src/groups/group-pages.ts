@@ -84,8 +84,8 @@ export class GroupPages {
   }
 
   /**
-   * Like `hidden`, but without waiting. It returns false if the stream is not in memory. A stream is in memory for a
-   * while after an append or a change of its retention.
+   * Like `hidden`, but checks one event, and does not wait. Returns false if the event's stream is not in memory. A
+   * stream is in memory for a while after an append or a change of its retention.
    */
   isKnownHidden({ stream, revision, position }: EventPlace): boolean {
     const { streams, visibility } = this.#index

@@ -1,8 +1,8 @@
 /**
  * Reads the events for all of a group's consumers on this node in one shared scan. Each partition remembers how far it
  * has been read. Once a partition is full, the scan skips it until it is at most half full, in both events and bytes.
- * The scan takes turns: it reads one page for the partition that is farthest behind, and then one for the partition
- * that is farthest ahead. So neither has to wait long.
+ * The scan alternates: it reads one page for the partition that is farthest behind, and then one for the partition that
+ * is farthest ahead. So neither has to wait long.
  */
 import type { GroupDefinition } from '@synod/event-record'
 import { nextTurn, pause, type Scheduler } from '@synod/scheduler'

@@ -62,7 +62,7 @@ export class GroupSettlement {
   /**
    * Called when it is unknown whether the command was applied. If the generation has not changed, everything is
    * reported again. If the generation has changed, the command can no longer take effect. The replicated state then
-   * shows whether it already has.
+   * shows whether the command was applied.
    */
   onUnknown(present: LocalGroup | undefined): void {
     for (const feed of this.#feeds) {

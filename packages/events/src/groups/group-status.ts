@@ -162,8 +162,8 @@ export class ProgressWatch {
   }
 
   /**
-   * Returns the time since which the partition has had work to do, but has not got past `settled`. Returns undefined if
-   * the last call of `observe` saw a different value, or did not see the partition.
+   * Returns since when the partition has stayed at `settled` despite having work to do. Returns undefined if the last
+   * call of `observe` saw a different value of `settled`, or did not see the partition.
    */
   since(group: string, partition: number, settled: number): number | undefined {
     const seen = this.#groups.get(group)?.[partition]

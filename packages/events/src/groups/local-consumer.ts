@@ -105,9 +105,8 @@ export class LocalConsumer {
   }
 
   /**
-   * Records a failed attempt for each event whose handler had started. This happens whatever the reason why the
-   * consumer went away, because handling one of these events may have crashed the consumer. No attempt is counted for
-   * events that were still waiting.
+   * Records a failed attempt for each event whose handler had started. It does not matter why the consumer went away,
+   * because handling one of these events may have crashed it. No attempt is counted for events that were still waiting.
    */
   failBegun(): void {
     for (const [position, { feed, begunAt }] of this.inFlight)

@@ -96,10 +96,11 @@ export class LocalGroup {
   }
 
   /**
-   * Lets the stopped partitions try again to park their waiting events, if the group has room. One case needs another
-   * try even without room. The replicated state records only one waiting event per partition (`stoppedAt`). Once that
-   * event is settled, the partition no longer looks stopped, although other events may still wait. Trying again records
-   * one of them, so that the status can say why the partition is stuck.
+   * Lets the stopped partitions try again to park their waiting events, if the group has room. Even without room, a
+   * partition tries again if the replicated state does not show that it is stopped. That state records only one waiting
+   * event per partition (`stoppedAt`). Once that event is settled, the partition no longer looks stopped, although
+   * other events may still wait. Trying again records one of those events, so that the status can say why the partition
+   * is stuck.
    */
   resumeStopped(): void {
     // @fault raised-bound-starts-nothing

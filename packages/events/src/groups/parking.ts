@@ -32,7 +32,9 @@ export class Parking {
   readonly waiting = new Map<number, Failure>()
   /** The parked events of each key, with their positions. */
   #parked = new Map<string, (readonly [number, Parked])[]>()
-  /** The positions in `#parked` that no longer count. They stay in their list until they are at its end. */
+  /**
+   * The positions in `#parked` that `forget` was called for. They are only removed from the end of their key's list.
+   */
   readonly #forgotten = new Set<number>()
 
   /** Loads the parked events from the replicated state, except for those that are about to be settled. */
@@ -58,8 +60,8 @@ export class Parking {
 
   /**
    * Returns true if the event has to be parked because an earlier event with the same key is parked. For a replayed
-   * event, only events that were parked after the replay count. The operator chose to replay it even though the others
-   * were still parked.
+   * event, only events that were parked after the replay count. Events that were parked before the replay do not,
+   * because the operator chose to replay this event without them.
    */
   follows({ event, key, reopened }: OpenEvent): boolean {
     if (reopened === undefined) return /* @fault parked-key-lets-later-pass */ this.hasKey(key)
@@ -74,8 +76,9 @@ export class Parking {
 
   /**
    * Called when the state machine has applied a failure without parking its event. Returns true if parking was refused,
-   * in which case the event now waits for room. A replayed event never waits, because it still has its room. If it has
-   * reached `attemptsMax` without being parked, that limit was lowered after the failure was applied.
+   * in which case the event now waits for room. A replayed event never waits, because it still has its room. A replayed
+   * event can be at `attemptsMax` without having been parked, but only if that limit was lowered after the failure was
+   * applied.
    */
   waitIfRefused({ reopened }: OpenEvent, failure: Failure, attemptsMax: number): boolean {
     const isRefused = reopened === undefined && (failure.parks || failure.attempt >= attemptsMax)

@@ -97,8 +97,8 @@ export class PartitionFeed {
     this.#group = group
     this.next = this.view.settled + 1
     // Skip the events directly after `settled` that were settled individually (`above`), for example because the last
-    // report parked them. Otherwise, the feed could be blocked forever. While `above` is full, the feed reads nothing
-    // (`hasRoom`). But `above` only shrinks when the feed reports that it has got past these events.
+    // report parked them. Otherwise, the feed could be blocked forever: it reads nothing while `above` is full
+    // (`hasRoom`), but `above` only shrinks when the feed reports that it has got past these events.
     while (this.view.above.has(this.next)) this.next++
     this.#reopened = [...this.view.reopened.keys()]
     this.#replayed = new Set(this.#reopened)
@@ -229,8 +229,8 @@ export class PartitionFeed {
   }
 
   /**
-   * Called when an event was rejected, or not answered before its deadline. Returns false if it is already settled or
-   * parked.
+   * Called when an event was rejected, or not answered before its deadline. Returns false if the event is already
+   * settled or parked.
    */
   reject(position: number, parks: boolean, reason: string): boolean {
     const held = this.#held.get(position)
@@ -300,7 +300,7 @@ export class PartitionFeed {
   resume(): void {
     for (const [position, failure] of this.#parking.waiting) {
       const held = this.#held.get(position)!
-      // If the event was only to be parked because of an earlier event with its key, decide again. The earlier event
+      // If the only reason to park the event was an earlier event with the same key, decide again. The earlier event
       // may have been hidden or acknowledged in the meantime.
       if (failure.reason === 'follows' && !held.isRejected) this.#place(held)
       else this.#pending.failures.set(position, failure)

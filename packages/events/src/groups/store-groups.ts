@@ -88,8 +88,8 @@ export class StoreGroups implements ConsumerGroups {
     // It is safe to check the start position before proposing: the log only grows, so a position that exists now will
     // still exist when the group is created.
     if (typeof from === 'number') await this.#requirePosition(from - 1)
-    // Capture the group's state while commands are applied, because the group may be deleted before the verdict
-    // arrives.
+    // Capture the group's state in a listener, as each command is applied, because the group may be deleted before the
+    // verdict arrives.
     let view: GroupView | undefined
     const stopListening = this.#index.groups.listen(() => (view = this.#index.groups.get(group) ?? view))
     const verdict = await this.#propose({ kind: 'put', group, definition: checked }, principal).finally(stopListening)

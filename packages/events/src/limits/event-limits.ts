@@ -40,8 +40,9 @@ export interface EventLimits {
    */
   readonly waitingReadsMax: number
   /**
-   * The largest page that is held for a subscriber, in events and in bytes. A larger event gets a page of its own. A
-   * slow subscriber holds at most two pages. If memory is short, its pages are dropped, and read again later.
+   * The largest page that is held for a subscriber, in events and in bytes. An event that exceeds the byte limit gets a
+   * page of its own. A slow subscriber holds at most two pages. If memory is short, these pages are dropped, and read
+   * again later.
    */
   readonly subscriptionPageEventsMax: number
   readonly subscriptionPageBytesMax: number
@@ -59,7 +60,7 @@ export interface EventLimits {
   readonly checkpointIntervalMs: number
   /**
    * A subscription also sends a checkpoint after it has delivered or skipped this many events. While the subscription
-   * has caught up and is waiting for a matching event, it sends at most eight of these extra checkpoints per
+   * is caught up and waiting for a matching event, it sends at most eight of these extra checkpoints per
    * `checkpointIntervalMs`.
    */
   readonly checkpointEventsMax: number

@@ -37,7 +37,7 @@ export function kindWriter(kind: CommandKind, bytes = 64): ByteWriter {
   return new ByteWriter(bytes).u8(commandKinds[kind])
 }
 
-/** Returns undefined for a command that this build does not know. The machine then halts. */
+/** Returns undefined for a command that this build does not know. The state machine then halts. */
 export function commandKind({ version, body }: Pick<Envelope, 'version' | 'body'>): CommandKind | undefined {
   return /* @fault known-command-versions */ version === commandVersion ? names.get(body[0] ?? 0) : undefined
 }
@@ -56,7 +56,7 @@ export function kindReader({ body, blobs }: Pick<Envelope, 'body' | 'blobs'>): B
 /**
  * A part of the state machine. It consists of the commands of one kind, the state that they change, and the rules for
  * changing it. All parts hand their changes to the same `SlotBuilder`. A part may use the state of another: for
- * example, an append asks the retention part which events are hidden. As in the machine as a whole, a verdict depends
+ * example, an append asks the retention part which events are hidden. As in the whole state machine, a verdict depends
  * only on the commands that were applied before it, in log order.
  */
 export interface CommandPart<C> {

@@ -5,15 +5,15 @@
  */
 export interface EventMachineLimits {
   /**
-   * How many of the newest events have their ids remembered. An event id is recognised in its stream if and only if the
-   * event's position is above `head - idWindow`. Each id takes about 46 bytes of memory.
+   * How many of the newest events have their ids remembered. A repeated event id is recognised within its stream if and
+   * only if the event's position is above `head - idWindow`. Each id takes about 46 bytes of memory.
    */
   readonly idWindow: number
   /** The maximum number of idempotency keys that are remembered. The oldest, in log order, is forgotten first. */
   readonly keysMax: number
   /**
    * How many of the newest events are kept in memory for checking an append's condition when the append is applied. If
-   * more events than this have been appended since the condition was looked up, the lookup is repeated. Each position
+   * more events than this have been appended since the condition was looked up, the lookup is repeated. Each event
    * takes 8 bytes of memory, and each of its types and tags takes 20 bytes.
    */
   readonly conditionWindow: number

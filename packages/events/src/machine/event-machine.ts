@@ -60,7 +60,7 @@ interface EventMachineOptions {
   readonly onFailure?: (error: Error) => void
 }
 
-/** The parts of the machine that readers use: the newest events in memory, and the read side for all others. */
+/** The parts of the state machine that readers use: memory for the newest events, and the read side for the rest. */
 export interface EventIndex {
   readonly streams: StreamTable
   readonly tail: Tail
@@ -85,8 +85,8 @@ export interface EventMachine extends Required<StateMachine<Verdict>> {
   /** The last applied position. */
   position(): number
   /**
-   * Returns the machine's counters. Their names matter: the node's metrics look up some counters by name, and export
-   * the rest with the name as a label.
+   * Returns the state machine's counters. Their names matter: the node's metrics look up some counters by name, and
+   * export the rest with the name as a label.
    */
   counters(): Readonly<Record<string, number>>
   /** Flushes everything that has been applied so far. */
@@ -193,7 +193,7 @@ class Machine implements EventMachine {
     for (const part of Object.values(this.#parts)) await part.open?.(mark)
     void this.index.streams.preloadNames().catch((error: unknown) => {
       // Stop if a stream's row is missing, because the next append would create that stream again. Other errors do no
-      // harm, because unknown streams are looked up.
+      // harm, because a stream that was not preloaded is looked up when it is needed.
       if (error instanceof ReadSideError && error.code === 'damaged') this.#flusher.fail(error)
     })
     return mark.slot
@@ -292,7 +292,7 @@ class Machine implements EventMachine {
       () => false,
     )
     try {
-      // Make the flushes durable, because the log may delete the flushed slots once the machine is closed.
+      // Make the flushes durable, because the log may delete the flushed slots once the state machine is closed.
       if (isFlushed) await this.sync()
     } finally {
       await this.index.readSide.close()

@@ -157,7 +157,7 @@ export class RecentKeys {
   }
 
   /**
-   * Doubles the capacity. The node is blocked meanwhile, so this method goes through the arrays in order. That is
+   * Doubles the capacity. This blocks the node, so speed matters. The method copies the arrays sequentially, which is
    * about twice as fast as adding each key again.
    */
   #grow(): void {
@@ -171,7 +171,8 @@ export class RecentKeys {
       index[to] = (this.#numberAt(old[from]! - 1) % capacity) + 1
       index[to + 1] = hash
     }
-    // A key either keeps its place, or moves to the same place in the new half of the ring. So both halves get a copy.
+    // A key either keeps its place, or moves to the same offset in the new half of the ring. So the old contents are
+    // copied into both halves.
     this.#keys = copyTwice(this.#keys, new Uint32Array(capacity * 4))
     this.#streams = copyTwice(this.#streams, new Uint32Array(capacity))
     this.#revisions = copyTwice(this.#revisions, new Float64Array(capacity))

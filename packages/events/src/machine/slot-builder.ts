@@ -62,8 +62,8 @@ export class SlotBuilder {
   }
 
   /**
-   * Adds an event to the slot. The event must already be in the condition window (condition-window.ts), as the newest
-   * one.
+   * Adds an event to the slot. The event must already be in the condition window (condition-window.ts), as its newest
+   * event.
    */
   event(stream: StreamState, revision: number, blob: Bytes): void {
     const at = this.#streams.length

@@ -20,7 +20,7 @@ const namesMax = 4096
 /** The maximum number of streams in a cluster. The read side stores a stream's number as a signed 32-bit integer. */
 export const streamsMax = 2 ** 31 - 1
 
-/** Maps the name of each watched stream to its state once the cache has evicted it, and to undefined until then. */
+/** Maps each watched stream's name to the state that the cache evicted, or to undefined before the eviction. */
 type Watch = Map<string, StreamState | undefined>
 
 export class StreamTable {
@@ -29,8 +29,8 @@ export class StreamTable {
   readonly #hot = new Map<string, StreamState>()
   /**
    * A compact record of the newest streams and their last revisions. If a stream is also in `#hot`, `#young`, `#old` or
-   * `#pinned`, the state there counts, because the revision here may be out of date. Once a stream's retention has been
-   * changed, no revision is stored for it here.
+   * `#pinned`, the state there takes precedence, because the revision here may be out of date. Once a stream's
+   * retention has been changed, no revision is stored for it here.
    */
   readonly #known: KnownStreams
   #young = new Map<string, StreamState>()
@@ -219,8 +219,8 @@ export class StreamTable {
 
   /**
    * Returns a map that receives the state of each named stream when the cache evicts it. A reader needs this while it
-   * waits for the read side: a command may change a stream in the meantime, so that the answer is out of date. Remove
-   * the map from `#watches` afterwards.
+   * waits for the read side: a command may change a stream in the meantime, which makes the read side's answer out of
+   * date. Remove the map from `#watches` afterwards.
    */
   #watchEvictions(names: Iterable<string>): Watch {
     const watch: Watch = new Map([...names].map((name) => [name, undefined]))
@@ -284,7 +284,7 @@ export class StreamTable {
     this.#hot.set(state.name, state)
   }
 
-  /** Moves a stream from the hot streams to the cache. Called when the stream's last event has left the tail. */
+  /** Moves a stream from the hot streams to the cache. Called when none of its events is left in the tail. */
   markCold(state: StreamState): void {
     this.#hot.delete(state.name)
     if (state.retention === keepsEverything) /* @fault old-revision-of-a-known-stream */ this.#known.update(state.number, state.revision)

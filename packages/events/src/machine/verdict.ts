@@ -36,7 +36,7 @@ export type AppendVerdict =
   | { readonly kind: 'eventIdConflict'; readonly id: Bytes }
   /** The lookup of the condition reached its limit before it had found a match or considered all events. */
   | { readonly kind: 'conditionTooBroad' }
-  /** The append refers to a position that the log did not have yet. The caller must have read it from another log. */
+  /** The append refers to a position that the log did not have yet. So the position came from another log. */
   | { readonly kind: 'unknownPosition'; readonly position: number; readonly head: number }
   /** An event in the append's `visible` list is hidden. `place` is the index of the first such event in that list. */
   | { readonly kind: 'eventHidden'; readonly place: number }
@@ -59,7 +59,7 @@ export type Verdict =
   | { readonly kind: 'keyOutdated' }
   /** The answer to a command about subjects. `position` is the position of the last event before that command. */
   | { readonly kind: 'subjects'; readonly position: number }
-  /** The subject was not forgotten, because `forgottenSubjectsMax` other subjects have been. */
+  /** The subject was not forgotten, because the cluster has reached its limit (`forgottenSubjectsMax`). */
   | { readonly kind: 'tooManySubjects' }
   | RetentionVerdict
   /** The answer to a group command. */

@@ -45,14 +45,14 @@ type Waiters = Set<Waiter>
 
 const noKeys: readonly string[] = []
 /**
- * Limits how often a filter is moved to other keys. Each move costs the filter's number of terms (types, tags, prefixes
- * and categories). Once the total cost has reached this limit, the next event that has one of the filter's keys fires
- * the ticket, even if that event does not pass the filter.
+ * Limits how often a filter is moved to other keys. The cost of a move is the number of terms in the filter (types,
+ * tags, prefixes and categories). Once the total cost of a filter's moves has reached this limit, the next event that
+ * has one of the filter's keys fires the ticket, even if that event does not pass the filter.
  */
 const movedTermsMax = 128
 /** Limits the total cost of all moves while one slot is applied. */
 const slotMovedTermsMax = 32_768
-/** Limits how many readers with filters are woken in one turn, because each of them registers its keys again. */
+/** Limits the total number of keys of the readers woken in one turn, because each reader registers its keys again. */
 const wokenKeysPerTurn = 16_384
 
 class Waiter implements Ticket {
@@ -170,9 +170,9 @@ export class Wakeups {
   }
 
   /**
-   * Returns the stream's category and prefix keys, but only those that have registered readers. The result can be
-   * reused for the stream's next events, even if filters are moved in between. A filter is only moved to keys that the
-   * rejected event does not have, so it is never moved to a key of this stream.
+   * Returns the keys for the stream's category and prefixes, but only those that have registered readers. The result
+   * can be reused for the stream's next events, even if filters are moved in between. A filter is only moved to keys
+   * that the rejected event does not have, so it is never moved to a key of this stream.
    */
   #streamKeys(stream: string): readonly string[] {
     const keys = [categoryKey(categoryOf(stream))]

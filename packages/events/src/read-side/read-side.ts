@@ -1,8 +1,8 @@
 /**
  * The interface of a read side, which is a node's index of applied events. It is updated after the events have been
- * acknowledged. It contains no payloads, only the slot, the offset and the length of each record in the log. Since it
- * can be rebuilt from the log, a flush need not be durable when it resolves. But flushes must take effect in order, and
- * each must update the data and the mark (ReadSideMark) atomically.
+ * acknowledged. It contains no payloads, only the slot, the offset and the length of each record in the log. Since the
+ * read side can be rebuilt from the log, a flush need not be durable when it resolves. But flushes must take effect in
+ * order, and each must update the data and the mark (ReadSideMark) atomically.
  *
  * Only the mark and the cells are ever updated in place. For example, a stream has no field for its last revision,
  * which would have to be updated. That revision is read from the stream's last event instead.
@@ -137,12 +137,12 @@ export interface ReadSide {
    * Opens the read side and takes ownership of it. Any other process that has it open will fail at its next flush. The
    * first call to `open` stores `settings`, and every later call must pass the same settings. Rejects with a
    * ReadSideError on failure. If a later read finds that the read side has failed permanently, the read side must call
-   * `onFailure`. An idle node does not flush, so it would otherwise keep running although it cannot read.
+   * `onFailure`. Otherwise an idle node, which does not flush, would keep running although it cannot read.
    */
   open(settings: string, onFailure?: (error: ReadSideError) => void): Promise<ReadSideMark>
   /**
-   * A flush is atomic, and only one may run at a time. If a flush rejects, nothing more may be flushed, because it may
-   * or may not have taken effect.
+   * A flush is atomic, and only one may run at a time. If a flush rejects, nothing more may be flushed, because the
+   * failed flush may or may not have taken effect.
    */
   flush(batch: Flush): Promise<void>
   /** Makes all flushes that finished before this call durable. Absent if a flush is durable when it resolves. */

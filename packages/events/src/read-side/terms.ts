@@ -2,7 +2,7 @@
  * Events are found by terms: their type, the category of their stream, and each of their tags. A term is the first 16
  * bytes of SHA-256(kind byte, text as UTF-8). So all terms have the same length, and no table is needed to map texts to
  * terms. It would take 2^64 attempts to find two texts with the same term. In memory, a term is a string of 16
- * characters, one per byte, because a Map looks those up fastest.
+ * characters, one per byte, because such strings are the fastest keys for a Map.
  */
 import { hash } from 'node:crypto'
 import type { Bytes } from '@synod/codec'

@@ -28,7 +28,10 @@ interface Page {
   readonly backward: boolean
   /** The maximum size of the page. It is exceeded only if the first event alone is larger. */
   readonly bytesMax: number
-  /** Aborts the read. The signal is checked after each chunk of positions, and after waiting for a turn. */
+  /**
+   * Aborts the read. The signal is checked after each chunk of positions, and after waiting for a later turn of the
+   * event loop.
+   */
   readonly signal?: AbortSignal | undefined
 }
 
@@ -89,8 +92,8 @@ export class EventReader {
   }
 
   /**
-   * Returns the first visible revision, or one more than the last if none is visible. Since positions ascend within a
-   * stream, a binary search finds the first event that `maxAge` does not hide.
+   * Returns the first visible revision, or the last revision plus one if none is visible. Since positions ascend within
+   * a stream, a binary search finds the first event that `maxAge` does not hide.
    */
   async firstVisible(state: StreamState): Promise<number> {
     const { visibility } = this.#index
@@ -175,9 +178,9 @@ export class EventReader {
   }
 
   /**
-   * Handles events whose records the log did not return. Returns false if they are all hidden by now. Otherwise, has
-   * the log repair the first visible one and returns true. The caller must then read the records again. Throws if the
-   * record cannot be restored, because readers would see a gap.
+   * Handles events whose records the log did not return. Returns false if they are all hidden by now. Otherwise, asks
+   * the log to repair the record of the first visible event, and returns true. The caller must then read the records
+   * again. Throws if the record cannot be restored, because readers would see a gap.
    */
   async repairMissing(missing: LocatedEvent[]): Promise<boolean> {
     const [gone] = await this.#visible(missing)

@@ -1,6 +1,6 @@
 /**
  * Finds the positions of the events that match a filter's types, tags and categories, in order. In this file, a *key*
- * is a position or, in a backward scan, its negative. So keys always ascend.
+ * is a position or, in a backward scan, the negated position. So keys always ascend.
  *
  * Each type, tag and category has a list of postings. To *seek* a key in a list is to find the first key in the list at
  * or after it. Unions and intersections of lists support seeking too. The lists of an intersection skip ahead to each
@@ -226,7 +226,7 @@ class TermList implements Seek {
   readonly #range: ScanRange
   readonly #term: Term
   readonly #onLacking: () => void
-  /** All keys that have the term, in the range from `#first` to `#last` (inclusive). */
+  /** The keys of all events that have the term, in the range from `#first` to `#last` (inclusive). */
   #keys: readonly number[] = []
   #at = 0
   #first = Infinity

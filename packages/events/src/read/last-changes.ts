@@ -1,12 +1,12 @@
 /**
  * Walks the log backward and finds the last event of each stream, the newest first. No index has to be kept for this:
- * the first time the walk sees a stream, it is at that stream's last event.
+ * the first event of a stream that the walk meets is that stream's last event.
  *
  * A list of streams has several pages, and all of them describe the streams as of the same position, `head`. The walk
  * for a later page does not know which streams were on the earlier pages. So for each stream that it finds, the walk
  * checks whether the stream has a later event, up to `head`. If so, the stream was on an earlier page. This check is
- * skipped if all later events are in memory. The walk for each page goes through all events in memory, so it has then
- * seen the later events itself.
+ * skipped if all events that the earlier pages covered are in memory. In that case the walk has already seen them,
+ * because every walk starts by going through the events in memory.
  */
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { SlotRecord } from '../machine/slot-builder.ts'

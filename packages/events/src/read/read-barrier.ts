@@ -9,7 +9,7 @@
  * If this node has not reached the place, it may just be lagging behind the node that returned the place. So this node
  * first does a linearizable read. After that read, everything that was acknowledged earlier has been applied here. If
  * the place is still missing, it does not exist. Such a read is not possible if the node has no vote or there is no
- * quorum. In that case, the node waits until it reaches the place or the read succeeds.
+ * quorum. In that case, the node waits until it reaches the place or a retry of the linearizable read succeeds.
  */
 import { LogError, type OrderedLog } from '@synod/log'
 import { pause } from '@synod/scheduler'

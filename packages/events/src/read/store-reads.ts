@@ -23,11 +23,17 @@ import type { StreamState } from '../machine/stream-state.ts'
 import { parseChangeCursor, StreamList } from './stream-list.ts'
 import { sizeCost, TurnBudget } from '../turn-budget.ts'
 
-/** The maximum number of streams in a page of the list. The last event of each has to be looked up. */
+/** The maximum number of streams in a page of the stream list. Each stream's last event has to be looked up. */
 const listedStreamsMax = 1024
-/** How many events the reads that begin in one turn may ask for. Many reads find far fewer events than they ask for. */
+/**
+ * Limits the total number of events requested by the reads that begin in one turn of the event loop. Many reads find
+ * far fewer events than they request.
+ */
 const requestedEventsPerTurn = 65_536
-/** How many events all reads return in one turn. The callers may still have to encode them as JSON, which is slow. */
+/**
+ * Limits the total number of events that reads return in one turn. The callers may still have to encode the events as
+ * JSON, which is slow.
+ */
 const readEventsPerTurn = 4096
 
 export class StoreReads {
@@ -168,8 +174,8 @@ export class StoreReads {
       // may be more events, so try again.
       if (events.length > 0) return events
       before = first
-      // Look up the state again. It may have been a temporary object, which does not reflect the change that hid the
-      // events.
+      // Look up the stream's state again. The old `state` may be a temporary object, which does not reflect the change
+      // that hid the events.
       state = await this.#parts.machine.index.streams.findAny(state.name)
     }
   }

@@ -3,8 +3,8 @@
  * limited.
  *
  * When the list is ordered by last change, all pages describe the streams as they were when the first page was read. So
- * a stream that changes while the caller goes through the pages is neither missed nor listed twice. There is one
- * exception: a stream may be missing if retention hides the event that was its last when the first page was read.
+ * a stream that changes while the caller goes through the pages is neither missed nor listed twice. A stream can be
+ * missed in only one case: retention hides the event that was the stream's last event when the first page was read.
  */
 import { unlessMalformed } from '@synod/codec'
 import { recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'
@@ -222,7 +222,7 @@ async function streamNames(
 class FirstNames {
   readonly #limit: number
   #first: StreamName[] = []
-  /** The cutoff: a name that sorts after it cannot be among the first `limit` names. */
+  /** A name that sorts after this one cannot be among the first `limit` names. */
   #last: string | undefined
 
   constructor(limit: number) {

@@ -4,10 +4,10 @@
  * bound. Only the records of visible events are kept.
  *
  * The bound is the lowest of three slots. The first is the slot up to which every voter has flushed, according to
- * decided ticks. No peer will ask for those slots again. The second is the last slot that this node does not need for a
- * restart. The third is the slot up to which this node has flushed, because the read side is needed to find the records
- * to keep. A record may be reclaimed after a reader has found its event but before the record is read. The reader then
- * leaves the event out, because the event is hidden by then.
+ * decided ticks. No peer will ask for the slots up to that one again. The second is the last slot that this node does
+ * not need for a restart. The third is the slot up to which this node has flushed, because the read side is needed to
+ * find the records to keep. A record may be reclaimed after a reader has found its event but before the record is read.
+ * The reader then leaves the event out, because the event is hidden by then.
  *
  * The work is throttled: it proceeds in steps of a few slots, each followed by a pause several times as long. A piece
  * that does not change is looked at less and less often.
@@ -44,7 +44,9 @@ export interface Reclaiming {
 const restPassesMax = 32
 /** A piece counts as changed if the hidden fraction of its bytes has changed by at least this much. */
 const changedShare = 0.05
-/** The maximum number of pieces whose last check result is cached. When the cache is full, it is cleared. */
+/**
+ * The maximum number of pieces for which the result of the last check is cached. When the cache is full, it is cleared.
+ */
 const rememberedMax = 65_536
 const pauseMsMax = 10_000
 
@@ -187,8 +189,8 @@ class Reclaimer implements Reclaiming {
 
   async *#kept(piece: Piece) {
     for await (const { kept } of this.#steps(piece)) if (kept.length > 0) yield kept
-    // When this iterator ends, the store deletes all records that were not yielded. So first make the changes that hid
-    // those events durable. Otherwise, after a crash, the events could be visible again without their records.
+    // When this iterator ends, the store deletes all records that were not yielded. So first flush and sync the changes
+    // that hid those events. Otherwise, after a crash, the events could be visible again without their records.
     const { machine } = this.#options
     await machine.flush().catch(() => Promise.reject(new Stopped('the node is stopping, because a flush has failed')))
     await machine.sync()

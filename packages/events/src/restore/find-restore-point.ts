@@ -70,7 +70,7 @@ export async function findRestorePoint(options: FindRestorePointOptions, until?:
 interface KnownBackup {
   readonly backup: Backup
   readonly manifest: Manifest
-  /** The position of its last event. */
+  /** The position of the last event in the backup. */
   readonly position: number
 }
 
@@ -134,8 +134,8 @@ class History {
   /** Returns the last position before the first event that was recorded after this time. */
   async positionAt(time: number): Promise<number> {
     const at = new Date(time).toISOString()
-    // Search the later backups too. The first backup taken after `time` may lack events from before `time`, if its node
-    // was cut off from the others.
+    // Search the later backups too. The first backup taken after `time` may lack events from before `time`, if it was
+    // taken on a node that was cut off from the other nodes.
     let searched: KnownBackup | undefined
     for (const later of this.#backups) {
       if (later.backup.takenAt.getTime() < time || later.position <= (searched?.position ?? -1)) continue

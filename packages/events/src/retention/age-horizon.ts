@@ -15,7 +15,7 @@
 import { firstWhere } from '@synod/codec'
 
 /**
- * The width of a bucket of the first level. This and the next two constants affect which events are hidden, so they are
+ * The width of a bucket on the first level. This constant and the next two affect which events are hidden, so they are
  * the same on every node and never change.
  */
 const retentionTickMs = 1000
@@ -39,7 +39,7 @@ interface KeptTick {
 export const retentionTicksMax = levelsMax * (bucketsMax + 1)
 
 export class AgeHorizon {
-  /** The ticks of each level, ascending. All ticks of a level are younger than those of the next. */
+  /** The ticks of each level, ascending. All ticks of a level are younger than those of the next level. */
   readonly #levels: KeptTick[][] = [[]]
   readonly #onChange: HorizonChange
 

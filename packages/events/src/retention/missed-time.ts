@@ -62,8 +62,8 @@ interface Witness {
   readonly firstClock: number
   readonly clock: number
   /**
-   * Retention time as measured by this process alone. If it is ahead of the cluster's retention time by less than
-   * `missedMsMin`, it is set back to the cluster's time.
+   * Retention time as measured by this process alone. If this value is ahead of the cluster's retention time by less
+   * than `missedMsMin`, it is reset to the cluster's time.
    */
   readonly time: number
   /** The last position that the node had applied before `time` ran ahead of retention time. */
@@ -101,9 +101,9 @@ export class MissedTime {
     const witness = merge(tick, before, this.#absence !== undefined, now)
     this.#witnesses = new Map([...this.#witnesses, [node, witness] as const].filter(([voter]) => voters.includes(voter)))
     if (witness.aheadBefore !== undefined) this.#absence ??= last
-    // The node has restarted. Before that, it had already measured a gap that was never added to retention time, and
-    // its claim now includes that gap. Events that were appended after the gap must not age by it. So the claims apply
-    // only to the events before the gap.
+    // The node has restarted. Before the restart, it had already measured a gap that was never added to retention time,
+    // and its claim now includes that gap. The gap must not count towards the age of events that were appended after
+    // it. So the claims apply only to the events before the gap.
     if (this.#absence !== undefined && before !== undefined && before.nonce !== tick.nonce && before.time > last.time)
       this.#absence = { ...this.#absence, position: Math.min(this.#absence.position, before.position) }
     const seen = this.#missing(voters, now, () => 0)
@@ -192,8 +192,8 @@ function merge({ nonce, clock, time, position, wall }: Tick, before: Witness | u
     const ahead = Math.max(0, wall - time)
     const witness = { nonce, firstClock: clock, clock, time, position, aheadMin: ahead, aheadMax: ahead }
     // This is the voter's first tick on record, so there is no earlier wall-clock reading to base a claim on. If other
-    // voters have claims pending, give this voter a claim of 0. With undefined, it would count as a node that kept
-    // running, and all claims would be dropped.
+    // voters have claims pending, give this voter a claim of 0. If its `aheadBefore` were undefined, it would count as
+    // a node that kept running, and all claims would be dropped.
     if (before === undefined) return { ...witness, aheadBefore: isAbsence ? ahead : undefined }
     return { ...witness, aheadBefore: before.aheadMax - claimOf(before) }
   }
@@ -212,7 +212,7 @@ function claimOf({ aheadMin, aheadBefore }: Witness): number {
 /**
  * Returns the largest value that at least n - f of the n voters have reached, where f = floor((n - 1) / 2). For
  * example, with three or five voters, this is the median. Even if f values are far too high, the result is no higher
- * than a correct value.
+ * than the highest correct value.
  */
 export function majorityValue(values: readonly number[]): number {
   return /* @fault one-clock-moves-retention-time */ values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0

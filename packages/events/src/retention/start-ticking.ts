@@ -38,7 +38,7 @@ interface TickingOptions {
 
 export interface Ticking {
   counters(): Readonly<Record<string, number>>
-  /** Proposes no more ticks. Must be called before the log closes. Idempotent. */
+  /** Stops proposing ticks. Must be called before the log closes. Idempotent. */
   stop(): void
 }
 

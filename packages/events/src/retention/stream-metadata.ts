@@ -66,7 +66,7 @@ function asJson(custom: object): string {
     // An object's `toJSON` may return anything.
     if (typeof text === 'string' && text.startsWith('{')) return text
   } catch {
-    // The object has a cycle or a BigInt, which is reported below.
+    // The object has a cycle or a BigInt. The error is thrown below.
   }
   throw notJson()
 }

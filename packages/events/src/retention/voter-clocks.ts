@@ -3,12 +3,12 @@
  *
  * Retention time advances in steps, and only monotonic clocks advance it. A voter measures the time since the last step
  * as the difference between the clock readings in two of its ticks, which must come from the same process. No time may
- * be counted twice, so the measurement must not begin before the last step. It begins either at the voter's tick that
- * was counted in that step, or at a tick that the voter proposed after applying the step. The length of a step is the
- * longest time that at least n - f of the n voters have measured, where f = floor((n - 1) / 2). So f wrong clocks
- * cannot make a step too long, and f voters that were just started, paused or cut off cannot make it too short. If a
- * voter has measured more time than the length of the step, the excess is dropped. Carrying it over to the next step
- * would add it to the age of events that did not exist yet when that time passed.
+ * be counted twice, so the measurement must not begin before the last step. The measurement begins either at the
+ * voter's tick that was counted in that step, or at a tick that the voter proposed after applying the step. The length
+ * of a step is the longest time that at least n - f of the n voters have measured, where f = floor((n - 1) / 2). So f
+ * wrong clocks cannot make a step too long, and f voters that were just started, paused or cut off cannot make it too
+ * short. If a voter has measured more time than the length of the step, the excess is dropped. If the excess were
+ * carried over to the next step, it would count towards the age of events that were appended only later.
  *
  * Each point in retention time is stored with a position. This is the last position that all voters in the step had
  * applied when they read their clocks. So the events up to that position really existed at that time, and retention

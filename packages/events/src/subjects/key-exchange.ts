@@ -14,7 +14,7 @@ type Question =
 
 const questions = messages<Question>('question about keys', { hold: { root: bytes }, page: { tree: hex(treeIdBytes), from: u32 } })
 
-/** The trees of this node, as its peers may use them. */
+/** The operations on this node's trees that are needed to answer its peers. */
 interface OwnTrees {
   /** The peers get no answers while this is false. */
   isOpen(): boolean
@@ -27,8 +27,8 @@ export class KeyExchange {
   readonly #own: OwnTrees
   #peers: MachinePeers | undefined
   /**
-   * The removed peers whose silence was ignored when a search concluded that the tree is lost. A peer leaves this list
-   * when it answers a later search. Undefined until a search has reached that conclusion.
+   * A search may conclude that the tree is lost although some removed peers did not answer. This list holds those
+   * peers. A peer leaves the list when it answers a later search. Undefined until a search has reached that conclusion.
    */
   #ignored: readonly NodeId[] | undefined
 
@@ -43,9 +43,9 @@ export class KeyExchange {
 
   /**
    * True once all peers have said that they lack the tree too. A peer that has been removed from the cluster need not
-   * answer, unless it is added again. The value stays true if a peer stops answering later, which prevents a deadlock.
-   * A peer answers no questions while it waits for a snapshot. And a node without the keys provides a snapshot only
-   * while this value is true.
+   * answer, unless it is added again. The value stays true if a peer stops answering later. Otherwise there could be a
+   * deadlock: a peer answers no questions while it waits for a snapshot, and a node without the keys provides a
+   * snapshot only while this value is true.
    */
   get isLost(): boolean {
     return this.#ignored !== undefined && this.#areRemoved(this.#ignored)

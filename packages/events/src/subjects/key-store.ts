@@ -19,7 +19,7 @@ export interface SavedKeys {
 }
 
 export interface KeyStore {
-  /** Returns all intact contents by name. Calls `onDamaged` with the path of each damaged file. */
+  /** Returns the content of every intact file, by name. Calls `onDamaged` with the path of each damaged file. */
   load(onDamaged?: (path: string) => void): Promise<ReadonlyMap<string, SavedKeys>>
   /**
    * Saves the content durably and atomically, and destroys the previous content. Names consist of letters, digits and
@@ -92,8 +92,9 @@ export function keyFolder(folder: string): KeyStore {
 
 /**
  * Gives access to a file's content, skipping the hash at its start. Reading is synchronous, because keys are needed
- * while commands are applied. Each block that is read is compared with a checksum in memory. Otherwise, a damaged key
- * could look forgotten, and the next append for its subject would destroy the intact key on all other nodes.
+ * while commands are applied. Each block that is read is compared with a checksum in memory. Without that check, a
+ * damaged key could look forgotten, and the next append for its subject would destroy the intact key on all other
+ * nodes.
  */
 function contentOf(path: string, content: Bytes): SavedKeys {
   const { length } = content

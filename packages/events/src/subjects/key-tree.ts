@@ -17,7 +17,8 @@
  * The tree is saved in parts, so that forgetting a subject rewrites only a small file. Part 0 is the trunk. At first,
  * it covers the whole tree. When a key is forgotten, the subtree around it moves into a part of its own. That subtree
  * consists of all leaves with the same first eight bits as the key's leaf. The trunk is always in memory. Any other
- * part is read from disk once it has been saved. A part is a list of tree nodes, in the order of their leaves:
+ * part stays in memory only until it has been saved, and is then read from disk as needed. A part is a list of tree
+ * nodes, in the order of their leaves:
  *
  *   node = first leaf u64 · level u8 · secret 32 bytes
  */
@@ -49,7 +50,10 @@ export class KeyTree {
     return new KeyTree([[trunk, nodeOf(0n, 0, root)]])
   }
 
-  /** The parts, by part number. A change replaces a part, and the former one must not be used any more. */
+  /**
+   * The parts, by part number. When a part changes, a new object replaces it, and the old object must not be used any
+   * more.
+   */
   get parts(): ReadonlyMap<number, SavedKeys> {
     return this.#parts
   }
@@ -123,8 +127,8 @@ export class KeyTree {
 
 /**
  * A part in which keys have been forgotten. Removing a key means copying the part, so the keys are collected, and
- * removed together when the part is next read (usually to be saved). With a million forgotten subjects, a part has 8
- * MB. If it were copied for every key, a slot that forgets many subjects would block the node for seconds.
+ * removed together when the part is next read (usually to be saved). With a million forgotten subjects, a part takes up
+ * 8 MB. If it were copied for every key, a slot that forgets many subjects would block the node for seconds.
  */
 class ChangedPart implements SavedKeys {
   nodes: SavedKeys

@@ -168,9 +168,9 @@ export class NodeKeys {
     this.#used = id
     this.#offered = undefined
     void this.fetch(id)
-    // Keep the other trees until this node has the chosen one. The choice was read from the read side, which might
-    // belong to another cluster by mistake. In that case, no node has the chosen tree, and one of the other trees may
-    // hold the real keys.
+    // Keep the other trees until this node has the chosen one. The id of the chosen tree comes from the read side,
+    // which might belong to another cluster by mistake. In that case, no node has the chosen tree, and one of the other
+    // trees may hold the real keys.
     if (this.isComplete) for (const other of this.#trees.keys()) if (other !== id) this.#drop(other)
     // A tree that was fetched from a peer may still contain keys that this node has forgotten. So remove every
     // forgotten key from the tree again.
@@ -288,7 +288,8 @@ export class NodeKeys {
         try {
           return saved.subarray(from, to)
         } catch (cause) {
-          // A sole member keeps running. After a restart, it could not even use the keys that are still intact.
+          // If this node is the only member, it keeps running: after a restart, it would be unable to use even the keys
+          // that are still intact.
           if (cause instanceof StoreError && cause.code === 'damaged' && this.#exchange.hasOtherMembers) this.#options.onFailure(cause)
           throw new EventStoreError(
             'unavailable',
@@ -326,8 +327,8 @@ export class NodeKeys {
     try {
       while (this.#unsaved.size > 0) {
         // Save the trunk (part 0) last. A part that was split off from the trunk must be on disk before the trunk is
-        // saved without it. The other parts are saved in the order in which they changed, so that none of them waits
-        // long with forgotten keys still on disk.
+        // saved without it. The other parts are saved in the order in which they changed, so that forgotten keys do not
+        // stay on disk for long in any part.
         const part = this.#unsaved.values().find((each) => each !== 0) ?? 0
         this.#unsaved.delete(part)
         const id = this.#used!

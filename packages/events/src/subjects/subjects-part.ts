@@ -118,7 +118,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     return { kind: 'subjects', position: this.#head() }
   }
 
-  /** Whether the data was sealed with the key that the subject has now. */
+  /** Whether the data was encrypted with the subject's current key. */
   isCurrent({ subject, generation }: SealedData): boolean {
     return generation === this.generationOf(subject)
   }

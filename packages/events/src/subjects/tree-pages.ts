@@ -61,8 +61,9 @@ export function isKeyPage(page: Bytes): boolean {
 }
 
 /**
- * Adds the encryption keys for personal data to a machine's snapshots. The keys are read after the machine's own pages.
- * So if those pages record a subject as forgotten, its key is already gone, and cannot get into the snapshot.
+ * Adds the encryption keys for personal data to a state machine's snapshots. The keys are read after the state
+ * machine's own pages. So if those pages record a subject as forgotten, its key is already gone, and cannot get into
+ * the snapshot.
  */
 export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKeys, 'pages' | 'addPage'>): MachineSnapshots {
   return {

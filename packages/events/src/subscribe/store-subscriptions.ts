@@ -14,7 +14,7 @@ import type { EventReader } from '../read/event-reader.ts'
 
 /** The default `room` function. It reports room for one byte, so the reader gets one event at a time. */
 const oneEvent = (): number => 1
-/** When a node fails, thousands of its subscribers may arrive here at once. */
+/** When another node fails, thousands of its subscribers may reconnect to this node at once. */
 const subscriptionsOpenedPerTurn = 256
 /** Passed to `abort`. Otherwise, each call would create its own error with a stack trace, which is slow. */
 const ended = new Error('the subscription has ended')
@@ -24,7 +24,10 @@ export class StoreSubscriptions {
   readonly #barrier: StoreParts['barrier']
   readonly #subjects: StoreParts['subjects']
   readonly #opening: TurnBudget
-  /** Delivering has its own budget, because pages that were read in different turns may all get room at once. */
+  /**
+   * Delivering has its own budget, because many readers may have room at once, even if their pages were read in
+   * different turns.
+   */
   readonly #delivering: TurnBudget
   /** The open subscriptions, which `close` ends. */
   readonly #subscriptions = new Set<AbortController>()
@@ -117,8 +120,8 @@ export class StoreSubscriptions {
   }
 
   /**
-   * Returns where the subscription begins. If this node lags behind, it first waits until it has reached the requested
-   * position or revision. Rejects if the log does not have that position or revision.
+   * Returns where the subscription begins. If this node lags behind, the call first waits until the node has reached
+   * the requested position or revision. Rejects if the log does not have that position or revision.
    */
   async #rangeOf({ stream, from = 0, after }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
     if (stream === undefined) {

@@ -82,7 +82,7 @@ export class Subscription {
     this.#resume()
   }
   readonly #onAbort = (): void => {
-    // Leave the clock now, because `close` is only called if the reader asks for another message.
+    // Unregister from the checkpoint clock now, because `close` is only called if the reader asks for another message.
     this.#leaveClock()
     this.#resume()
   }
@@ -353,8 +353,8 @@ export class Subscription {
   }
 
   /**
-   * Waits until an event for this subscription is applied or a checkpoint is due. The wait also ends when the node is
-   * first up to date, because the subscription can then choose the position at which it will send `caughtUp`.
+   * Waits until an event for this subscription is applied or a checkpoint is due. The wait also ends when `isCurrent`
+   * resolves, because the subscription can then choose the position at which it will send `caughtUp`.
    */
   async #wait(): Promise<void> {
     if (!this.#hasFired && !this.#mustChooseFirst && !(this.#isIdle && this.#isCheckpointDue)) {

@@ -34,7 +34,7 @@ interface Written {
 
 /**
  * Damages the journal. Returns true if the damage is limited to the last record. The function is synchronous, because
- * the store that wrote the files is still open, and could otherwise release one of them in between.
+ * the store that wrote the files is still open, and could otherwise release one of them during the call.
  */
 export function damageFiles(folder: string, { kind, file, place }: Damage): boolean {
   const segments = segmentsOf(folder)

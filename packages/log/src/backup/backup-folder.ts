@@ -124,7 +124,7 @@ export class BackupFolder {
     const needed = new Set<string>()
     for (const backup of all.slice(old.length)) {
       for (const [at, { sha256 }] of pagesOf(await this.manifest(backup)).entries()) {
-        // A scheduled backup runs inside the node, which has to keep serving.
+        // Yield now and then, because a scheduled backup runs inside the node, which has to keep serving.
         if (at % pagesPerTurn === 0) await setImmediate()
         needed.add(Buffer.from(sha256).toString('hex')) // these strings need much less memory than those of `bytesToHex`
       }

@@ -1,7 +1,7 @@
 /**
- * A cluster is restored either from a whole backup, or to a point between two backups. A point between two backups
- * consists of the machine's state in the earlier backup, and the log from the later one. A node that starts there
- * applies the slots after the earlier backup again.
+ * A cluster is restored either from a whole backup, or to a point between two backups. Such a point combines the state
+ * machine's state from the earlier backup with the log from the later one. A node that starts from this point applies
+ * the slots after the earlier backup again.
  */
 import type { Bytes } from '@synod/codec'
 import { chainStart } from '../history/chain-hash.ts'

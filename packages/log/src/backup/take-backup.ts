@@ -126,7 +126,8 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
   const found: WantedPage[] = []
   let keptAliveAt = scheduler.now()
   for (const page of wanted) {
-    // On a network file system, it takes many minutes to find the first missing page of a long log.
+    // Keep the node's snapshot alive. On a network file system, it takes many minutes to find the first missing page of
+    // a long log.
     if (scheduler.now() - keptAliveAt >= keepAliveMs) {
       await peer.page(page.part, page.place, page.digest)
       keptAliveAt = scheduler.now()

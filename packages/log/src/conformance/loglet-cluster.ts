@@ -113,7 +113,9 @@ export class LogletCluster {
     await this.wait(Promise.all([node.transport.close(), node.loglet.close()]))
   }
 
-  /** Returns the log that survives a forced end if only these nodes are left. The nodes must be down. */
+  /**
+   * Returns the log that survives if the epoch is ended by force with only these nodes left. The nodes must be down.
+   */
   async survivingLog(ids: readonly NodeId[]): Promise<readonly StoredSlot[]> {
     const { epoch } = this.#configuration
     const slots = new Map<NodeId, readonly StoredSlot[]>()

@@ -37,8 +37,8 @@ async function lost(store: LogStore): Promise<Index[]> {
 }
 
 /**
- * Repairs all missing or damaged slots in two calls: first one slot, and then the rest. This tests that the rest can
- * still be repaired if the first call has turned them from damaged into missing (see `LogStore.repair`).
+ * Repairs all missing or damaged slots in two calls: first one slot, and then the rest. The first call may turn other
+ * damaged slots into missing ones. This tests that they can still be repaired (see `LogStore.repair`).
  */
 async function repairAll(store: LogStore): Promise<void> {
   const [first] = await lost(store)
@@ -161,7 +161,7 @@ export function repairCases({ newDisk, opened }: StoreFixture): void {
       const { store, recovered } = await opened(disk)
       const source = { kept: () => batch(kept.map(({ index }) => ({ index, parts: [{ offset: 0, length: 5, bytes: bytes('entry') }] }))) }
       const repairing = new RepairingLogStore({ store, recovered, source } as never)
-      // A peer takes only the first batch, and may begin in the middle of the piece.
+      // Read as a peer does: it takes only the first batch, and may begin in the middle of the piece.
       for (const from of [2, 1, 2])
         await expect(repairing.undamaged.readKept(1, from, 4)[Symbol.asyncIterator]().next()).rejects.toMatchObject({ code: 'damaged' })
       const lost = { epoch: 1, index: 3, offset: 0, length: 5 }

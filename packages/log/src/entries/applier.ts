@@ -242,7 +242,10 @@ export class Applier<O> {
   }
 }
 
-/** Decodes a batch of slots, and splits it into steps with at most `batchBlobsMax` blobs. A larger slot is its own step. */
+/**
+ * Decodes a batch of slots, and splits it into steps with at most `batchBlobsMax` blobs. A slot with more blobs than
+ * that is a step of its own.
+ */
 function* stepsOf(batch: readonly SlotEntry[]): Iterable<readonly AppliedEntry[]> {
   let step: AppliedEntry[] = []
   let blobs = 0

@@ -13,7 +13,7 @@ import type { EntryId } from './entry.ts'
 interface Row {
   /** The highest boot number among the executed entries of the row's node. */
   boot: number
-  /** The highest number of an executed entry from that boot. */
+  /** The highest sequence number among the executed entries from that boot. */
   highest: number
   /**
    * The numbers below `highest` that have not been executed, ascending. Entries can overtake each other, so these may

@@ -128,7 +128,7 @@ export class Reads {
     const { record, loglet } = running
     const { epoch } = record.configuration
     // A sealed epoch stays open until its last slots are applied, which can take long. Its barriers would be void, and
-    // the reads would request new ones without a pause.
+    // the reads would request new ones in a busy loop.
     if (chain.endOf(epoch) !== undefined) throw new LogError('unavailable', `epoch ${epoch} has ended, and the next one is not open yet`)
     return { epoch, slot: record.base + (await loglet.barrier()) }
   }

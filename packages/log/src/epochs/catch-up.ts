@@ -31,8 +31,8 @@ interface CatchUpOptions {
    */
   readonly silentAnswerMs?: number
   /**
-   * After all peers have been asked in vain, this node pauses this long for each peer, and then asks them again. If
-   * absent, they are asked again at the next `want`.
+   * After all peers have been asked in vain, this node pauses for `retryMs` times the number of peers, and then asks
+   * them again. If `retryMs` is absent, they are asked again at the next `want`.
    */
   readonly retryMs?: number
   /** Called if a peer says why it cannot send the entry at `from`. */
@@ -183,8 +183,9 @@ export class CatchUp {
       this.onHeard(peer)
       if (range !== probeRange) this.#onAnswer(peer, range.from, answer)
     }
-    // A peer refuses the request if it cannot read its store. It has no chunk in transit, but it is as useless as a
-    // silent peer. Any other error means that no usable answer has arrived.
+    // A peer refuses the request if it cannot read its store. Such a peer has no chunk in transit, so it needs no
+    // probe. But it has not helped, so it does not count as heard. Any other error means that no usable answer has
+    // arrived.
     const onError = (error: unknown): void => {
       if (error instanceof LogError && error.code === 'refused') markAnswered()
     }

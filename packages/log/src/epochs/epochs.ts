@@ -138,8 +138,8 @@ export class Epochs {
   }
 
   /**
-   * Opens the current epoch. `flushed` is the last slot that the machine has flushed. Rejects with a StoreError, or
-   * with a LogError if this build does not know the formats of the epoch.
+   * Opens the current epoch. `flushed` is the last slot that the state machine has flushed. Rejects with a StoreError,
+   * or with a LogError if this build does not know the formats of the epoch.
    */
   async open(flushed: Slot): Promise<void> {
     const record = this.#chain.current
@@ -178,8 +178,8 @@ export class Epochs {
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    // Stop at `flushed`, or earlier at the seal that gives this node its vote. That seal was decided after the
-    // machine's last flush, so its slot should be above `flushed`. If it is below, the machine's state was built from
+    // Stop at `flushed`, or earlier at the seal that gives this node its vote. That seal was decided after the state
+    // machine's last flush, so its slot should be above `flushed`. If it is below, the flushed state was built from
     // another log.
     const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
     if (isDone(stored)) return stored
@@ -338,7 +338,7 @@ export class Epochs {
       )
     this.#options.router.close(record.configuration.epoch)
     // Pass 0 as the flushed slot. `open` uses that slot only if this node takes part in the epoch. In that case, the
-    // epoch is new, so the machine has flushed none of the epoch's slots.
+    // epoch is new, so the state machine has flushed none of the epoch's slots.
     await this.open(0)
   }
 

@@ -49,11 +49,12 @@ export class FollowedLoglet implements Loglet {
         entriesAnswerCodec.decode(await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), timeout)),
       onRefusal: (why, from) => {
         if (why === 'ended') onDiscarded()
-        // A reclaimed entry is decided. missing-slots.ts finds out whether all peers have reclaimed it.
+        // A reclaimed entry must have been decided. missing-slots.ts finds out whether all peers have reclaimed it.
         else this.#decidedHigh = Math.max(this.#decidedHigh, from)
       },
       onMiss: (peer, silenceMs) => {
-        // A source that is still sending an overdue chunk is not silent. A restart would lose that chunk every time.
+        // A source that is still sending an overdue chunk is not silent. Reporting it as silent would restart this
+        // node, and the chunk would be lost on every attempt.
         const isSending = scheduler.now() - exchange.lastPartAt(peer) < sourceSilenceMsMax
         if (peer === source?.peer && silenceMs >= sourceSilenceMsMax && !isSending) source.onSilent()
       },

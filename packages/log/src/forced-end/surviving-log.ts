@@ -89,8 +89,8 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   const differing = [...states]
     .filter(([, state]) => !bytesEqual(hashes.get(state.applied) ?? state.hash, state.hash))
     .map(([node]) => node)
-  // The hashes continue this node's history with the entries of `furthest`. So if the hash of `furthest` itself differs,
-  // its history differs from that of this node.
+  // `hashes` starts from this node's own hash, and adds the entries of `furthest`. So if `furthest` itself has reported
+  // a different hash, its history differs from this node's.
   const odd = differing.includes(furthest) ? self : differing[0]
   if (odd !== undefined)
     throw new LogError(

@@ -1,6 +1,6 @@
 /**
- * Checks whether a voter's store is behind the state that its machine has flushed. An entry is durable before it is
- * applied, so a store that lacks an applied entry must have been set back. The check has to run before the loglet is
+ * Checks whether a voter's store is behind the state that its state machine has flushed. An entry is durable before it
+ * is applied, so a store that lacks an applied entry must have been set back. The check has to run before the loglet is
  * opened. The loglet soon marks all flushed slots as decided in the store, which would hide the evidence.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'

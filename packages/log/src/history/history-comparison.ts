@@ -42,7 +42,7 @@ interface HistoryComparisonOptions {
   readonly state: Readonly<Pick<LogState, 'slot' | 'hash'>>
   readonly hashes: RecentHashes
   readonly recovered: Recovered
-  /** The last slot that the machine had flushed when this node started. */
+  /** The last slot that the state machine had flushed when this node started. */
   readonly flushed: Slot
   /**
    * Whether this node already knows that its history is wrong. If so, it does not ask the other members for

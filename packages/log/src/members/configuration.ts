@@ -5,8 +5,8 @@ import { text } from '../shapes.ts'
 import type { Epoch } from '../slot.ts'
 
 /**
- * A node with one incarnation of its storage. If a node's store is wiped, the node counts as a different voter, which
- * has to be admitted first.
+ * A node, paired with a particular incarnation of its storage. If a node's store is wiped, the node counts as a
+ * different voter, which has to be admitted first.
  */
 export interface Voter {
   readonly node: NodeId

@@ -20,7 +20,7 @@ import { LogError } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 import { until } from '../waiting.ts'
 
-/** The last epoch that a change may begin. This is enough for a change every minute for almost a year. */
+/** The highest epoch number that changes may reach. This is enough for a change every minute for almost a year. */
 const epochsMax = 524_288
 
 interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
@@ -326,7 +326,7 @@ export class Reconfiguration {
 }
 
 /**
- * Has the loglet factory prepare the next epoch. This must succeed before the seal is offered: if the current epoch
+ * Asks the loglet factory to prepare the next epoch. This must succeed before the seal is offered: if the current epoch
  * ended and no node could open the next one, the log would be stuck.
  */
 async function provide(factory: LogletFactory, next: Configuration): Promise<void> {

@@ -49,7 +49,8 @@ export function restoreVotes(options: RestoreVotesOptions): () => void {
   })
   if (!options.wasSetBack) return () => {}
   let turn = 0
-  // Asks one member after another until this node has its vote back, because any one member may be down or not serving.
+  // Keep asking until this node has its vote back. Ask the members in turn, because any one of them may be down or not
+  // serving.
   return repeat(scheduler, askPauseMs, async () => {
     const { voters } = epochs.running.record.configuration
     const own = voters.find(({ node }) => node === self)

@@ -52,8 +52,8 @@ type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Byte
 export interface AnswerTimeout {
   readonly forMs: number
   /**
-   * Called when the question would otherwise be rejected. `isStillWorking` is true if the peer has reported that it is
-   * working on the answer.
+   * Called when the question times out. The question is not rejected yet. `isStillWorking` is true if the peer has
+   * reported that it is working on the answer.
    */
   readonly onOverdue: (isStillWorking: boolean) => void
   /** Called for each notice that keeps the question from becoming overdue. */
@@ -97,8 +97,8 @@ const noticeMs = answerMs / 4
  */
 const firstWorkMs = 4000
 /**
- * The doubled time limit returns to `firstWorkMs` at the first quick answer that comes this long after the last slow
- * one. A single quick answer proves nothing: even a peer with a slow disk sends a snapshot's manifest quickly, and is
+ * A doubled time limit is reset to `firstWorkMs` when a quick answer arrives and there has been no slow answer for this
+ * long. A single quick answer proves nothing: even a peer with a slow disk sends a snapshot's manifest quickly, and is
  * then slow with the pages.
  */
 const recoveryMs = 5 * 60_000
@@ -178,7 +178,10 @@ export class LogExchange {
     this.#network.send(peer, this.#channels.hint, body)
   }
 
-  /** Returns when the latest part of a large message arrived from the peer, or -Infinity if none has arrived. */
+  /**
+   * Returns the time at which the latest part of a large message arrived from the peer, or -Infinity if none has
+   * arrived.
+   */
   lastPartAt(peer: NodeId): number {
     return this.#partAt.get(peer) ?? -Infinity
   }
@@ -198,8 +201,8 @@ export class LogExchange {
   }
 
   /**
-   * Returns when the peer last sent a notice or a part. Notices count only during the first `workMs` after the question
-   * was asked, and parts only during the first `answerMsMax`.
+   * Returns the time at which the peer last sent a notice or a part. Notices count only during the first `workMs` after
+   * the question was asked, and parts only during the first `answerMsMax`.
    */
   #heardAt({ peer, askedAt, workMs, noticeAt }: Question): number {
     const workingAt = Math.min(noticeAt, askedAt + workMs)

@@ -10,7 +10,7 @@ export interface MachinePeers {
   isRemoved(node: NodeId): boolean
   /**
    * Sends a question to the state machine of another node. Rejects with a LogError if there is no answer within
-   * `forMs`, or if the other machine refuses to answer.
+   * `forMs`, or if that state machine refuses to answer.
    */
   ask(node: NodeId, question: Bytes, forMs: number): Promise<Bytes>
   /**

@@ -39,7 +39,7 @@ export interface PeerNetworkOptions {
    * dropped. Default 128 MiB.
    */
   readonly assemblyBytesMax?: number
-  /** Larger messages are split into parts of this size, even if they fit into a frame of the transport. */
+  /** Messages larger than this are split into parts of this size, even if they fit into a frame of the transport. */
   readonly partBytesMax?: number
   /**
    * Whether to accept frames from a peer. `nodeStart` identifies which start of the peer sent them. By default, all
@@ -67,7 +67,7 @@ interface Peer {
   readonly incarnation: Bytes | undefined
   /** The incarnation in the most recent frame from the peer. */
   seenIncarnation: Bytes
-  /** The fixed start of every frame that is sent to this peer: all header fields before the channel. */
+  /** The fixed prefix of every frame that is sent to this peer: all header fields before the channel. */
   readonly header: Bytes
   boot: number
   nonce: number

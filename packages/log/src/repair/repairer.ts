@@ -21,7 +21,8 @@ interface RepairerOptions {
 }
 
 /**
- * Thrown if a slot is damaged and can never be repaired, because every peer has reclaimed it or knows that it is void.
+ * Thrown if a slot is damaged and can never be repaired, because every peer has reclaimed it or knows that it is void
+ * (it comes after its epoch's seal).
  */
 export class IrreparableError extends StoreError {}
 
@@ -42,8 +43,8 @@ export class Repairer {
   }
 
   /**
-   * Starts to repair a slot that a peer has asked for, unless an earlier repair of it has failed. Otherwise, nodes with
-   * the same damaged slot would restart each other's repairs forever.
+   * Starts to repair a slot that a peer has asked for, unless an earlier repair of it has failed. Without this
+   * exception, nodes with the same damaged slot would restart each other's repairs forever.
    */
   repairForPeer(epoch: Epoch, index: Index, why: StoreError): void {
     if (this.#options.damage.isLost(slotPart(epoch, index))) return
@@ -84,7 +85,8 @@ export class Repairer {
 
   /**
    * Queues a repair, unless one is already queued for this part. A peer may ask for the damaged slot several times a
-   * second, and each request triggers a repair. A repair that fails takes much longer, so duplicates would pile up.
+   * second, and each request triggers a repair. A repair that fails takes much longer than the interval between these
+   * requests, so duplicates would pile up.
    */
   #enqueue({ name }: Pick<DamagedPart, 'name'>, run: () => Promise<void>): Promise<void> {
     const queued = this.#queued.get(name)
@@ -140,7 +142,7 @@ export class Repairer {
       const { code, cause } = error as StoreError
       if (code === 'closed') throw error
       const reason = code === 'fenced' || code === 'disk_full' ? 'the store cannot write the copy from the peers' : undefined
-      // The store may have wrapped the failure of the peers in an error about itself.
+      // If fetching from the peers failed, the store may have wrapped that error in one of its own.
       this.#reportLost(keptPart(epoch, piece), cause instanceof LogError ? cause : (error as Error), reason)
       throw why
     }

@@ -49,7 +49,7 @@ export class SlotSearch<T> {
    * slots. They are still asked.
    */
   readonly #refusing = new Set<NodeId>()
-  /** The latest answer of a peer that will never have the slots. */
+  /** The most recent refusal: an answer which says that the peer will never have the slots. */
   #refusal: PeerAnswer<T> | undefined
   #isChecking = false
 
@@ -59,8 +59,9 @@ export class SlotSearch<T> {
 
   /**
    * Resolves with the first answer that has the slots, or with a refusal once all peers have refused. Resolves with
-   * undefined if the slots are no longer needed, or with `failed` if no peer has sent them in time. The search asks for
-   * `searchMsMax`, or longer if it has not asked every peer by then. After that, it still waits for the open questions.
+   * undefined if the slots are no longer needed, or with `failed` if no peer has sent them in time. The search keeps
+   * asking for up to `searchMsMax` milliseconds, or longer if it has not asked every peer by then. After that, it still
+   * waits for the open questions.
    */
   async run(searchMsMax: number): Promise<PeerAnswer<T> | 'failed' | undefined> {
     const { scheduler, peers } = this.#options
@@ -75,7 +76,10 @@ export class SlotSearch<T> {
     }
   }
 
-  /** Each turn includes one more peer. Usually the first peer answers in time, and the others are never asked. */
+  /**
+   * Each turn includes one more peer than the previous turn. Usually the first peer answers in time, and the others are
+   * never asked.
+   */
   #askPeers(turn: number, forMs: number): void {
     for (const peer of this.#options.peers().slice(0, turn)) if (!this.#open.has(peer)) this.#ask(peer, forMs).catch(this.#outcome.reject)
   }

@@ -13,8 +13,8 @@ import { digestOf, type PageDigest } from './manifest.ts'
 export interface FileSnapshotsOptions {
   /**
    * The file with the state. Copies and incomplete restorations are kept next to it. If a crash leaves a copy behind,
-   * the next copy removes it. An incomplete restoration is continued if the same snapshot is restored next, and removed
-   * if another one is.
+   * the next copy removes it. An incomplete restoration is continued if the next restoration is of the same snapshot.
+   * Otherwise, it is removed.
    */
   readonly file: string
   /**

@@ -18,8 +18,9 @@ interface MissingSlotsOptions {
 
 const checkMs = 3_000
 /**
- * If a check finds that a peer has the entry, the next pause is at least this many times as long as the check took.
- * Such a check can be costly: the peer sends the whole entry, which delays catching up on a slow link.
+ * If a check finds that a peer has the entry that this node needs next, the next pause is at least this many times as
+ * long as the check took. Such a check can be costly: the peer sends the whole entry, which delays catching up on a
+ * slow link.
  */
 const pauseFactor = 4
 /**
@@ -54,8 +55,9 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     const askedAt = scheduler.now()
     const answers = await Promise.all(
       peers().map(async (peer) => {
-        // The peer's last answer may still be in transit on a slow link, and further copies would fill that link. So a
-        // silent peer has to answer a probe first. The probe asks for an empty range, as in catch-up.ts.
+        // The peer's last answer may still be in transit on a slow link, and further copies of the entry would saturate
+        // that link. So a silent peer has to answer a probe first. The probe asks for an empty range, as in
+        // catch-up.ts.
         if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch, branch }, 1, 0))) === undefined) return undefined
         const answer = await ask(peer, encodeEntriesQuestion({ epoch, branch }, index, index))
         return answer && unlessMalformed(() => entriesAnswerCodec.decode(answer))

@@ -104,9 +104,9 @@ export class SnapshotSource {
   }
 
   /**
-   * Called when a damaged piece of the log is replaced with whatever the peers still have of it. This makes any
-   * snapshot in progress fail, because its machine state may refer to data that the peers have already reclaimed. A
-   * finished snapshot is safe, because its pages are checked against their hashes.
+   * Called when a damaged piece of the log is replaced with whatever the peers still have of it. Any snapshot that is
+   * still being taken then fails, because its copy of the machine's state may refer to data that the peers have already
+   * reclaimed. A finished snapshot is safe, because its pages are checked against their hashes.
    */
   onReplacingPiece(): void {
     this.#isPieceReplaced = true

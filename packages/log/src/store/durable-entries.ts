@@ -1,7 +1,7 @@
 /**
  * The entries of one epoch that are durable in this node's store, without gaps. A loglet adds an entry when it is
- * durable, and releases it when it may be delivered. The newest entries are also kept in memory. A reader that is
- * further behind reads from the store.
+ * durable, and calls `release` when the entry may be delivered. The newest entries are also kept in memory. A reader
+ * that is further behind reads from the store.
  */
 import type { Bytes } from '@synod/codec'
 import { missingSlot, StoreError, type LogStore } from '../log-store.ts'

@@ -1,6 +1,6 @@
 /**
  * Group commit: while a transaction is running, new writes wait. They then share the next transaction, in the order in
- * which they were called. Every LogStore that writes to a disk can use this module.
+ * which they were submitted. Every LogStore that writes to a disk can use this module.
  */
 import { StoreError, type StoreCommit, type StoreOperation } from '../log-store.ts'
 

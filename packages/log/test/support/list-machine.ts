@@ -1,6 +1,6 @@
 /**
- * A machine whose state is the list of its commands. The answer to a command is the number of commands so far. The
- * machine only flushes when a test calls `flush`, or when it is closed.
+ * A state machine whose state is the list of its commands. The answer to a command is the number of commands so far.
+ * The machine only flushes when a test calls `flush`, or when it is closed.
  */
 import type { Envelope, MachineSnapshots, Slot, StateMachine } from '@synod/log'
 import { listSnapshots } from './list-snapshots.ts'

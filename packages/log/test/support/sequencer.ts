@@ -1,7 +1,7 @@
 /**
  * Orders the entries of all nodes in a test, without a protocol. The index of an entry is its place in the list
  * `entries`. The loglet of each node writes an entry into the node's own store before it delivers the entry. A test can
- * let the sequencer refuse offers, abandon them, and decide abandoned entries later.
+ * make the sequencer refuse offers, abandon them, and decide abandoned entries later.
  */
 import { longestStore, type Capabilities, type DecidedEntry, type Loglet, type LogletFactory, type LogletOptions } from '@synod/log'
 import type { Bytes } from '@synod/codec'

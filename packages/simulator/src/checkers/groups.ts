@@ -96,7 +96,7 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
   return violations
 }
 
-/** Checks that events with the same key are first delivered in ascending order within a generation. */
+/** Checks that, within a generation, events with the same key are delivered in order. Ignores redeliveries. */
 function checkOrder(
   deliveries: readonly GroupDelivery[],
   keys: ReadonlyMap<number, string>,

@@ -110,7 +110,7 @@ export type HistoryOperation = AppendOperation | AllRead | StreamRead
 /** An event of the final log. */
 export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
   /**
-   * The last position of the log before the command that hid the event. Present if the event is hidden at the end of
+   * The position at which the log ended just before the event was hidden. Present if the event is hidden at the end of
    * the run. Readers that have seen a later position must not see the event. The hidden events of a stream are always
    * its oldest ones.
    */

@@ -1,7 +1,8 @@
 /**
- * Checks filtered pages. A page must contain all matching events from its start to the position `considered`, in order.
- * It may omit only hidden events. It must not contain more events than the limit. If a linearizable page says that it
- * reached the end, it must cover everything that was acknowledged before the query was called.
+ * Checks filtered pages. A page must contain all matching events from the query's starting point to the position
+ * `considered`, in order. It may omit only hidden events. It must not contain more events than the limit. If a
+ * linearizable page says that it reached the end, it must cover everything that was acknowledged before the query was
+ * called.
  */
 import type { Consistency, Direction, EventFilter } from '@synod/event-record'
 import { checkSeen } from './exactly-once.ts'

@@ -14,8 +14,8 @@ export interface StreamEvent {
   readonly position: number
   readonly revision: number
   /**
-   * The last position of the log before the command that hid the event. Undefined if the event is visible. Readers that
-   * have seen a later position must not see the event.
+   * The position at which the log ended just before the event was hidden. Undefined if the event is visible. Readers
+   * that have seen a later position must not see the event.
    */
   hiddenAfter?: number
   /** The slot of the command that hid the event. */
@@ -63,9 +63,9 @@ interface TickReport extends Moment {
   readonly nonce: number
   /**
    * The clock reading from which this process measures elapsed time. It is reset whenever retention time advances. A
-   * process in the majority that caused the advance continues from its last reported reading. For any other process,
-   * the value is undefined until a tick arrives that the process proposed after it had applied the advance. The value
-   * is then the reading in that tick.
+   * process in the majority that caused the advance continues from its last reported reading. Any other process must
+   * first apply the advance and then propose a tick. The value is undefined until that tick arrives, and is then the
+   * reading in that tick.
    */
   from: number | undefined
 }

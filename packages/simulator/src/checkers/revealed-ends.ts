@@ -1,8 +1,8 @@
 /**
  * Checks the pages that reads returned, for runs where retention may hide events. A page may omit an event if some node
- * had hidden it by the time the read returned. The page must show all other events. So if an empty forward page should
- * have shown event 7, for example, the log had not reached position 7 at the time of the read. `stays-hidden.ts` and
- * `retention.ts` contain the other checks of hidden events.
+ * had hidden it by the time the read returned. The page must show all other events. For example, if a forward read from
+ * position 7 returned an empty page and event 7 was not hidden, the log had not yet reached position 7.
+ * `stays-hidden.ts` and `retention.ts` contain the other checks of hidden events.
  */
 import type { AllRead, HistoryOperation, PageArguments, StreamRead } from './history.ts'
 import type { Violation } from './violation.ts'

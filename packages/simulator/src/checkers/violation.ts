@@ -15,7 +15,7 @@ export interface Violation {
     | 'lost'
     /** An append is in the log twice. */
     | 'duplicated'
-    /** Only a part of an append is in the log, or it is not contiguous. */
+    /** Only a part of an append is in the log, or the append's events are not contiguous. */
     | 'torn'
     /** An event is not at the position or revision that a client was told. */
     | 'misplaced'
@@ -41,7 +41,10 @@ export interface Violation {
     | 'comeback'
     /** A client saw an older state than before in the same session. */
     | 'session'
-    /** A node stopped or failed although no fault was injected, or did not stop after an injected fault. */
+    /**
+     * A node stopped or failed although no fault was injected, or did not stop after a fault that should have stopped
+     * it.
+     */
     | 'node'
     /** After its faults were repaired, a quorum did not agree or did not serve in time. */
     | 'liveness'

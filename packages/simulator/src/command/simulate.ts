@@ -134,8 +134,8 @@ function note(state: SimulateState, modes: readonly Mode[], report: SeedReport):
 }
 
 /**
- * Handles Ctrl-C. The first one lets the running seeds finish, and the second one ends the process. The returned
- * function says whether Ctrl-C was pressed.
+ * Handles Ctrl-C. The first press lets the running seeds finish, and the second ends the process. The returned function
+ * says whether Ctrl-C was pressed.
  */
 function onInterrupt(): () => boolean {
   let isInterrupted = false

@@ -24,8 +24,8 @@ export interface Core<Name extends string = string> {
    */
   drawOptions(dice: Dice): CoreOptions
   /**
-   * Imports the package. Everywhere else, the core's file must import only types from the package. That file is loaded
-   * before faults are planted, and a fault can only be planted in a module that is not loaded yet.
+   * Imports the package. Outside this method, the core's file in `cores/` must import only types from the package. That
+   * file is loaded before faults are planted, and a fault can only be planted in a module that is not loaded yet.
    */
   load(): Promise<CoreFactory>
   /** Undefined if the explorer does not support the core. */

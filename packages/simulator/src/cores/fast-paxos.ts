@@ -10,8 +10,8 @@ const explored: ExploredCore<FastPaxosMessage> = {
     heartbeatMs: 100_000,
     fastTimeoutMs: 100_000,
     electionTimeoutMs: neverMs,
-    // The explorer lets timeouts expire by advancing a node's clock by `waitMs`. `retransmitMs` can grow to eight times
-    // this value, and must still fit within `waitMs`.
+    // The explorer lets timeouts expire by advancing a node's clock by `waitMs`. The retransmission timeout can grow to
+    // eight times `retransmitMs`, and must still fit within `waitMs`.
     retransmitMs: 50_000,
     offerTimeoutMs: neverMs,
     readTimeoutMs: neverMs,

@@ -29,8 +29,8 @@ export interface ExploredCore<M> {
   /**
    * Says what happens to a message:
    * - `sent`: it can be delivered from now on at any time, any number of times, or never.
-   * - `lost`: it is left out, for example a heartbeat, or a message about an index above `slots`.
-   * - `refusal`: like `sent`, but left out if each node may begin only one round. The receiver could not react by
+   * - `lost`: it is dropped. Examples are heartbeats, and messages about an index above `slots`.
+   * - `refusal`: like `sent`, but dropped if each node may begin only one round. The receiver could not react by
    *   beginning another round, so the message would change nothing.
    * - `beyond`: the node has exceeded the bounds, so the search does not continue from this step.
    * - An array: every peer immediately answers with these messages. The answers must not promise or reveal anything.

@@ -170,7 +170,7 @@ export class ExploredNode {
     return this.#data.writes.length > 0
   }
 
-  /** True if the node has reported this decision since its last start. */
+  /** True if the node has reported this slot's decision since its last start. */
   knows(index: Index): boolean {
     return this.#data.known.has(index)
   }

@@ -32,7 +32,9 @@ interface Projected {
   readonly starts: readonly Start[]
 }
 
-/** The model's states are enumerated only up to this many ballots. With more ballots, there are too many states. */
+/**
+ * The model's states are enumerated only if there are at most this many ballots. With more, there are too many states.
+ */
 const enumeratedBallotsMax = 3
 
 export class Refinement {
@@ -207,7 +209,7 @@ export function ordersOf(items: readonly number[]): number[][] {
   return items.flatMap((first) => ordersOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]))
 }
 
-/** Returns every way to choose `chosen` of the numbers 1 to `count`, each in ascending order. */
+/** Returns all subsets of size `chosen` of the numbers 1 to `count`. Each subset is in ascending order. */
 function subsets(count: number, chosen: number): number[][] {
   if (chosen === 0) return [[]]
   if (chosen > count) return []

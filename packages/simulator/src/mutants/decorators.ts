@@ -1,4 +1,4 @@
-/** Faults that wrap the event store. A replacement calls them as `decorators.name($)`. */
+/** Faults that wrap the event store. A planted fault's `replacement` expression calls them as `decorators.name($)`. */
 import { contentMatches, decodeRecordBody, streamMatches, type Expected } from '@synod/event-record'
 import { WrongExpectedRevisionError, type EventStore, type OpenedEventStore, type RecordedEvent } from '@synod/events'
 
@@ -42,7 +42,10 @@ export function checksExpectedRevisionsFirst(store: OpenedEventStore): OpenedEve
   }
 }
 
-/** Reads a full page first, and filters it afterwards. A page that is no longer full is taken for the last one. */
+/**
+ * Reads a full page first, and filters it afterwards. If the page is then no longer full, it is reported as the last
+ * page.
+ */
 export function filtersAfterLimit(store: OpenedEventStore): OpenedEventStore {
   return {
     ...store,

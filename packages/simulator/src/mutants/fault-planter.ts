@@ -13,7 +13,7 @@ export class FaultPlanter {
     this.#missing = new Set(this.#changes.map(({ switchName }) => switchName))
   }
 
-  /** The switches that the faults use, but that no module has contained so far. */
+  /** The switches that the faults use, but that have not been found in any module loaded so far. */
   get missingSwitches(): readonly string[] {
     return [...this.#missing]
   }

@@ -1,7 +1,7 @@
 /**
  * A planted fault consists of changes to the product, and a list of killers: the checks that have to notice the fault.
- * The product's source contains only comments that mark the places (`switches.ts`). The code is changed as each module
- * loads, and only in a thread or process that asked for the fault by name.
+ * The changes are not in the product's source: comments there only mark where they go (`switches.ts`). The code is
+ * changed as each module loads, and only in a thread or process that asked for the fault by name.
  */
 import type { Bounds } from '../explorer/bounds.ts'
 import type { Mode } from '../cores/index.ts'
@@ -10,8 +10,8 @@ export interface Change {
   readonly switchName: string
   /**
    * The expression that replaces the marked one. In it, `$` stands for the marked expression, and `$1`, `$2` and so on
-   * stand for its operands or arguments. `$callee` is the function that it calls, and `$receiver` is the object whose
-   * method or property it uses.
+   * stand for its operands or arguments. `$callee` is the function that the marked expression calls, and `$receiver` is
+   * the object whose method or property it uses.
    */
   readonly replacement: string
   /**

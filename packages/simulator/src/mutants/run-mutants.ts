@@ -1,8 +1,8 @@
 /**
  * Plants each fault and runs its killers, which are the checks that must detect it. Then runs the same killers on the
- * unchanged product. A fault that is not noticed means that the harness has a gap. A killer that reports a problem in
- * the unchanged product is wrong. Each killer runs in its own thread or process, and `lanes` of them run at the same
- * time.
+ * unchanged product. A fault that is not noticed means that the harness has a gap. If a killer reports a problem in the
+ * unchanged product, that is a false alarm. Each killer runs in its own thread or process, and `lanes` of them run at
+ * the same time.
  */
 import { boundsText, type Bounds } from '../explorer/bounds.ts'
 import { canaries, faultNamed } from './all-faults.ts'

@@ -51,7 +51,7 @@ export function changedText(text: string, { switchName, replacement, form }: Cha
   return `${text.slice(0, expression.start)}${prefixOf(marked, text)}(${filled})${text.slice(expression.end)}${imports}`
 }
 
-/** Returns the largest node that begins at `offset`. */
+/** Returns the largest AST node that begins at `offset`. */
 function outermostAt(values: readonly unknown[], offset: number): Node | undefined {
   const node = values
     .flat()
@@ -64,7 +64,7 @@ function isNode(value: unknown): value is Node {
   return typeof value === 'object' && value !== null && 'type' in value && 'start' in value
 }
 
-/** Returns the expression that a switch marks if the switch stands in front of `node`. */
+/** Given the AST node that follows a switch, returns the expression that the switch marks. */
 function expressionOf(node: Node): Node | undefined {
   if (node.type === 'IfStatement' || node.type === 'WhileStatement' || node.type === 'ForStatement') return node.test ?? undefined
   if (node.type === 'ForOfStatement') return node.right

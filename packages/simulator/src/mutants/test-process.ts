@@ -92,7 +92,10 @@ function messageOf(test: TestCase): string {
   return messageIn(test.result().errors?.[0] ?? '')
 }
 
-/** Returns the first line of an error and of each of its causes. A failed property test has its reason only there. */
+/**
+ * Returns the first line of an error and of each of its causes. A failed property test gives its reason only in a
+ * cause.
+ */
 function messageIn(error: unknown): string {
   if (typeof error !== 'object' || error === null || !('message' in error)) return firstLine(String(error))
   const message = firstLine(String(error.message))

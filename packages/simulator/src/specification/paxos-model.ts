@@ -1,8 +1,9 @@
 /**
  * Single-decree Paxos as an executable specification, after Lamport's "Paxos Made Simple" and his TLA+ module. It
- * consists of acceptors and a set of messages that only grows. A message that was sent can be received at any later
- * time, several times, or never. This models delay, duplication and loss. The model was written from the paper, and not
- * from our code, because it has to check our code. `packages/consensus-paxos/spec/Paxos.tla` is the same model in TLA+.
+ * consists of acceptors and a set of messages, from which no message is ever removed. A message that was sent can be
+ * received at any later time, several times, or never. This models delay, duplication and loss. The model was written
+ * from the paper, and not from our code, because it has to check our code. `packages/consensus-paxos/spec/Paxos.tla` is
+ * the same model in TLA+.
  *
  *     start(b)      1a(b) is sent
  *     promise(a, b) 1a(b) was sent, promised[a] < b: promised[a] := b, 1b(a, b, vote of a) is sent

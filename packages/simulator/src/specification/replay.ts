@@ -2,8 +2,8 @@
  * Replays a recorded run through the specification. Part (A) of the specification is the Paxos model, with one state
  * for each slot. It is an error if the model does not allow a step. It is also an error if a claim (what a node reports
  * about its own state) is not true in the model at that moment. docs/specification.md lists the steps and the claims. A
- * leader's 1a covers all slots starting at its index, and so do the promises that answer it. `log-replay.ts` checks
- * part (B), the log that is built on top of the slots.
+ * leader's 1a covers all slots from the 1a's index onwards, and so do the promises that answer it. `log-replay.ts`
+ * checks part (B), the log that is built on top of the slots.
  */
 import type { Quorums } from '@synod/consensus'
 import type { Ballot } from '@synod/consensus-paxos'

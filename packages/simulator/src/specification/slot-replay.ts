@@ -1,6 +1,6 @@
 /**
- * Replays one slot. It holds a state of the model, and maps the slot's ballots and values to the numbers that the model
- * uses.
+ * Replays one slot. The replay holds a state of the model, and maps the slot's ballots and values to the numbers that
+ * the model uses.
  */
 import type { Ballot } from '@synod/consensus-paxos'
 import type { Index } from '@synod/log'
@@ -100,8 +100,8 @@ export class SlotReplay {
 
   /**
    * Checks a vote that was sent. The vote must be durable, unless the node knows the decision and therefore votes
-   * without writing to disk. An unwritten vote changes nothing if its ballot proposed the chosen value. Otherwise, the
-   * model must allow the vote as a new step.
+   * without writing to disk. An unwritten vote changes nothing if the chosen value was proposed under the vote's
+   * ballot. Otherwise, the model must allow the vote as a new step.
    */
   compareVote(acceptor: number, ballot: Ballot, isKnown: boolean): string | undefined {
     const rank = this.#rank(ballot)
@@ -112,7 +112,7 @@ export class SlotReplay {
   }
 
   /**
-   * After a restart, checks the acceptor's disk against the model. It is called for each slot above the node's
+   * After a restart, checks the acceptor's disk against the model. Called for each slot above the node's
    * `decidedThrough`. If `isSuffix` is true, one promise covers every slot, so the slot's own promise is not compared.
    */
   compareDisk(acceptor: number, held: HeldSlot | undefined, isSuffix: boolean): string | undefined {

@@ -1,8 +1,8 @@
 /**
- * Records the steps of cores in the terms of the specification. It wraps a protocol, so any runtime can use it, with
- * real or simulated disks. Promises and votes are recorded when the core learns that they are durable, in the order in
- * which the core emitted them. If a node crashes while writes are pending, only the writes that reached the disk are
- * recorded.
+ * Records the steps of consensus cores in the terms of the specification. The recorder wraps a protocol, so it works in
+ * any runtime, with real or simulated disks. Promises and votes are recorded when the core learns that they are
+ * durable, in the order in which the core emitted them. If a node crashes while writes are pending, only the writes
+ * that reached the disk are recorded.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolDefinition, ProtocolOptions, Token } from '@synod/consensus'

@@ -23,8 +23,8 @@ export interface ClientOptions {
   readonly dice: Dice
   readonly plan: WorkloadPlan
   /**
-   * The nodes that the client can use now. In the liveness phase, these are the nodes that must serve. Before that,
-   * they are all nodes.
+   * The nodes that the client can use now. In the liveness phase, these are the nodes that must serve requests. Before
+   * that phase, the client can use every node.
    */
   readonly nodes: () => readonly SimNode[]
   readonly history: HistoryOperation[]
@@ -42,7 +42,7 @@ interface Append {
   readonly identity: string
   readonly request: StreamAppend
   readonly isRetried: boolean
-  /** True if the cluster remembers a refusal, so that a retry is refused too. */
+  /** True if the cluster remembers a refusal of this append, so that a retry is refused too. */
   readonly remembersRefusals: boolean
 }
 
@@ -247,7 +247,7 @@ export class Client {
     const { error } = reply
     if (error instanceof WrongExpectedRevisionError) return { kind: 'rejected', actual: error.actual === 'noStream' ? -1 : error.actual }
     // In some runs, the nodes forget event ids or idempotency keys, and only the model knows when they do. So in those
-    // runs, this client accepts any refusal for a reused id or key, because it cannot check it.
+    // runs, this client cannot check a refusal for a reused id or key, and accepts all such refusals.
     const isTaken = this.#options.plan.forgets !== 'nothing' && misuseCodes.includes(codeOf(error))
     if (!isTaken && !isTemporary(error)) this.#addViolation(`append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }

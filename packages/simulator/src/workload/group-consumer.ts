@@ -52,7 +52,7 @@ export function drawGroup(dice: Dice): WatchedGroup {
       partitions: dice.whole(1, 8),
       ackDeadlineMs: Math.round(dice.scaled(300, 5_000)),
       attemptsMax: dice.whole(2, 6),
-      // The group parks at most this many events. A partition stops if it needs to park one more. It continues when
+      // The group parks at most this many events. A partition that needs to park one more stops, and continues when
       // `liveness.ts` raises the limit.
       parkedMax: parkedMax <= 8 ? parkedMax : parkedMaxWide,
     },

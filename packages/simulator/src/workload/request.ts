@@ -1,6 +1,6 @@
 /**
- * A client's request to a node and its answer, over a network that can lose either. If the node dies, the connection
- * breaks. A client that has waited too long gives up, and sometimes tells the node.
+ * A client's request to a node, and the node's answer. The network can lose either of them. If the node dies, the
+ * connection breaks. A client that has waited too long gives up, and sometimes tells the node.
  */
 import { EventStoreError, ReadSideError, type EventStore } from '@synod/events'
 import { StoreError } from '@synod/log'

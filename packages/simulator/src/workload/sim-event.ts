@@ -80,7 +80,7 @@ export function contentOf({ type, subject, tags = [], data, contentType, metadat
   return subject === undefined ? crc32(data, described) : described
 }
 
-/** Returns an event's id. `count` is the number of the client's append, and `at` is the event's index in it. */
+/** Returns an event's id. `count` numbers the client's appends, and `at` is the event's index in its append. */
 export function idOf(client: number, count: number, at: number): string {
   const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0')
   return `${hex(client, 8)}-${hex(at, 4)}-4000-8000-${hex(count, 12)}`

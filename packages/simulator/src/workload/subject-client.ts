@@ -1,7 +1,7 @@
 /**
- * A client that appends data about people, and forgets some of them. It checks what it reads: an event must show all of
- * its data until the person is forgotten, and none of it afterwards. The final checks do the same on every node
- * (`checkers/personal-data.ts`).
+ * A client that appends data about people, and asks the cluster to forget some of these people. It checks what it
+ * reads: an event must show all of its data until the person is forgotten, and none of it afterwards. The final checks
+ * do the same on every node (`checkers/personal-data.ts`).
  */
 import type { AppendOperation } from '../checkers/history.ts'
 import type { ClientOptions } from './client.ts'

@@ -59,8 +59,8 @@ export interface WorkloadPlan {
 }
 
 /**
- * True if an append can be retried safely. It must have event ids or an idempotency key, and the nodes of this seed
- * must not forget them early.
+ * True if an append can be retried safely. The append must have event ids or an idempotency key that the nodes of this
+ * seed do not forget early.
  */
 export function mayTryAgain(
   { forgets }: WorkloadPlan,

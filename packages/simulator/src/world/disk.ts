@@ -65,7 +65,7 @@ export class Disk {
   #store: DiskStore | undefined
   #isHealthy = false
   #cancelSync: () => void = () => {}
-  /** If set, the next sync fails in this way. */
+  /** If set, the next sync fails with this error code. */
   failsNext: 'disk_full' | 'unavailable' | undefined
   /** Called after a sync has failed. */
   onFailed: () => void = () => {}
@@ -131,7 +131,7 @@ export class Disk {
     return this.#store
   }
 
-  /** From now on, syncs are fast and do not fail, and a stalled one ends. */
+  /** From now on, syncs are fast and do not fail, and a stalled sync completes. */
   heal(): void {
     this.#isHealthy = true
     this.failsNext = undefined

@@ -56,7 +56,7 @@ export class FaultInjector {
   end(): void {
     this.#isOver = true
     // Repair damaged slots here. A node would normally fetch an intact copy from a peer, but in the liveness phase, all
-    // peers with an intact copy may be frozen.
+    // peers with an intact copy may be paused.
     for (const { disk } of this.#options.nodes) disk.content.undamage()
   }
 
@@ -203,8 +203,8 @@ export class FaultInjector {
   }
 
   /**
-   * Gives one node or all of them new addresses, and restarts them. The new addresses are in every config, but a node
-   * reads its config only when it starts. So the other nodes still know the old addresses.
+   * Moves one node, or all nodes, to new addresses, and restarts the moved nodes. The new addresses are in every
+   * config, but a node reads its config only when it starts. So the other nodes still know the old addresses.
    */
   #move(): void {
     const { dice, network, nodes } = this.#options

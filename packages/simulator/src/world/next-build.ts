@@ -1,6 +1,6 @@
 /**
- * Simulates the next version of Synod: a build that knows version 2 of every command, and uses it as soon as the log
- * allows it. The current build stops when it has to apply a command of version 2. So a simulation fails if the log
+ * Simulates the next version of Synod: a build that knows version 2 of every command, and uses that version as soon as
+ * the log allows. The current build stops when it has to apply a command of version 2. So a simulation fails if the log
  * allows the new commands before all voters have been upgraded.
  */
 import type { Verdict } from '@synod/events'
@@ -16,7 +16,7 @@ export function toVersion1(command: Envelope): Envelope {
 
 /** Wraps a state machine so that it behaves like the one in the next version of Synod. */
 export function upgradedMachine(machine: StateMachine<Verdict>): StateMachine<Verdict> {
-  // Convert each command only once, because the machine recognises prefetched commands by object identity.
+  // Convert each command only once, because the state machine recognises prefetched commands by object identity.
   const known = new WeakMap<Envelope, Envelope>()
   const read = (command: Envelope): Envelope => {
     const present = known.get(command) ?? toVersion1(command)

@@ -1,6 +1,6 @@
 /**
- * The read side of one node: like the in-memory one, but with delays and failing flushes. A crash can lose some or all
- * of the flushes that have not been synced, starting with the latest.
+ * The read side of one node. It is like the in-memory read side, but with delays and failing flushes. A crash can lose
+ * some or all of the flushes that have not been synced, starting with the latest.
  */
 import { ReadSideError, type Flush, type ReadSide } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'

@@ -2,7 +2,7 @@
  * The plan of a run, which is drawn at random from the seed: the size of the cluster, the kinds and rates of faults,
  * the limits of the product, and the workload. Rates differ by orders of magnitude between seeds, because whole classes
  * of bugs never appear at fixed moderate rates. Some seeds have few faults, while others crash nodes all the time and
- * duplicate every other frame.
+ * duplicate about half of the frames.
  */
 import type { EventLimits, EventMachineLimits } from '@synod/events'
 import type { VirtualLogLimits } from '@synod/log'
@@ -19,7 +19,7 @@ import { drawWindowLimits, type WindowLimits } from './window-limits.ts'
 /** How often each fault happens, per second. The rates are per node, unless a comment says “per cluster”. */
 export interface FaultRates {
   readonly crash: number
-  /** Crashes a node in the middle of a turn, between two calls to its ports (the disk and the network). */
+  /** Crashes a node in the middle of an event loop turn, between two calls to its ports (the disk and the network). */
   readonly crashInTurn: number
   /** Per cluster: crashes all nodes together. */
   readonly crashAll: number
@@ -33,7 +33,7 @@ export interface FaultRates {
   readonly setBack: number
   /** Makes decided slots unreadable. */
   readonly damage: number
-  /** These three rates are per cluster. */
+  /** `cutLink`, `clogLink` and `partition` are per cluster. */
   readonly cutLink: number
   readonly clogLink: number
   readonly partition: number
@@ -46,7 +46,7 @@ export interface FaultRates {
   readonly swizzle: number
   /** Per cluster: delays everything that is sent to a node, and sometimes what it sends. */
   readonly lag: number
-  /** Per cluster: restarts one machine, or all of them, with new addresses. */
+  /** Per cluster: restarts one node, or all nodes, with new addresses. */
   readonly move: number
 }
 
@@ -201,7 +201,10 @@ function drawSetBackRate(dice: Dice): number {
   return dice.chance(0.3) ? dice.scaled(0.02, 0.3) : 0
 }
 
-/** Returns a rate from 0.05 to 0.5 with this probability, and otherwise 0. Most of the rates are just above 0.05. */
+/**
+ * With the given probability, returns a rate from 0.05 to 0.5. Otherwise, returns 0. Most of the rates are just above
+ * 0.05.
+ */
 function drawRareRate(dice: Dice, probability: number): number {
   const unit = dice.unit()
   if (unit >= probability) return 0

@@ -1,7 +1,7 @@
 /**
  * A simulated node. It has a disk, and runs one process after another. Each process consists of the same parts as
  * a real process, but the disk, the network and the clock are simulated. Anything that would end a real process, such
- * as a failed store or a broken invariant, also ends the process.
+ * as a failed store or a broken invariant, also ends the simulated one.
  */
 import { createEventMachine, openEventStore, type EventMachine, type EventStore, type ReadSideError, type Verdict } from '@synod/events'
 import { openVirtualLog, type Genesis, type LogError, type OrderedLog, type StateMachine, type StoreError } from '@synod/log'
@@ -272,7 +272,7 @@ export class SimNode {
     this.#environment.onOpened(this)
   }
 
-  /** Wraps the machine, to compare its answers with those of the other nodes. */
+  /** Wraps the state machine, to compare its answers with those of the other nodes. */
   #observed(machine: EventMachine, simProcess: SimProcess, log: () => OrderedLog<Verdict> | undefined): StateMachine<Verdict> {
     const { agreement, recorder, trace, world } = this.#environment
     return {

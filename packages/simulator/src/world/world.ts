@@ -2,7 +2,7 @@
  * Virtual time for many simulated processes in one real process. No real time is spent waiting: the clock jumps to the
  * next timer. Each simulated turn runs one task and then all pending promise callbacks, without a real turn of the
  * event loop. This works because a `nextTick` that is scheduled from a microtask waits until the microtask queue is
- * empty. A simulated turn takes about a microsecond, which is much less than with `setImmediate`.
+ * empty. A simulated turn takes about a microsecond, which is much less than a real turn with `setImmediate` takes.
  *
  * Tasks that belong to a process of a node run only while that process is alive. While the process is paused,
  * its tasks are queued in order.
@@ -58,7 +58,10 @@ export class World {
     return this.#stamp
   }
 
-  /** Returns the next number of a counter. Histories use it to order events, even those at the same virtual time. */
+  /**
+   * Returns the next number of a counter. Histories use these numbers to order events, even those at the same virtual
+   * time.
+   */
   stamp(): number {
     return ++this.#stamp
   }

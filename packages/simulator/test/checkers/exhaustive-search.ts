@@ -1,9 +1,9 @@
 /**
  * Wing and Gong's linearizability search, with Lowe's cache of visited states, for small histories. It looks for an
  * order of the operations that meets three conditions: it respects real time, a sequential store could have produced
- * it, and its appends are in the same order as in the witness. Unlike `linearizability.ts`, it does not compute where
- * operations are in the log, so a test can use it as an independent check. It takes exponential time, and is limited to
- * 24 operations.
+ * it, and its appends are in the same order as in the witness (the log). Unlike `linearizability.ts`, the search does
+ * not compute where operations are in the log, so a test can use it as an independent check. It takes exponential time,
+ * and is limited to 24 operations.
  */
 import { isAsExpected, type HistoryOperation, type Witness } from '@synod/simulator/checkers'
 

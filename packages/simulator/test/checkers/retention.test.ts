@@ -106,7 +106,7 @@ describe('reads', () => {
 })
 
 describe('an append that is in the log', () => {
-  /** Checks the history in which the append of the last event made this request. */
+  /** Checks a history in which the last event was appended by a request with the fields in `asked`. */
   function check(asked: Partial<BoundaryAppend>): string[] {
     const writes = [{ stream: 'gone', expected: 'any', count: 1 }] as const
     const outcome = { kind: 'unknown' } as const

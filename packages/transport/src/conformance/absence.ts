@@ -4,7 +4,7 @@ import { numberedFrame } from './frames.ts'
 import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
 
-/** Tests with peers that are down, start late, restart, are slow, or have two instances running. */
+/** Tests what happens when a peer is down, starts late, restarts, is slow, or has two instances running. */
 export function absenceCases(subject: TransportConformance): void {
   describe('peers that are down', () => {
     let cluster: Cluster

@@ -4,7 +4,7 @@ import { numberedFrame, sameBytes } from './frames.ts'
 import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
 
-/** Tests that frames arrive unchanged and with the right sender, and that no others arrive. */
+/** Tests that frames arrive unchanged and with the right sender, and that no frame is invented. */
 export function deliveryCases(subject: TransportConformance): void {
   describe('delivery', () => {
     let cluster: Cluster
@@ -70,7 +70,7 @@ export function deliveryCases(subject: TransportConformance): void {
       const count = 2000
       for (let number = 0; number < count; number++) {
         ;(ownerOf(number) === 'n1' ? n1 : n3).send('n2', numberedFrame(number, lengthOf(number)))
-        // Frames are sent in bursts of ten, one turn apart, so that no queue gets full.
+        // Frames are sent in bursts of ten, one turn of the event loop apart, so that no queue gets full.
         if (number % 10 === 9) await new Promise((resolve) => setImmediate(resolve))
       }
       const numberOf = (frame: Uint8Array) => new DataView(frame.buffer, frame.byteOffset).getUint32(0)

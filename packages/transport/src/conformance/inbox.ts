@@ -19,9 +19,9 @@ export class Inbox {
   }
 
   /**
-   * Resolves with the first frame for which `is` returns true, including frames that have already arrived. `again` must
-   * send the expected frame. Because frames may be lost, `again` is called immediately and then every 20 ms. Rejects
-   * after `msMax`.
+   * Resolves with the first frame for which `is` returns true, including frames that have already arrived. The callback
+   * `again` must send the expected frame. Because frames may be lost, `again` is called immediately and then every 20
+   * ms. Rejects after `msMax`.
    */
   async first(is: (received: Received) => boolean, again: () => void, msMax: number): Promise<Received> {
     const { promise, resolve, reject } = Promise.withResolvers<Received>()

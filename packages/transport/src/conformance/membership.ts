@@ -8,7 +8,7 @@ import type { TransportConformance } from './transport-world.ts'
 
 const unknownPeer = expect.objectContaining({ code: 'unknown_peer' })
 
-/** Tests with peers that are added, removed and moved while the transport is open. */
+/** Tests what happens when peers are added, removed and moved while the transport is open. */
 export function membershipCases(subject: TransportConformance): void {
   describe('changes of the peers', () => {
     let cluster: Cluster

@@ -54,7 +54,7 @@ export function refusalCases(subject: TransportConformance): void {
   })
 }
 
-/** Tests for transports that allow only one listener per address. */
+/** The tests for transports that allow only one listener per address. */
 function exclusiveAddressCases(subject: TransportConformance): void {
   describe('an address with one listener', () => {
     let cluster: Cluster
@@ -89,7 +89,7 @@ function exclusiveAddressCases(subject: TransportConformance): void {
   })
 }
 
-/** Tests for transports that allow several listeners on the same address. */
+/** The tests for transports that allow several listeners on the same address. */
 function sharedAddressCases(subject: TransportConformance): void {
   describe('an address that can be shared', () => {
     let cluster: Cluster

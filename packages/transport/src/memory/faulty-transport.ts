@@ -3,7 +3,8 @@
  * links. Faults are applied at the sender. So in a cluster of real processes, each process has to add them to its own
  * transport. A frame without a fault is sent immediately and in order.
  *
- * Delayed frames are held here. Beyond `heldBytesMax`, they are dropped and counted, as if a queue were full.
+ * Delayed frames are held here. A frame that would take their total size above `heldBytesMax` is dropped and counted,
+ * as if a queue were full.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { type Scheduler, systemScheduler } from '@synod/scheduler'

@@ -1,8 +1,8 @@
 /**
  * A network within one process. The scheduler delivers frames in a later turn, in the order in which they were sent. So
  * with a virtual scheduler, a run depends only on its seed. The layers above see the same behaviour as with TCP: an
- * address has one listener, a frame is dropped and counted unless the right node is listening at its address, each
- * queue has a limit, and a closed transport sends and delivers nothing.
+ * address has one listener, a frame is dropped and counted unless the right node is listening at the address that it
+ * was sent to, each queue has a limit, and a closed transport sends and delivers nothing.
  *
  * Frames are not copied, so a sender must not change one after sending it.
  */
@@ -31,7 +31,7 @@ export interface MemoryNetworkOptions {
 
 export interface MemoryNetwork {
   readonly faults: Faults
-  /** Opens the transport of a member. Its address is its id. Throws a TransportError. */
+  /** Opens the transport of a member. The member's id serves as its address. Throws a TransportError. */
   transport(self: NodeId, members: Iterable<NodeId>): Transport
   /** Opens transports. Any text can be an address. There are no options. */
   readonly factory: TransportFactory

@@ -43,8 +43,8 @@ export class TlsServer {
 }
 
 /**
- * Installs the current certificates in a server. Returns a function that installs the new ones after a renewal. Call
- * that function before every handshake.
+ * Installs the current certificates in a server. Returns a function that installs the certificates again if they have
+ * been renewed. Call that function before every handshake.
  */
 export function renewing(
   server: Pick<Server, 'setSecureContext'>,

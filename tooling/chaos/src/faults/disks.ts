@@ -76,8 +76,8 @@ export const diskFaults: readonly Fault[] = [
     async run({ cluster, struck }) {
       const leader = await cluster.leader()
       struck()
-      // If Postgres cannot write its log, it crashes and recovers, and may lose flushes. `Machine` does not notice such
-      // a crash, because the main process of Postgres keeps running. So set the flag here.
+      // If Postgres cannot write its write-ahead log, it crashes and recovers, and may lose flushes. `Machine` does not
+      // notice such a crash, because the main process of Postgres keeps running. So set the flag here.
       leader.mayHaveLostFlushes = true
       await leader.disk.fill()
       await sleep(15_000)

@@ -11,7 +11,7 @@ export interface Fault {
   readonly isPossible?: () => boolean
   /**
    * Injects the fault and reverts it. The cluster may still be recovering when the promise resolves. The recovery time
-   * is measured from the moment when the fault calls `struck`.
+   * is measured from the moment when this method calls `strike.struck`.
    */
   run(strike: Strike): Promise<void>
 }

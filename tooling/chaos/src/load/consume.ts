@@ -6,7 +6,7 @@ export const group = 'readers'
 /** The consumers never reject an event, and the limit on attempts is so high that no event is ever parked. */
 export const definition: GroupDefinition = { partitions: 4, attemptsMax: 1_000_000 }
 
-/** Consumes from a group for the whole run, and sometimes leaves it for a moment. */
+/** Consumes from a group for the whole run, and sometimes leaves the group for a moment. */
 export async function consume(
   name: string,
   client: ChaosClient,

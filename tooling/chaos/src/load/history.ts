@@ -16,8 +16,9 @@ export class History {
   /** Conditional appends, which may be refused. */
   readonly claims: BoundaryAppend[] = []
   /**
-   * The appends whose events were hidden by retention, keyed by identity. `since` is the start time of the call that
-   * hid the events. If that call was not answered, `isCertain` is false, and the events may still be visible.
+   * The appends whose events were hidden by retention, keyed by the `identity` in their event data. `since` is the
+   * start time of the call that hid the events. If that call was not answered, `isCertain` is false, and the events may
+   * still be visible.
    */
   readonly hidden = new Map<string, { readonly since: number; readonly isCertain: boolean }>()
   readonly reads: (AllRead | StreamRead)[] = []

@@ -24,7 +24,7 @@ export class Pace {
    * Retries an append, with the same event ids, until the outcome is known. The client itself gives up after its
    * timeout, and a fault may last longer than that. Returns undefined if there is still no answer a minute after the
    * load has ended.
-   * @throws whatever else `append` throws
+   * @throws any error of `append` other than UnavailableError and BusyError
    */
   async untilKnown<T>(append: () => Promise<T>): Promise<T | undefined> {
     for (let end = Infinity; performance.now() < end; await sleep(100)) {

@@ -69,7 +69,7 @@ async function read(name: string, client: ChaosClient, history: History, dice: D
     const events = await eventsOf(stream === undefined ? client.readAll(page) : client.readStream(stream, page))
     const common = { client: name, call, returned: performance.now(), consistency: page.consistency, events, page }
     // Retention may have hidden some events, so the page may not show where the log or the stream ends. Record the
-    // weakest bound here. The final checks work out a tighter one.
+    // weakest lower bound for that end here. The final checks work out a tighter bound.
     if (stream === undefined) history.reads.push({ ...common, kind: 'readAll', head: { atLeast: 0 } })
     else history.reads.push({ ...common, kind: 'readStream', stream, revision: { atLeast: -1 } })
   } catch (error) {

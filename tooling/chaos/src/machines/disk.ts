@@ -67,7 +67,7 @@ export class Disk {
     return existsSync(`${throttle}/blkio.throttle.write_iops_device`)
   }
 
-  /** Limits the disk writes per second of these processes, and of any processes that they start. */
+  /** Limits these processes, and any processes that they start, to `writesPerSecond` disk writes per second. */
   slow(writesPerSecond: number, processes: readonly number[]): void {
     const group = this.#group
     mkdirSync(group, { recursive: true })

@@ -16,7 +16,7 @@ import { clockVariable } from './shifted-clock.ts'
 export interface MachineOptions {
   readonly id: string
   readonly url: string
-  /** The folder for logs, the config file and the socket of Postgres. */
+  /** The folder for Postgres' socket, the config file and the log files. */
   readonly folder: string
   /** The folder for all data of the node and of its Postgres server. */
   readonly data: string

@@ -54,7 +54,7 @@ export class Network {
     await run('ip', '-n', from, 'neighbour', 'delete', this.hostOf(to), 'dev', 'eth0').catch(() => undefined)
   }
 
-  /** Limits what a machine can send. Packets wait in a queue, and are lost when it is full. */
+  /** Limits the rate at which a machine can send. Packets wait in a queue, and are lost when it is full. */
   async slow(id: string, kilobitsPerSecond: number): Promise<void> {
     const limit = ['rate', `${kilobitsPerSecond}kbit`, 'burst', '5kb', 'latency', '300ms']
     await run('ip', 'netns', 'exec', id, 'tc', 'qdisc', 'replace', 'dev', 'eth0', 'root', 'tbf', ...limit)

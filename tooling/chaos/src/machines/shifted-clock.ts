@@ -1,6 +1,7 @@
 /**
- * Shifts the wall clock of a process by the number of milliseconds in a file. A node loads this module before its own
- * program. Monotonic clocks and timers are not affected, just as when someone changes the clock of a real machine.
+ * Shifts the wall clock of a process by a number of milliseconds that it reads from a file. A node loads this module
+ * before its own program. Monotonic clocks and timers are not affected, just as when someone changes the clock of a
+ * real machine.
  */
 import { readFileSync } from 'node:fs'
 

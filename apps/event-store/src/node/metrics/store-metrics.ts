@@ -69,7 +69,7 @@ export const storeMetrics: readonly SampledMetric[] = [
   gaugeOf('synod_missing_keys', '1 while this node lacks the keys for personal data, otherwise 0.', 'machine', 'missingKeys'),
   gaugeOf(
     'synod_read_side_lag_events',
-    'Events that are applied but not yet in the read side. Idempotency keys, cells and new tags count too, as they do for unflushedEventsMax.',
+    'Events that are applied but not yet in the read side. They are counted as for unflushedEventsMax, which includes other pending rows.',
     'machine',
     'unflushedEvents',
   ),
