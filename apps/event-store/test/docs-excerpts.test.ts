@@ -11,8 +11,8 @@ import { blocksOf, clone, pages, type CodeBlock } from './docs/code-blocks.ts'
 import { commandProblems } from './docs/command-problems.ts'
 
 /**
- * The pages whose TypeScript is run: by `client/docs.test.ts`, `projections/docs.test.ts`, `tracing/trace.test.ts`, and
- * the tests of `examples/course-enrolment`.
+ * The pages whose TypeScript is run by other tests: `client/docs.test.ts`, `projections/docs.test.ts`,
+ * `tracing/trace.test.ts`, and the tests of `examples/course-enrolment`.
  */
 const run = ['docs/client.md', 'docs/projections.md', 'docs/tracing.md', 'README.md']
 

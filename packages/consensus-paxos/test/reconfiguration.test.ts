@@ -335,7 +335,7 @@ describe('changing the members', () => {
     await change('n1', { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
     await cluster.converge()
     await cluster.crash('n4')
-    // For example, the cluster has moved to another transport, which has another form of addresses.
+    // n4's address becomes invalid, as it would if the cluster moved to a transport with a different address format.
     cluster.invalidAddresses.add('n4')
     await cluster.crash('n3')
     await cluster.wait(cluster.start('n3', ['n1', 'n2', 'n3']))

@@ -10,8 +10,8 @@
  *            · tags count u32 · tag string…
  *
  * The next two flag bits (16 and 32) form a number, which is 0 if the event has no subject. Otherwise the event's first
- * tag is the subject, and the number says whether the data is open (1, not encrypted), sealed (2, encrypted) or
- * forgotten (3). Sealed data is only found in the log, and forgotten data is empty (sealed-data.ts).
+ * tag is the subject, and the number says whether the data is plaintext (1), encrypted (2) or forgotten (3). Encrypted
+ * data is only found in the log, and forgotten data is empty (personal-data.ts).
  *
  * Data and metadata are JSON in UTF-8 unless they have a content type. The id, the time and the type are at fixed
  * offsets. So the state machine can read the id and the type, and the proposing node can write the time, without
@@ -38,7 +38,7 @@ const hasPrincipal = 8
  * `subjectForms`.
  */
 export const subjectShift = 4
-export const subjectForms = { none: 0, open: 1, sealed: 2, forgotten: 3 } as const
+export const subjectForms = { none: 0, plaintext: 1, encrypted: 2, forgotten: 3 } as const
 const fixedBytes = 26
 /**
  * The maximum number of tags in a record from a client. Nodes enforce a much lower limit of their own, and report that
@@ -81,7 +81,7 @@ export function encodeRecord(event: EventToRecord, id: Bytes, recordedAt: number
   const content =
     (contentType === undefined ? 0 : dataHasType) |
     (metadata === undefined ? 0 : hasMetadata | (metadataContentType === undefined ? 0 : metadataHasType)) |
-    (subject === undefined ? 0 : subjectForms.open << subjectShift)
+    (subject === undefined ? 0 : subjectForms.plaintext << subjectShift)
   writer.u8(version).u53(recordedAt).raw(id).u8(content).string(type)
   if (contentType !== undefined) writer.string(contentType)
   writePayload(writer, data)

@@ -18,7 +18,16 @@ export {
   type RecordBody,
 } from './event-record.ts'
 export { categoryOf, contentMatches, streamMatches, type TypeAndTags } from './filter-matching.ts'
-export { hasSubject, openData, sealData, sealedData, subjectFormOf, subjectOf, withoutData, type SealedData } from './sealed-data.ts'
+export {
+  hasSubject,
+  withDecryptedData,
+  withEncryptedData,
+  encryptedData,
+  subjectFormOf,
+  subjectOf,
+  withoutData,
+  type EncryptedData,
+} from './personal-data.ts'
 export { readTraceparent, toTraceparent, type TraceContext } from './traceparent.ts'
 export { drawUuid, formatUuid, parseUuid } from './uuid.ts'
 export type * from './consumer-group.ts'

@@ -155,7 +155,7 @@ test('keys that have forgotten more than the state of their node do no harm', as
   expect(await read(earlier)).toEqual(['gone', { name: 'new' }])
 })
 
-test('data that is not encrypted never gets into the log, and sealed or forgotten data is not accepted from callers', async () => {
+test('plaintext never gets into the log, and encrypted or forgotten data is not accepted from callers', async () => {
   const { store, log } = await openNode()
   await appendEvents(store, { stream: 's', events: [personal('Ada')] })
   const record = encodeRecord(personal('Ada'), parseUuid(uuid(9))!, 0)

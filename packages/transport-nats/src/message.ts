@@ -1,7 +1,7 @@
 /**
- * The format of one NATS message. If the nodes have certificates, messages are wrapped in sealed (encrypted) messages,
- * except for handshakes and refusals (session.ts). Each message begins with a head. The numbers in parentheses below
- * are the values of `kind` in the head.
+ * The format of one NATS message. If the nodes have certificates, messages are wrapped in encrypted messages, except
+ * for handshakes and refusals (session.ts). Each message begins with a head. The numbers in parentheses below are the
+ * values of `kind` in the head.
  *
  *   head           "SYNn" · version u8 · kind u8 · [length u8, id] of the sender · [length u8, id] of the receiver ·
  *                  instance u53 · link u32
@@ -18,7 +18,7 @@
  */
 import { ByteReader, type Bytes, bytesToHex, ByteWriter, hexToBytes, isNodeId, MalformedError, plainBytes, type NodeId } from '@synod/codec'
 import { isSubject } from './address.ts'
-import { sealBytes, sessionBytes } from './session.ts'
+import { encryptionOverheadBytes, sessionBytes } from './session.ts'
 
 const magic = 0x5359_4e6e
 const version = 1
@@ -34,9 +34,10 @@ export const framesMax = 4096
 
 /**
  * The maximum overhead of a message with one frame: the message's head, the frame's length field, and the bytes added
- * by sealing. The largest possible frame is this many bytes smaller than the largest message that the server accepts.
+ * by encryption. The largest possible frame is this many bytes smaller than the largest message that the server
+ * accepts.
  */
-export const overheadBytesMax = sealBytes + 4 + 1 + 1 + 65 + 65 + 8 + 4 + lengthBytes
+export const overheadBytesMax = encryptionOverheadBytes + 4 + 1 + 1 + 65 + 65 + 8 + 4 + lengthBytes
 
 export type Verdict = (typeof verdicts)[number]
 

@@ -192,11 +192,11 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
 
   #onMessage(received: Bytes): void {
     if (this.isClosed) return
-    const opened = this.#sessions.open(received)
-    if (opened === undefined) return void this.counts.messagesUnproven++
-    const message = this.#decode(opened.message)
+    const decrypted = this.#sessions.decrypt(received)
+    if (decrypted === undefined) return void this.counts.messagesUnproven++
+    const message = this.#decode(decrypted.message)
     if (message === undefined) return
-    const { session } = opened
+    const { session } = decrypted
     if (message.kind !== 'handshake' && !this.#isProven(message, session)) return this.#onUnproven(message)
     if (message.to !== this.self) return this.#onMisaddressed(message)
     const link = this.links.get(message.from)
@@ -291,7 +291,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   #answer({ from, to, answerTo }: Pick<Question, 'from' | 'to' | 'answerTo'>, verdict: Verdict, session?: Session): void {
     if (verdict !== 'welcome' && ++this.#refusals > refusalsMax) return
     const answer = encodeAnswer(this.#headTo(from), verdict, to)
-    this.server.publish(answerTo, session?.seal(answer) ?? answer)
+    this.server.publish(answerTo, session?.encrypt(answer) ?? answer)
   }
 
   #headTo(to: NodeId): Head {

@@ -55,7 +55,7 @@ export class PeerLink implements Link<string> {
   #published = 0
   #confirmed = 0
   #up = false
-  /** Seals the messages to the peer. Undefined until the peer has proven who it is. */
+  /** Encrypts the messages that are sent to the peer. Undefined until the peer has proven who it is. */
   #session: Session | undefined
   /** The instance of the peer that answered last (`instance` in message.ts). */
   #answeredBy = 0
@@ -212,12 +212,12 @@ export class PeerLink implements Link<string> {
   }
 
   /**
-   * Handles the peer's answer to a hello or a handshake. If the answer was sealed (encrypted and authenticated),
-   * `session` is the session that sealed it.
+   * Handles the peer's answer to a hello or a handshake. If the answer was encrypted, `session` is the session that
+   * authenticated it.
    */
   onAnswer(instance: number, session: Session | undefined): void {
-    // Ignore an unsealed answer once the peer has proven who it is. The real peer would have sealed its answer, and an
-    // unsealed answer could be from anyone.
+    // Ignore a plaintext answer once the peer has proven who it is. The real peer would have encrypted its answer, and
+    // a plaintext answer could be from anyone.
     if (session === undefined && this.#session !== undefined) return
     this.#session = session
     this.#answeredBy = instance
@@ -260,7 +260,7 @@ export class PeerLink implements Link<string> {
   }
 
   #send(message: Bytes): boolean {
-    return this.#with.server.publish(this.subject, this.#session?.seal(message) ?? message)
+    return this.#with.server.publish(this.subject, this.#session?.encrypt(message) ?? message)
   }
 
   #publish(frames: readonly Bytes[]): void {

@@ -1,13 +1,13 @@
 /**
- * Seals (encrypts and authenticates) the messages between two nodes that have proven to each other who they are. Other
- * users of the NATS server cannot read, change or replay a sealed message.
+ * Encrypts and authenticates the messages between two nodes that have proven to each other who they are. Other users of
+ * the NATS server cannot read, change or replay such a message.
  *
  * The nodes prove who they are in a TLS handshake (handshakes.ts), which also yields the keys, as in RFC 5705. The
  * messages themselves cannot use that TLS connection, because the connection would break as soon as a message was lost
  * or a stranger sent one.
  *
- *   sealed message = "SYNs" · version u8 · session id (8 bytes) · number u53 ·
- *                    content, encrypted with AES-256-GCM · authentication tag (16 bytes)
+ *   encrypted message = "SYNs" · version u8 · session id (8 bytes) · number u53 ·
+ *                       content, encrypted with AES-256-GCM · authentication tag (16 bytes)
  *
  * The number is the nonce, and increases with every message. The receiver refuses a message unless its number is higher
  * than all previous numbers. So it refuses both repeated and reordered messages. Messages are reordered only when the
@@ -27,8 +27,8 @@ const algorithm = 'aes-256-gcm'
 const keyBytes = 32
 const keyLabel = 'EXPORTER-synod-nats'
 
-/** The number of bytes that sealing adds to a message. */
-export const sealBytes = contentAt + tagBytes
+/** The number of bytes that encryption adds to a message. */
+export const encryptionOverheadBytes = contentAt + tagBytes
 
 export interface SessionOptions {
   /** 16 hexadecimal digits. */
@@ -44,10 +44,10 @@ export class Session {
   readonly id: string
   readonly peer: NodeId
   readonly isInitiator: boolean
-  readonly #sealKey: KeyObject
-  readonly #openKey: KeyObject
-  #sealed = 0
-  #opened = 0
+  readonly #sendKey: KeyObject
+  readonly #receiveKey: KeyObject
+  #lastSent = 0
+  #lastReceived = 0
 
   constructor({ id, peer, socket, isInitiator }: SessionOptions) {
     this.id = id
@@ -55,34 +55,34 @@ export class Session {
     this.isInitiator = isInitiator
     const bytes = socket.exportKeyingMaterial(2 * keyBytes, keyLabel, Buffer.from(id))
     const [ofClient, ofServer] = [bytes.subarray(0, keyBytes), bytes.subarray(keyBytes)].map((key) => createSecretKey(key))
-    this.#sealKey = isInitiator ? ofClient! : ofServer!
-    this.#openKey = isInitiator ? ofServer! : ofClient!
+    this.#sendKey = isInitiator ? ofClient! : ofServer!
+    this.#receiveKey = isInitiator ? ofServer! : ofClient!
   }
 
-  seal(message: Bytes): Bytes {
-    const sealed = Buffer.allocUnsafe(message.length + sealBytes)
-    sealed.writeUInt32BE(magic)
-    sealed.writeUInt8(version, 4)
-    sealed.set(hexToBytes(this.id), 5)
-    sealed.writeBigUInt64BE(BigInt(++this.#sealed), numberAt)
-    const cipher = createCipheriv(algorithm, this.#sealKey, nonceOf(sealed)).setAAD(sealed.subarray(0, contentAt))
+  encrypt(message: Bytes): Bytes {
+    const encrypted = Buffer.allocUnsafe(message.length + encryptionOverheadBytes)
+    encrypted.writeUInt32BE(magic)
+    encrypted.writeUInt8(version, 4)
+    encrypted.set(hexToBytes(this.id), 5)
+    encrypted.writeBigUInt64BE(BigInt(++this.#lastSent), numberAt)
+    const cipher = createCipheriv(algorithm, this.#sendKey, nonceOf(encrypted)).setAAD(encrypted.subarray(0, contentAt))
     // `final` returns no bytes, because this cipher has no padding, but it computes the tag.
-    sealed.set(cipher.update(message), contentAt)
+    encrypted.set(cipher.update(message), contentAt)
     cipher.final()
-    sealed.set(cipher.getAuthTag(), contentAt + message.length)
-    return sealed
+    encrypted.set(cipher.getAuthTag(), contentAt + message.length)
+    return encrypted
   }
 
   /**
-   * Decrypts a message. Returns undefined if the peer did not seal it, or if this message or a later one has already
-   * been opened.
+   * Decrypts a message. Returns undefined if the peer did not encrypt it, or if this message or a later one has already
+   * been decrypted.
    */
-  open(sealed: Bytes): Bytes | undefined {
-    const bytes = Buffer.from(sealed.buffer, sealed.byteOffset, sealed.length)
+  decrypt(encrypted: Bytes): Bytes | undefined {
+    const bytes = Buffer.from(encrypted.buffer, encrypted.byteOffset, encrypted.length)
     const number = Number(bytes.readBigUInt64BE(numberAt))
-    // @fault sealed-message-repeated
-    if (number <= this.#opened) return undefined
-    const decipher = createDecipheriv(algorithm, this.#openKey, nonceOf(bytes), { authTagLength: tagBytes })
+    // @fault encrypted-message-repeated
+    if (number <= this.#lastReceived) return undefined
+    const decipher = createDecipheriv(algorithm, this.#receiveKey, nonceOf(bytes), { authTagLength: tagBytes })
     decipher.setAAD(bytes.subarray(0, contentAt)).setAuthTag(bytes.subarray(-tagBytes))
     const message = decipher.update(bytes.subarray(contentAt, -tagBytes))
     try {
@@ -90,20 +90,20 @@ export class Session {
     } catch {
       return undefined // the tag is wrong
     }
-    this.#opened = number
+    this.#lastReceived = number
     return message
   }
 }
 
-/** Returns the id of the session that sealed a message, or undefined if the message is not sealed. */
+/** Returns the id of the session that encrypted a message, or undefined if the message is not encrypted. */
 export function sessionOf(bytes: Bytes): string | undefined {
-  const isSealed = bytes.length >= sealBytes && u32At(bytes, 0) === magic && bytes[4] === version
-  return isSealed ? bytesToHex(bytes.subarray(5, numberAt)) : undefined
+  const isEncrypted = bytes.length >= encryptionOverheadBytes && u32At(bytes, 0) === magic && bytes[4] === version
+  return isEncrypted ? bytesToHex(bytes.subarray(5, numberAt)) : undefined
 }
 
-/** Returns the nonce of a sealed message: 12 bytes, of which the last 8 are the message's number. */
-function nonceOf(sealed: Buffer): Buffer {
+/** Returns the nonce of an encrypted message: 12 bytes, of which the last 8 are the message's number. */
+function nonceOf(encrypted: Buffer): Buffer {
   const nonce = Buffer.alloc(12)
-  sealed.copy(nonce, 4, numberAt, contentAt)
+  encrypted.copy(nonce, 4, numberAt, contentAt)
   return nonce
 }

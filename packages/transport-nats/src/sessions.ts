@@ -7,9 +7,9 @@ import { sessionOf, type Session } from './session.ts'
  */
 const sessionsMax = 4
 
-export interface Opened {
+export interface Decrypted {
   readonly message: Bytes
-  /** Undefined if the message was not sealed. */
+  /** Undefined if the message was not encrypted. */
   readonly session: Session | undefined
 }
 
@@ -29,15 +29,14 @@ export class Sessions {
   }
 
   /**
-   * Decrypts a sealed (encrypted) message. A message that is not sealed is returned unchanged. Returns undefined if a
-   * sealed message cannot be opened, for example because its session is unknown, or because it was tampered with or
-   * replayed.
+   * Decrypts a message. A plaintext message is returned unchanged. Returns undefined if the message cannot be
+   * decrypted, for example because its session is unknown, or because it was tampered with or replayed.
    */
-  open(received: Bytes): Opened | undefined {
+  decrypt(received: Bytes): Decrypted | undefined {
     const id = sessionOf(received)
     if (id === undefined) return { message: received, session: undefined }
     const session = this.#byId.get(id)
-    const message = session?.open(received)
+    const message = session?.decrypt(received)
     return message && { message, session }
   }
 }

@@ -248,8 +248,8 @@ test('an unanswered handshake does not hold up the next subject of the peer', as
 test('a message that was changed on its way is refused, and does not block the real one', () => {
   const socket = { exportKeyingMaterial: (bytes: number) => Buffer.alloc(bytes, 7) } as unknown as TLSSocket
   const session = (isInitiator: boolean) => new Session({ id: '00'.repeat(8), peer: 'n1', socket, isInitiator })
-  const sealed = session(true).seal(secret)
+  const encrypted = session(true).encrypt(secret)
   const receiver = session(false)
-  for (const [at, byte] of sealed.entries()) expect(receiver.open(sealed.with(at, byte ^ 1))).toBeUndefined()
-  expect(receiver.open(sealed)).toEqual(Buffer.from(secret))
+  for (const [at, byte] of encrypted.entries()) expect(receiver.decrypt(encrypted.with(at, byte ^ 1))).toBeUndefined()
+  expect(receiver.decrypt(encrypted)).toEqual(Buffer.from(secret))
 })

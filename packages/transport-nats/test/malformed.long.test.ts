@@ -12,7 +12,7 @@ import {
   framesMax,
   overheadBytesMax,
 } from '../src/message.ts'
-import { sealBytes } from '../src/session.ts'
+import { encryptionOverheadBytes } from '../src/session.ts'
 
 const head = { from: 'n1', to: 'node-2', instance: 2 ** 48 - 1, link: 7 }
 const frames = [new Uint8Array(0), Uint8Array.of(1, 2, 3), new Uint8Array(300).fill(9)]
@@ -49,7 +49,7 @@ describe('messages', () => {
 
   test('have at most overheadBytesMax in addition to their frames', () => {
     const longest = { from: 'n'.repeat(64), to: 'm'.repeat(64), instance: 2 ** 53 - 1, link: 2 ** 32 - 1 }
-    expect(encodeFrames(longest, [new Uint8Array(100)]).length).toBe(overheadBytesMax - sealBytes + 100)
+    expect(encodeFrames(longest, [new Uint8Array(100)]).length).toBe(overheadBytesMax - encryptionOverheadBytes + 100)
   })
 
   test('are refused if a byte is missing or added, and a different version is reported in any case', () => {

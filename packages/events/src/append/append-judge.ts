@@ -16,7 +16,7 @@
  * 10. Would the cluster have too many streams?
  */
 import { u32At, unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
-import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type EventPlace, type SealedData } from '@synod/event-record'
+import { hasSubject, recordIdOffset, recordTagsAt, encryptedData, type EventPlace, type EncryptedData } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
 import { readAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
 import type { CommandPart } from '../machine/command-kinds.ts'
@@ -126,31 +126,31 @@ export class AppendJudge implements CommandPart<AppendCommand> {
       if (tagsAt === 0) return { kind: 'malformed', why: 'an event is not a valid record of version 1' }
       this.#tagsAt[event] = tagsAt
     }
-    const sealed = this.#sealed(blobs)
-    if (sealed === undefined) return { kind: 'malformed', why: 'the data of a subject is not sealed' }
+    const encrypted = this.#encrypted(blobs)
+    if (encrypted === undefined) return { kind: 'malformed', why: 'the data of a subject is not encrypted' }
     const states = append.writes.map(({ stream }) => this.#state(stream))
     // @fault repeated-append
     const before = this.#appendedBefore(append, blobs, states)
     if (before !== undefined) return before
     const tombstoned = this.#visibility.hidesNothing ? -1 : states.findIndex((state) => state.isTombstoned)
     if (tombstoned >= 0) return { kind: 'streamTombstoned', write: tombstoned }
-    if (!sealed.every((data) => this.#subjects.isCurrent(data))) return { kind: 'keyOutdated' }
-    return this.#refusal(append, states) ?? this.#append(append.writes, blobs, states, sealed)
+    if (!encrypted.every((data) => this.#subjects.isCurrent(data))) return { kind: 'keyOutdated' }
+    return this.#refusal(append, states) ?? this.#append(append.writes, blobs, states, encrypted)
   }
 
   /**
-   * Returns the sealed data of each event that has a subject. Returns undefined if any of these events has data that is
-   * not sealed.
+   * Returns the encrypted data of each event that has a subject. Returns undefined if any of these events has data that is
+   * not encrypted.
    */
-  #sealed(blobs: readonly Bytes[]): readonly SealedData[] | undefined {
-    const sealed: SealedData[] = []
+  #encrypted(blobs: readonly Bytes[]): readonly EncryptedData[] | undefined {
+    const encrypted: EncryptedData[] = []
     for (let event = 0; event < blobs.length; event++) {
       if (!hasSubject(blobs[event]!)) continue
-      const data = unlessMalformed(() => sealedData(blobs[event]!, this.#tagsAt[event]!))
+      const data = unlessMalformed(() => encryptedData(blobs[event]!, this.#tagsAt[event]!))
       if (data === undefined) return undefined
-      sealed.push(data)
+      encrypted.push(data)
     }
-    return sealed
+    return encrypted
   }
 
   #refusal({ writes, checks, condition, visible }: AppendCommand, states: readonly StreamState[]): JudgedAppend | undefined {
@@ -235,9 +235,9 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     writes: readonly CommandWrite[],
     blobs: readonly Bytes[],
     states: readonly StreamState[],
-    sealed: readonly SealedData[],
+    encrypted: readonly EncryptedData[],
   ): AppendVerdict {
-    for (const data of sealed) this.#subjects.onEvent(data)
+    for (const data of encrypted) this.#subjects.onEvent(data)
     let event = 0
     const revisions = writes.map(({ count }, write) => {
       const state = states[write]

@@ -148,7 +148,7 @@ function checkRecords(records: readonly Bytes[], writes: readonly CommandWrite[]
     const body = bodyOf(record, at)
     bytes += checkEvent(body, at, limits)
     tags += body.tags.length
-    if (form === 'sealed' || form === 'forgotten')
+    if (form === 'encrypted' || form === 'forgotten')
       throw invalid(`event ${at} has no readable data, because it is encrypted or its subject was forgotten: leave it out`)
     if (bytes > limits.requestBytesMax) throw tooLarge('bytes of a request', bytes, limits.requestBytesMax)
     if (tags > limits.requestTagsMax) throw tooLarge('tags in a request', tags, limits.requestTagsMax)

@@ -73,7 +73,7 @@ export class SlotIndexWriter {
         end = offset + length
       }
     }
-    const index = sealed(body.written(), this.#marks.written())
+    const index = withChecksum(body.written(), this.#marks.written())
     body.clear()
     this.#marks.clear()
     return index
@@ -133,7 +133,7 @@ export function loadMarks({ marks, revisions: { length } }: SlotIndex, first: nu
 }
 
 /** Returns a new array that contains `events`, `marks`, and a checksum of both. */
-function sealed(events: Bytes, marks: Bytes): Bytes {
+function withChecksum(events: Bytes, marks: Bytes): Bytes {
   const bytes = new Uint8Array(events.length + marks.length + 4)
   bytes.set(events)
   bytes.set(marks, events.length)

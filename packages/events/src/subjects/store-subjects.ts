@@ -8,7 +8,15 @@
  */
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 import type { Bytes } from '@synod/codec'
-import { hasSubject, openData, recordIdOffset, recordTagsAt, sealData, sealedData, subjectOf } from '@synod/event-record'
+import {
+  hasSubject,
+  withDecryptedData,
+  recordIdOffset,
+  recordTagsAt,
+  withEncryptedData,
+  encryptedData,
+  subjectOf,
+} from '@synod/event-record'
 import { within } from '@synod/scheduler'
 import { checkPrincipal, checkText } from '../check-arguments.ts'
 import { EventStoreError, invalid } from '../event-store-error.ts'
@@ -73,13 +81,13 @@ export class StoreSubjects implements Subjects {
   async encrypt(records: readonly Bytes[], options: ChangeOptions): Promise<readonly Bytes[]> {
     if (!this.#parts.machine.index.subjects.hasKeys)
       await (this.#creatingKeys ??= this.#createKeys().finally(() => (this.#creatingKeys = undefined)))
-    const sealed: Bytes[] = []
-    while (sealed.length < records.length) {
-      const batch = records.slice(sealed.length, sealed.length + eventsPerTurn)
+    const encrypted: Bytes[] = []
+    while (encrypted.length < records.length) {
+      const batch = records.slice(encrypted.length, encrypted.length + eventsPerTurn)
       await this.#encrypting.spend(batch.filter(hasSubject).length, options.signal)
-      for (const record of batch) sealed.push(hasSubject(record) ? await this.#encrypt(record, options) : record)
+      for (const record of batch) encrypted.push(hasSubject(record) ? await this.#encrypt(record, options) : record)
     }
-    return sealed
+    return encrypted
   }
 
   /**
@@ -135,7 +143,7 @@ export class StoreSubjects implements Subjects {
     const subject = subjectOf(record, recordTagsAt(record))
     const generation = subjects.generationOf(subject)
     const key = keys.key(subject, generation)
-    if (key !== undefined) return sealData(record, generation, (data) => encrypt(key, data, idOf(record), keys.draw(nonceBytes)))
+    if (key !== undefined) return withEncryptedData(record, generation, (data) => encrypt(key, data, idOf(record), keys.draw(nonceBytes)))
     // The key is gone, but this node does not know that the subject was forgotten. This happens if the node got its
     // keys from a backup, or from another node that had already forgotten the subject.
     await this.#change({ op: 'renew', subject, generation }, options)
@@ -143,9 +151,9 @@ export class StoreSubjects implements Subjects {
   }
 
   #decrypt(record: Bytes): Bytes {
-    const { subject, generation, encrypted } = sealedData(record, recordTagsAt(record))
+    const { subject, generation, ciphertext } = encryptedData(record, recordTagsAt(record))
     const key = this.#parts.machine.index.keys.key(subject, generation)
-    return openData(record, key && decrypt(key, encrypted, idOf(record)))
+    return withDecryptedData(record, key && decrypt(key, ciphertext, idOf(record)))
   }
 
   async #change(command: SubjectCommand, options: ChangeOptions): Promise<number> {
@@ -165,18 +173,18 @@ function idOf(record: Bytes): Bytes {
 }
 
 function encrypt(key: Bytes, data: Bytes, id: Bytes, nonce: Bytes): Bytes {
-  const sealing = createCipheriv(cipher, key, nonce, { authTagLength: tagBytes }).setAAD(id)
-  return Buffer.concat([nonce, sealing.update(data), sealing.final(), sealing.getAuthTag()])
+  const encryption = createCipheriv(cipher, key, nonce, { authTagLength: tagBytes }).setAAD(id)
+  return Buffer.concat([nonce, encryption.update(data), encryption.final(), encryption.getAuthTag()])
 }
 
 /** Throws an EventStoreError if the data has been altered since it was encrypted, or if the key is wrong. */
-function decrypt(key: Bytes, encrypted: Bytes, id: Bytes): Bytes {
-  const tagAt = encrypted.length - tagBytes
-  const opening = createDecipheriv(cipher, key, encrypted.subarray(0, nonceBytes), { authTagLength: tagBytes })
+function decrypt(key: Bytes, ciphertext: Bytes, id: Bytes): Bytes {
+  const tagAt = ciphertext.length - tagBytes
+  const decryption = createDecipheriv(cipher, key, ciphertext.subarray(0, nonceBytes), { authTagLength: tagBytes })
     .setAAD(id)
-    .setAuthTag(encrypted.subarray(tagAt))
+    .setAuthTag(ciphertext.subarray(tagAt))
   try {
-    return Buffer.concat([opening.update(encrypted.subarray(nonceBytes, tagAt)), opening.final()])
+    return Buffer.concat([decryption.update(ciphertext.subarray(nonceBytes, tagAt)), decryption.final()])
   } catch (cause) {
     throw new EventStoreError(
       'unavailable',

@@ -6,7 +6,7 @@
  *   command = op u8 · tree 16 bytes (op 1), subject string (op 2), or subject string · generation u32 (op 3)
  */
 import { bool, hex, MalformedError, record, u32, type ByteReader, type Bytes } from '@synod/codec'
-import type { SealedData } from '@synod/event-record'
+import type { EncryptedData } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
 import { formatLimits } from '../limits/event-limits.ts'
 import { kindWriter, type CommandPart } from '../machine/command-kinds.ts'
@@ -119,12 +119,12 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
   }
 
   /** Whether the data was encrypted with the subject's current key. */
-  isCurrent({ subject, generation }: SealedData): boolean {
+  isCurrent({ subject, generation }: EncryptedData): boolean {
     return generation === this.generationOf(subject)
   }
 
   /** Called for every event with a subject. If the subject has been forgotten, records that it has events again. */
-  onEvent({ subject }: SealedData): void {
+  onEvent({ subject }: EncryptedData): void {
     const known = this.#forgotten.get(subject)
     if (known !== undefined && !known.hasEvents) this.#set(subject, { ...known, hasEvents: true })
   }

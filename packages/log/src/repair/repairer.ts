@@ -133,7 +133,7 @@ export class Repairer {
     warn?.(`${range} were damaged, and were restored from ${fetched.peer}: check the disk (${why.message})`)
   }
 
-  /** Restores all kept parts of the piece from the peers, because this node does not know which of them were lost. */
+  /** This node does not know which of the piece's kept parts were lost, so it restores them all from its peers. */
   async #replacePiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
     const { store, damage, warn } = this.#options
     try {

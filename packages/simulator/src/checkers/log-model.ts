@@ -4,7 +4,7 @@
  * retries, keys, ids and expected revisions.
  */
 import { bytesToHex } from '@synod/codec'
-import { decodeRecordBody, recordTagsAt, sealedData, subjectFormOf } from '@synod/event-record'
+import { decodeRecordBody, recordTagsAt, encryptedData, subjectFormOf } from '@synod/event-record'
 import {
   commandKind,
   kindReader,
@@ -159,7 +159,7 @@ export class LogModel {
     const { key } = asked
     const events = command.blobs.map((blob) => {
       const { type, tags } = decodeRecordBody(blob)
-      const subject = subjectFormOf(blob) === 'none' ? undefined : sealedData(blob, recordTagsAt(blob))
+      const subject = subjectFormOf(blob) === 'none' ? undefined : encryptedData(blob, recordTagsAt(blob))
       return { type, tags, record: blob, subject, id: bytesToHex(blob.subarray(idOffset, idOffset + 16)) }
     })
     if (key === undefined) return this.#append(asked, events)

@@ -1,9 +1,9 @@
 /** How many times each person was forgotten, according to the log. */
-import type { SealedData } from '@synod/event-record'
+import type { EncryptedData } from '@synod/event-record'
 import type { SubjectCommand } from '@synod/events'
 
 /** The person that an event is about, and how many times that person had been forgotten before the event. */
-export type EventSubject = Pick<SealedData, 'subject' | 'generation'>
+export type EventSubject = Pick<EncryptedData, 'subject' | 'generation'>
 
 export class SubjectModel {
   readonly #counts = new Map<string, number>()

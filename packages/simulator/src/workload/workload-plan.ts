@@ -46,8 +46,8 @@ export interface WorkloadPlan {
   readonly filteredSubscribers: number
   readonly consumers: number
   /**
-   * The number of clients that change retention. If there are any, nodes tick and reclaim space. These clients exist
-   * only in seeds with boundary clients, which write to the same streams.
+   * The number of clients that change retention. If there are any, nodes tick and reclaim space. A run has retention
+   * clients only if it also has boundary clients, because they work on the same streams.
    */
   readonly retentionClients: number
   /**

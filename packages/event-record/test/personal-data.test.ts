@@ -3,10 +3,10 @@ import {
   drawUuid,
   encodeRecord,
   isRecord,
-  openData,
+  withDecryptedData,
   recordTagsAt,
-  sealData,
-  sealedData,
+  withEncryptedData,
+  encryptedData,
   subjectFormOf,
   subjectOf,
   withoutData,
@@ -22,9 +22,9 @@ const event = fc.record(
   { requiredKeys: ['type', 'data', 'subject'] },
 )
 
-test('a record keeps everything but its data when it is sealed, opened or forgotten', () => {
+test('a record keeps everything but its data when it is encrypted, decrypted or forgotten', () => {
   fc.assert(
-    fc.property(event, bytes, fc.nat(), fc.boolean(), (given, encrypted, generation, hasPrincipal) => {
+    fc.property(event, bytes, fc.nat(), fc.boolean(), (given, ciphertext, generation, hasPrincipal) => {
       const plain = encodeRecord(given, drawUuid(), 7)
       const record = hasPrincipal ? withPrincipal(plain, 'shop') : plain
       const whole = decodeRecord(record)
@@ -32,16 +32,16 @@ test('a record keeps everything but its data when it is sealed, opened or forgot
       expect(whole.tags[0]).toBe(given.subject)
       expect(subjectOf(record, recordTagsAt(record))).toBe(given.subject)
 
-      const sealed = sealData(record, generation, (data) => {
+      const encrypted = withEncryptedData(record, generation, (data) => {
         expect(data).toEqual(given.data)
-        return encrypted
+        return ciphertext
       })
-      expect([record, sealed].map(subjectFormOf)).toEqual(['open', 'sealed'])
-      expect(isRecord(sealed)).toBe(true)
-      expect(sealedData(sealed, recordTagsAt(sealed))).toEqual({ subject: given.subject, generation, encrypted })
-      expect(openData(sealed, given.data)).toEqual(record)
+      expect([record, encrypted].map(subjectFormOf)).toEqual(['plaintext', 'encrypted'])
+      expect(isRecord(encrypted)).toBe(true)
+      expect(encryptedData(encrypted, recordTagsAt(encrypted))).toEqual({ subject: given.subject, generation, ciphertext })
+      expect(withDecryptedData(encrypted, given.data)).toEqual(record)
 
-      const forgotten = openData(sealed, undefined)
+      const forgotten = withDecryptedData(encrypted, undefined)
       expect(subjectFormOf(forgotten)).toBe('forgotten')
       expect(decodeRecord(forgotten)).toEqual({ ...whole, contentType: undefined, data: new Uint8Array(0), forgotten: true })
       expect(decodeRecord(withoutData(record))).toEqual({ ...whole, data: new Uint8Array(0) })
@@ -49,11 +49,11 @@ test('a record keeps everything but its data when it is sealed, opened or forgot
   )
 })
 
-test('only sealed data is taken for sealed data', () => {
+test('`encryptedData` refuses a record whose data is not encrypted', () => {
   const record = encodeRecord({ type: 'T', data: new Uint8Array(40), subject: 's' }, drawUuid(), 0)
-  expect(() => sealedData(record, recordTagsAt(record))).toThrow('not sealed')
-  const short = sealData(record, 0, () => new Uint8Array(0))
-  expect(sealedData(short, recordTagsAt(short)).encrypted).toHaveLength(0)
+  expect(() => encryptedData(record, recordTagsAt(record))).toThrow('not encrypted')
+  const short = withEncryptedData(record, 0, () => new Uint8Array(0))
+  expect(encryptedData(short, recordTagsAt(short)).ciphertext).toHaveLength(0)
   // A subject is stored as the first tag, so a record with a subject needs a tag.
   const tagless = encodeRecord({ type: 'T', data: new Uint8Array(0) }, drawUuid(), 0)
   tagless[25]! |= 16

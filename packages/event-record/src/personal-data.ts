@@ -1,18 +1,18 @@
 /**
- * The data of an event with a subject has three forms. It is open (not encrypted) between a client and a node, sealed
- * (encrypted) in the log, and forgotten once its key is destroyed. A record is converted from one form to another
- * without being decoded: only its flags and its data change. How data is encrypted is up to the store.
+ * The data of an event with a subject has three forms. It is plaintext between a client and a node, encrypted in the
+ * log, and forgotten once its key is destroyed. A record is converted from one form to another without being decoded:
+ * only its flags and its data change. How data is encrypted is up to the store.
  *
- *   sealed data = generation u32 · encrypted bytes
+ *   encrypted data = generation u32 · ciphertext
  */
 import { ByteReader, ByteWriter, MalformedError, u32At, type Bytes } from '@synod/codec'
 import { contentOffset, dataHasType, recordTypeAt, subjectForms, subjectShift } from './event-record.ts'
 
-export interface SealedData {
+export interface EncryptedData {
   readonly subject: string
-  /** How many times the subject had been forgotten when the data was sealed. */
+  /** How many times the subject had been forgotten when the data was encrypted. */
   readonly generation: number
-  readonly encrypted: Bytes
+  readonly ciphertext: Bytes
 }
 
 const generationBytes = 4
@@ -25,12 +25,18 @@ export function hasSubject(record: Bytes): boolean {
 }
 
 /**
- * Returns the form of the record's data: open, sealed or forgotten, or `none` if the record has no subject. The record
+ * Returns the form of the record's data: plaintext, encrypted or forgotten, or `none` if the record has no subject. The record
  * must be valid.
  */
 export function subjectFormOf(record: Bytes): keyof typeof subjectForms {
   const form = (record[contentOffset]! & formMask) >> subjectShift
-  return form === subjectForms.none ? 'none' : form === subjectForms.open ? 'open' : form === subjectForms.sealed ? 'sealed' : 'forgotten'
+  return form === subjectForms.none
+    ? 'none'
+    : form === subjectForms.plaintext
+      ? 'plaintext'
+      : form === subjectForms.encrypted
+        ? 'encrypted'
+        : 'forgotten'
 }
 
 /**
@@ -41,34 +47,39 @@ export function subjectOf(record: Bytes, tagsAt: number): string {
   return new ByteReader(record.subarray(tagsAt + 4)).string()
 }
 
-/** Returns the record with its data sealed. `encrypt` is called with the unencrypted data. */
-export function sealData(record: Bytes, generation: number, encrypt: (data: Bytes) => Bytes): Bytes {
-  const encrypted = encrypt(dataOf(record))
-  return withData(record, subjectForms.sealed, new ByteWriter(generationBytes + encrypted.length).u32(generation).raw(encrypted).finish())
+/** Returns the record with its data encrypted. `encrypt` is called with the plaintext. */
+export function withEncryptedData(record: Bytes, generation: number, encrypt: (data: Bytes) => Bytes): Bytes {
+  const ciphertext = encrypt(dataOf(record))
+  return withData(
+    record,
+    subjectForms.encrypted,
+    new ByteWriter(generationBytes + ciphertext.length).u32(generation).raw(ciphertext).finish(),
+  )
 }
 
 /** Returns the record with its decrypted data. If `data` is undefined, returns the record marked as forgotten. */
-export function openData(record: Bytes, data: Bytes | undefined): Bytes {
-  return withData(record, data === undefined ? subjectForms.forgotten : subjectForms.open, data ?? nothing)
+export function withDecryptedData(record: Bytes, data: Bytes | undefined): Bytes {
+  return withData(record, data === undefined ? subjectForms.forgotten : subjectForms.plaintext, data ?? nothing)
 }
 
 /**
- * Returns the subject, generation and encrypted data of a sealed record. `tagsAt` is what `recordTagsAt` returned for
- * the record. Throws a MalformedError if the record's data is not sealed.
+ * Returns the subject, generation and ciphertext of an encrypted record. `tagsAt` is what `recordTagsAt` returned for
+ * the record. Throws a MalformedError if the record's data is not encrypted.
  */
-export function sealedData(record: Bytes, tagsAt: number): SealedData {
+export function encryptedData(record: Bytes, tagsAt: number): EncryptedData {
   const data = dataOf(record)
-  if (subjectFormOf(record) !== 'sealed' || data.length < generationBytes) throw new MalformedError('the data of a subject is not sealed')
+  if (subjectFormOf(record) !== 'encrypted' || data.length < generationBytes)
+    throw new MalformedError('the data of a subject is not encrypted')
   return {
     subject: subjectOf(record, tagsAt),
     generation: u32At(data, 0),
-    encrypted: data.subarray(generationBytes),
+    ciphertext: data.subarray(generationBytes),
   }
 }
 
-/** Returns a copy of the record with empty data, marked as open. The record must have a subject. */
+/** Returns a copy of the record with empty data, marked as plaintext. The record must have a subject. */
 export function withoutData(record: Bytes): Bytes {
-  return withData(record, subjectForms.open, nothing)
+  return withData(record, subjectForms.plaintext, nothing)
 }
 
 function dataOf(record: Bytes): Bytes {
