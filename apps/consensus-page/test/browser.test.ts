@@ -54,7 +54,7 @@ const decided = (page: Page, node: string): Promise<string[]> => page.locator(`[
 test('a visitor kills the leader and sees how the others repair the log', async () => {
   const page = await open('leader-dies/3')
   await page.getByLabel('Speed').selectOption('4')
-  // n2 has accepted plum. The answer is on the way to n1, and nobody knows that plum is decided.
+  // n2 has accepted plum. The answer is on the way to n1, and nobody knows that plum is chosen.
   await expect.poll(() => page.locator('[data-node=n2] .accepted .word').allTextContents()).toEqual(['plum'])
   await page.getByRole('button', { name: 'Play' }).waitFor()
   await page.locator('.stage').getByRole('button', { name: 'Crash n1' }).click()

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { EventFeed } from '../src/events/event-feed.ts'
-import { everything } from '../src/events/event-query.ts'
+import { everything } from '../src/events/event-criteria.ts'
 
 /** The store has 300 events. The first read that reaches the position 90 fails there. */
 vi.mock('../src/store.ts', () => {

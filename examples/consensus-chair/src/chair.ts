@@ -1,6 +1,6 @@
 /**
- * The first member is the chair, and gives every entry its index. An entry is decided when a majority has it on disk.
- * No other node assigns indexes, so there are no ballots and no elections, and two entries never compete for one index.
+ * The first member is the chair, and gives every entry its index. An entry is chosen when a majority has it on disk. No
+ * other node assigns indexes, so there are no ballots and no elections, and two entries never compete for one index.
  * The price is that nothing is decided while the chair is down. Nothing is lost either, and the cluster continues when
  * the chair is back.
  */

@@ -85,8 +85,8 @@ export class SqliteMachine implements StateMachine<Answer> {
 
   /** Makes the commits durable. With `synchronous = NORMAL`, SQLite does not sync its write-ahead log on commit. */
   async sync(): Promise<void> {
-    await using journal = await open(`${this.#file}-wal`, 'r+')
-    await journal.datasync()
+    await using writeAheadLog = await open(`${this.#file}-wal`, 'r+')
+    await writeAheadLog.datasync()
   }
 
   async close(): Promise<void> {

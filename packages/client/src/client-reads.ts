@@ -6,13 +6,13 @@ import type { EventCodec } from './event-codec.ts'
 import type { EventFilter, EventQuery } from './vocabulary.ts'
 import { EventReading, type ReadRange } from './event-reading.ts'
 import type { RecordedEvent } from './event-types.ts'
-import type { PageQuery, PageRequest } from './page-request.ts'
+import type { PageParameters, PageRequest } from './page-request.ts'
 
 /** The maximum number of events that one query returns. The limit exists because the whole result is held in memory. */
 const queryEventsMax = 65_536
 const queryEventsDefault = 4096
 
-type RequestPage = (query: PageQuery, signal: AbortSignal | undefined) => PageRequest
+type RequestPage = (parameters: PageParameters, signal: AbortSignal | undefined) => PageRequest
 
 export class ClientReads {
   readonly #codec: EventCodec
@@ -57,7 +57,7 @@ export class ClientReads {
 
   #begin(range: ReadRange): EventReading {
     const filter = range.filter && this.#codec.upcasting.widen(range.filter)
-    return new EventReading(range, this.#codec, (query) => this.#ask({ ...query, filter }, range.signal))
+    return new EventReading(range, this.#codec, (parameters) => this.#ask({ ...parameters, filter }, range.signal))
   }
 }
 

@@ -9,7 +9,7 @@ import { abortable } from './abortable.ts'
 import { ProtocolViolationError } from './client-error.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
-import type { Page, PageQuery, PageRequest } from './page-request.ts'
+import type { Page, PageParameters, PageRequest } from './page-request.ts'
 
 /** The maximum number of events requested in one page. */
 const pageEventsMax = 1024
@@ -23,14 +23,14 @@ const firstPageEvents = 256
  * A read of any number of pages. `limit` is the maximum number of stored events that the caller gets. A limit of
  * Infinity reads to the end.
  */
-export interface ReadRange extends PageQuery {
+export interface ReadRange extends PageParameters {
   readonly signal: AbortSignal | undefined
 }
 
 export class EventReading implements AsyncIterator<RecordedEvent, undefined, undefined> {
   readonly #range: ReadRange
   readonly #codec: EventCodec
-  readonly #ask: (query: PageQuery) => PageRequest
+  readonly #ask: (parameters: PageParameters) => PageRequest
   /**
    * Returns the number by which the read is ordered: an event's revision when reading a stream, and its position when
    * reading all events.
@@ -66,7 +66,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   #taken = 0
   #isOver = false
 
-  constructor(range: ReadRange, codec: EventCodec, ask: (query: PageQuery) => PageRequest) {
+  constructor(range: ReadRange, codec: EventCodec, ask: (parameters: PageParameters) => PageRequest) {
     this.#range = range
     this.#codec = codec
     this.#ask = ask

@@ -33,7 +33,7 @@ import { GroupMembership } from './group-membership.ts'
 import type { ActiveRequest, LongRequestContext } from './long-request.ts'
 import type { ClientLimits } from './options.ts'
 import type { NodeConnection } from './node-connection.ts'
-import { PageRequest, type PageQuery } from './page-request.ts'
+import { PageRequest, type PageParameters } from './page-request.ts'
 import type { PendingRequest } from './pending-request.ts'
 import { RequestLane } from './request-lane.ts'
 import type { SignalOption } from './signal-option.ts'
@@ -106,8 +106,8 @@ export class EventStoreClient extends StreamCalls implements Client {
       enter: (request) => this.#enter(request),
       leave: (request) => this.#active.delete(request),
     }
-    const askPage = (query: PageQuery, signal: AbortSignal | undefined): PageRequest =>
-      this.#submit(new PageRequest(query, signal, this.#counters), query.consistency === 'local', signal)
+    const askPage = (parameters: PageParameters, signal: AbortSignal | undefined): PageRequest =>
+      this.#submit(new PageRequest(parameters, signal, this.#counters), parameters.consistency === 'local', signal)
     this.#reads = new ClientReads(codec, askPage)
     this.#appends = new ClientAppends(codec, {
       counters: this.#counters,

@@ -50,9 +50,9 @@ export class GroupHandling {
   /** Partitions whose first event is being handled. */
   readonly #running = new Set<number>()
   #unhandled = 0
-  /** The retry timers of failed events that are waiting for their next attempt, by key. */
+  /** The retry timers of failed events that are waiting for their next attempt, by `WaitingDelivery.id`. */
   readonly #delays = new Map<string, ReturnType<typeof setTimeout>>()
-  /** The keys of events that were handled but whose acknowledgement had no effect. */
+  /** The events (by `WaitingDelivery.id`) that were handled but whose acknowledgement had no effect. */
   readonly #unsettled = new Set<string>()
   #end: { readonly error: unknown } | undefined
   readonly #ended = Promise.withResolvers<void>()
@@ -132,11 +132,11 @@ export class GroupHandling {
 
   #add(waiting: WaitingDelivery): void {
     if (this.#end !== undefined) return
-    const { key, delivery } = waiting
+    const { id, delivery } = waiting
     const { partition, attempt } = delivery
-    if (this.#unsettled.delete(key)) return this.#acknowledge(waiting)
+    if (this.#unsettled.delete(id)) return this.#acknowledge(waiting)
     const queue = this.#queues.get(partition)
-    if (queue?.[0]?.key === key) {
+    if (queue?.[0]?.id === id) {
       if (queue[0].delivery.isCurrent) {
         this.#unhandled++
         queue.splice(1, 0, waiting)
@@ -149,15 +149,15 @@ export class GroupHandling {
     const delay = attempt > 1 ? (this.#retryDelay?.(attempt - 1) ?? 0) : 0
     if (delay <= 0) return this.#enqueue(waiting)
     // Cancel any retry timer that an earlier generation has left for this event.
-    clearTimeout(this.#delays.get(key))
+    clearTimeout(this.#delays.get(id))
     const timer = setTimeout(
       () => {
-        this.#delays.delete(key)
+        this.#delays.delete(id)
         this.#enqueue(waiting)
       },
       Math.min(delay, optionValueMax),
     )
-    this.#delays.set(key, timer)
+    this.#delays.set(id, timer)
   }
 
   #enqueue(waiting: WaitingDelivery): void {
@@ -181,7 +181,7 @@ export class GroupHandling {
 
   /** Never rejects. */
   async #handle(partition: number, queue: WaitingDelivery[]): Promise<void> {
-    const { key } = queue[0]!
+    const { id } = queue[0]!
     let isDone = false
     try {
       await queue[0]!.begin()
@@ -195,7 +195,7 @@ export class GroupHandling {
     do {
       this.#unhandled--
       queue.shift()
-    } while (isDone && queue[0]?.key === key)
+    } while (isDone && queue[0]?.id === id)
     if (queue.length === 0) this.#queues.delete(partition)
     else if (this.#end === undefined) this.#ready.push(partition)
     this.#begin()
@@ -225,10 +225,10 @@ export class GroupHandling {
     return rejection
   }
 
-  #acknowledge({ key, delivery }: WaitingDelivery): void {
+  #acknowledge({ id, delivery }: WaitingDelivery): void {
     void delivery.ack().then((isSettled) => {
       if (isSettled) return
-      this.#unsettled.add(key)
+      this.#unsettled.add(id)
       const [oldest] = this.#unsettled
       if (this.#unsettled.size > unsettledMax) this.#unsettled.delete(oldest!)
     })

@@ -27,24 +27,25 @@ export interface MembershipOptions extends CallerOptions {
 }
 
 /**
- * A term is one generation of the group, as seen on one connection. A delivery is valid only until the next term
- * begins.
+ * One generation of the group, as seen on one connection. A delivery is valid only until the next assignment replaces
+ * this one.
  */
-interface Term {
+interface Assignment {
   readonly generation: number
 }
 
 interface Delivered {
-  readonly term: Term
+  readonly assignment: Assignment
   readonly stored: GroupRecord
 }
 
 /** An event that has been received but whose handler has not begun. */
 export interface WaitingDelivery {
   /**
-   * Identifies the event. The position is not enough, because positions are used again if the end of the log is lost.
+   * Identifies the event, by its position and its event id. The position is not enough, because positions are used
+   * again if the end of the log is lost.
    */
-  readonly key: string
+  readonly id: string
   /** The delivery of the stored event as a whole, used to acknowledge or reject it. */
   readonly delivery: GroupDelivery
   /** The events to pass to the handler. There is more than one if upcasting split the stored event. */
@@ -74,7 +75,7 @@ const reasonLengthMax = 1024
 export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   readonly #options: MembershipOptions
   readonly #codec: EventCodec
-  #term: Term | undefined
+  #assignment: Assignment | undefined
   /** Events received but not yet taken by the reader, by position. */
   readonly #items = new Map<number, Delivered>()
   #bytes = 0
@@ -86,9 +87,9 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   #acknowledged: number[] = []
   #beginning: Promise<void> | undefined
   /**
-   * The positions of events that this consumer has acknowledged, parked or skipped in the current `Term`. A position is
-   * kept until the node confirms the outcome. If the node resends one of these events because its deadline has passed,
-   * this consumer drops the duplicate.
+   * The positions of events that this consumer has acknowledged, parked or skipped in the current `Assignment`. A
+   * position is kept until the node confirms the outcome. If the node resends one of these events because its deadline
+   * has passed, this consumer drops the duplicate.
    */
   readonly #answered = new Set<number>()
   /**
@@ -117,10 +118,10 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   protected onMessage(answer: AnswerMessage): void {
     switch (answer.kind) {
       case 'assigned':
-        if (answer.generation < (this.#term?.generation ?? 0)) {
-          return this.violate(`it assigned generation ${answer.generation} after generation ${this.#term?.generation}`)
+        if (answer.generation < (this.#assignment?.generation ?? 0)) {
+          return this.violate(`it assigned generation ${answer.generation} after generation ${this.#assignment?.generation}`)
         }
-        this.#beginTerm({ generation: answer.generation })
+        this.#beginAssignment({ generation: answer.generation })
         return
       case 'groupEvents':
         return this.#onEvents(answer.generation, answer.events)
@@ -167,7 +168,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   }
 
   protected override onUnplaced(): void {
-    this.#setTerm(undefined)
+    this.#setAssignment(undefined)
     this.dropBuffer()
     for (const waiting of this.#waiting.values()) for (const tell of waiting) tell(false)
     this.#waiting.clear()
@@ -182,25 +183,25 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   }
 
   /** Starts a new generation and drops the buffered events of the old one. */
-  #beginTerm(term: Term): void {
+  #beginAssignment(assignment: Assignment): void {
     this.#sendAcknowledged()
-    this.#setTerm(term)
+    this.#setAssignment(assignment)
     const bytes = this.#bytes
     this.dropBuffer()
     if (bytes > 0) this.giveCredit(bytes)
   }
 
-  #setTerm(term: Term | undefined): void {
-    this.#term = term
+  #setAssignment(assignment: Assignment | undefined): void {
+    this.#assignment = assignment
     this.#begun = []
     this.#acknowledged = []
     this.#answered.clear()
   }
 
   #onEvents(generation: number, events: readonly GroupRecord[]): void {
-    const term = this.#term
-    if (term?.generation !== generation)
-      return this.violate(`it sent events of generation ${generation}, but had assigned ${term?.generation}`)
+    const assignment = this.#assignment
+    if (assignment?.generation !== generation)
+      return this.violate(`it sent events of generation ${generation}, but had assigned ${assignment?.generation}`)
     // Ignore new events: the reader has stopped, and the consumer is only waiting for the outcome of its
     // acknowledgements.
     if (this.#leaving !== undefined) return
@@ -208,7 +209,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
       // An earlier delivery of this event may still be buffered. Drop that delivery first, so that its credit goes back
       // to the node.
       this.#drop(stored.position)
-      this.#items.set(stored.position, { term, stored })
+      this.#items.set(stored.position, { assignment, stored })
       this.#bytes += stored.record.length
       if (this.#answered.has(stored.position)) this.#drop(stored.position)
     }
@@ -227,37 +228,37 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   }
 
   #toWaiting(
-    { term, stored }: Delivered,
+    { assignment, stored }: Delivered,
     events: readonly RecordedEvent[],
     problem?: WaitingDelivery['problem'],
   ): readonly WaitingDelivery[] {
-    const isCurrent = (): boolean => this.#term === term
+    const isCurrent = (): boolean => this.#assignment === assignment
     if (!isCurrent()) return [] // the partitions were reassigned while the schema was being checked
     const { position, partition, attempt } = stored
     const [event] = events
     if (event === undefined) {
       // The caller does not want this event: its type is not declared, or upcasting produced no event that passes the
       // filter.
-      void this.#acknowledge(term, position)
+      void this.#acknowledge(assignment, position)
       return []
     }
     const delivery: GroupDelivery = {
       event,
       partition,
       attempt,
-      generation: term.generation,
+      generation: assignment.generation,
       get isCurrent() {
         return isCurrent()
       },
-      ack: () => this.#acknowledge(term, position),
-      nack: (rejection, reason = '') => this.#reject(term, position, rejection, reason),
+      ack: () => this.#acknowledge(assignment, position),
+      nack: (rejection, reason = '') => this.#reject(assignment, position, rejection, reason),
     }
-    const key = `${position} ${event.id}`
-    return [{ key, delivery, parts: deliveryParts(delivery, events), problem, begin: () => this.#begin(term, position) }]
+    const id = `${position} ${event.id}`
+    return [{ id, delivery, parts: deliveryParts(delivery, events), problem, begin: () => this.#begin(assignment, position) }]
   }
 
-  #begin(term: Term, position: number): Promise<void> {
-    if (this.#term !== term) return Promise.resolve()
+  #begin(assignment: Assignment, position: number): Promise<void> {
+    if (this.#assignment !== assignment) return Promise.resolve()
     this.#begun.push(position)
     this.#beginning ??= Promise.resolve().then(() => this.#sendBegun())
     return this.#beginning
@@ -266,7 +267,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   #sendBegun(): void {
     this.#beginning = undefined
     this.#sendAcknowledged()
-    const { generation } = this.#term ?? {}
+    const { generation } = this.#assignment ?? {}
     const positions = this.#begun
     if (generation === undefined || positions.length === 0) return
     this.#begun = []
@@ -274,13 +275,13 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     this.flush()
   }
 
-  #acknowledge(term: Term, position: number): Promise<boolean> {
-    if (this.#term !== term) return Promise.resolve(false)
+  #acknowledge(assignment: Assignment, position: number): Promise<boolean> {
+    if (this.#assignment !== assignment) return Promise.resolve(false)
     this.#answer(position)
     if (this.#acknowledged.push(position) === 1) queueMicrotask(() => this.#sendAcknowledged())
     else if (this.#acknowledged.length >= acknowledgedAtOnceMax) this.#sendAcknowledged()
     return new Promise((tell) => {
-      const key = `${term.generation} ${position}`
+      const key = `${assignment.generation} ${position}`
       const others = this.#waiting.get(key)
       if (others === undefined) this.#waiting.set(key, [tell])
       else others.push(tell)
@@ -289,7 +290,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
 
   /**
    * Records that this consumer has acknowledged, parked or skipped the event, so that it is not delivered again in the
-   * current `Term`.
+   * current `Assignment`.
    */
   #answer(position: number): void {
     this.#answered.add(position)
@@ -297,25 +298,25 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   }
 
   #sendAcknowledged(): void {
-    const term = this.#term
+    const assignment = this.#assignment
     const positions = this.#acknowledged
-    if (term === undefined || positions.length === 0) return
+    if (assignment === undefined || positions.length === 0) return
     this.#acknowledged = []
-    this.send((request) => ({ kind: 'acknowledge', request, generation: term.generation, positions }))
+    this.send((request) => ({ kind: 'acknowledge', request, generation: assignment.generation, positions }))
   }
 
-  #reject(term: Term, position: number, rejection: Rejection, reason: string): void {
+  #reject(assignment: Assignment, position: number, rejection: Rejection, reason: string): void {
     if (!['retry', 'park', 'skip'].includes(rejection)) {
       throw new InvalidArgumentError(`a rejection must be retry, park or skip, not ${JSON.stringify(rejection)}`)
     }
-    if (this.#term !== term) return
+    if (this.#assignment !== assignment) return
     if (rejection !== 'retry') this.#answer(position)
     const short = reason.slice(0, reasonLengthMax).toWellFormed()
-    this.send((request) => ({ kind: 'reject', request, generation: term.generation, position, rejection, reason: short }))
+    this.send((request) => ({ kind: 'reject', request, generation: assignment.generation, position, rejection, reason: short }))
   }
 
   #onOutcome(generation: number, position: number, isSettled: boolean): void {
-    if (generation === this.#term?.generation) this.#answered.delete(position)
+    if (generation === this.#assignment?.generation) this.#answered.delete(position)
     const key = `${generation} ${position}`
     const waiting = this.#waiting.get(key)
     if (waiting === undefined) return

@@ -6,7 +6,7 @@ import type { AnswerMessage } from './node-connection.ts'
 import { PendingRequest } from './pending-request.ts'
 import type { Consistency, Direction, EventFilter } from './vocabulary.ts'
 
-export interface PageQuery {
+export interface PageParameters {
   /** Undefined means all streams. */
   readonly stream: string | undefined
   /** Only allowed when no stream is named. */
@@ -29,20 +29,20 @@ export interface Page {
 }
 
 export class PageRequest extends PendingRequest<Page> {
-  readonly #query: PageQuery
+  readonly #parameters: PageParameters
   readonly #counters: ClientCounters
   #limit: number
 
-  constructor(query: PageQuery, signal: AbortSignal | undefined, counters: ClientCounters) {
-    super({ subject: query, signal })
-    this.#query = query
+  constructor(parameters: PageParameters, signal: AbortSignal | undefined, counters: ClientCounters) {
+    super({ subject: parameters, signal })
+    this.#parameters = parameters
     this.#counters = counters
-    this.#limit = query.limit
+    this.#limit = parameters.limit
   }
 
   message(request: number): ClientMessage {
-    const { filter } = this.#query
-    const range = { ...this.#query, request, limit: this.#limit }
+    const { filter } = this.#parameters
+    const range = { ...this.#parameters, request, limit: this.#limit }
     return filter === undefined ? { ...range, kind: 'read' } : { ...range, kind: 'query', filter }
   }
 
@@ -75,7 +75,7 @@ export class PageRequest extends PendingRequest<Page> {
       const found = /"considered":(\d+)/.exec(answer.details)
       return found ? { events: [], considered: Number(found[1]), isEnd: false } : undefined
     }
-    if (this.#query.filter !== undefined) return answer.kind === 'queryPage' ? answer : undefined
+    if (this.#parameters.filter !== undefined) return answer.kind === 'queryPage' ? answer : undefined
     return answer.kind === 'page' ? { events: answer.events, considered: undefined, isEnd: answer.events.length === 0 } : undefined
   }
 }

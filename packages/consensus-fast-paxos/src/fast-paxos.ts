@@ -112,10 +112,10 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
   step(input: Input<FastPaxosMessage>): readonly Effect<FastPaxosMessage>[] {
     const { options, outbox, settings } = this.#core
     this.#onInput(input)
-    this.#settle()
+    this.#afterInput()
     for (let message = outbox.local.shift(); message !== undefined; message = outbox.local.shift()) {
       this.#onMessage(options.self, message)
-      this.#settle()
+      this.#afterInput()
     }
     return outbox.take(this.#role(), settings.electionTimeoutMs * 2)
   }
@@ -214,7 +214,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     outbox.onTick(window.decidedThrough)
   }
 
-  #settle(): void {
+  #afterInput(): void {
     this.#offers.place()
     const { options, outbox, quorums, window } = this.#core
     // When a read round ends, the next one begins at once for the reads that have arrived in the meantime.

@@ -26,8 +26,8 @@ import { SequencerError } from './sequencer.ts'
  * name includes a hash of the voters' incarnations.
  */
 export function streamName({ cluster, epoch, voters }: Configuration): string {
-  const lives = voters.map(({ node, incarnation }) => `${node} ${incarnation}`).toSorted()
-  return `synod-${cluster}-${epoch}-${hash('sha256', lives.join(), 'hex').slice(0, 16)}`
+  const incarnations = voters.map(({ node, incarnation }) => `${node} ${incarnation}`).toSorted()
+  return `synod-${cluster}-${epoch}-${hash('sha256', incarnations.join(), 'hex').slice(0, 16)}`
 }
 
 const nanosecondsPerMs = 1_000_000

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { clusterIdentity, type Configuration, type DecidedEntry, type Loglet, type LogletFactory } from '@synod/log'
+import { logIdentity, type Configuration, type DecidedEntry, type Loglet, type LogletFactory } from '@synod/log'
 import { PeerNetwork, recoverEpoch } from '@synod/log/loglet-parts'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import type { Transport } from '@synod/transport'
@@ -111,7 +111,7 @@ export class LogletNodes {
       incarnation,
       boot,
       nonce: seed,
-      identity: clusterIdentity(configuration),
+      identity: logIdentity(configuration),
       configuration,
       assemblyBytesMax,
     })

@@ -28,16 +28,16 @@ Seal == [voters : SUBSET (Node \X (0 .. MaxWipe))]
 IsSeal(entry) == entry \notin Command
 
 VARIABLES
-    log,        \* Epoch -> the decided entries, by index
-    held,       \* Node -> Epoch -> the indexes that its store has
-    life,       \* Node -> how many times its store has been emptied
-    epoch,      \* Node -> the last epoch of its chain. It takes part in that epoch if it has a vote there
-    applied,    \* Node -> the index in that epoch up to which it has applied entries
-    machine,    \* Node -> the commands that it has executed, in order
-    answered,   \* the commands that some node has executed, so that a client may have been told
-    read        \* Node -> the state of its current read
+    log,         \* Epoch -> the decided entries, by index
+    held,        \* Node -> Epoch -> the indexes that its store has
+    incarnation, \* Node -> how many times its store has been emptied
+    epoch,       \* Node -> the last epoch of its chain. It takes part in that epoch if it has a vote there
+    applied,     \* Node -> the index in that epoch up to which it has applied entries
+    machine,     \* Node -> the commands that it has executed, in order
+    answered,    \* the commands that some node has executed, so that a client may have been told
+    read         \* Node -> the state of its current read
 
-vars == <<log, held, life, epoch, applied, machine, answered, read>>
+vars == <<log, held, incarnation, epoch, applied, machine, answered, read>>
 
 Range(seq) == {seq[i] : i \in 1 .. Len(seq)}
 
@@ -54,7 +54,7 @@ Base(e) == IF e = 1 THEN 0 ELSE Base(e - 1) + End(e - 1)
 
 IsOpen(e) == e = 1 \/ \E n \in Node : epoch[n] >= e
 
-TakesPart(n, e) == epoch[n] = e /\ <<n, life[n]>> \in Voters(e)
+TakesPart(n, e) == epoch[n] = e /\ <<n, incarnation[n]>> \in Voters(e)
 
 (* Only the smallest majorities count, because the other voters can learn. *)
 IsQuorum(Q, e) ==
@@ -66,7 +66,7 @@ NoRead == [step |-> "none"]
 Init ==
     /\ log = [e \in Epoch |-> <<>>]
     /\ held = [n \in Node |-> [e \in Epoch |-> {}]]
-    /\ life = [n \in Node |-> 0]
+    /\ incarnation = [n \in Node |-> 0]
     /\ epoch = [n \in Node |-> 1]
     /\ applied = [n \in Node |-> 0]
     /\ machine = [n \in Node |-> <<>>]
@@ -83,7 +83,7 @@ Decide(e, Q, entry) ==
        IN  /\ i <= MaxIndex
            /\ log' = [log EXCEPT ![e] = Append(SubSeq(@, 1, i - 1), entry)]
            /\ held' = [n \in Node |-> IF n \in Q THEN [held[n] EXCEPT ![e] = @ \cup {i}] ELSE held[n]]
-    /\ UNCHANGED <<life, epoch, applied, machine, answered, read>>
+    /\ UNCHANGED <<incarnation, epoch, applied, machine, answered, read>>
 
 (* A node applies an entry of its own epoch or from a peer, but only when the entry is in the node's store. Likewise,
    the node applies a seal only when the chain that shows the epoch as sealed is in its store. *)
@@ -102,13 +102,13 @@ Apply(n) ==
                    ELSE /\ machine' = [machine EXCEPT ![n] = Append(@, log[e][i])]
                         /\ answered' = answered \cup {log[e][i]}
                 /\ UNCHANGED epoch
-        /\ UNCHANGED <<log, life, read>>
+        /\ UNCHANGED <<log, incarnation, read>>
 
 (* A read that begins now has to see everything that has been answered so far. *)
 Ask(n) ==
     /\ read[n].step = "none"
     /\ read' = [read EXCEPT ![n] = [step |-> "asked", due |-> answered]]
-    /\ UNCHANGED <<log, held, life, epoch, applied, machine, answered>>
+    /\ UNCHANGED <<log, held, incarnation, epoch, applied, machine, answered>>
 
 (* A quorum of the epoch reports how far it has got. *)
 Barrier(n, Q) ==
@@ -118,7 +118,7 @@ Barrier(n, Q) ==
         /\ IsQuorum(Q, e)
         /\ read' = [read EXCEPT ![n] =
                 [step |-> "told", due |-> read[n].due, epoch |-> e, index |-> Highest(UNION {held[m][e] : m \in Q})]]
-        /\ UNCHANGED <<log, held, life, epoch, applied, machine, answered>>
+        /\ UNCHANGED <<log, held, incarnation, epoch, applied, machine, answered>>
 
 Slot(n) == Base(epoch[n]) + applied[n]
 
@@ -129,25 +129,25 @@ AskAgain(n) ==
     /\ read[n].step = "told"
     /\ IsVoid(read[n], n)
     /\ read' = [read EXCEPT ![n] = [step |-> "asked", due |-> read[n].due]]
-    /\ UNCHANGED <<log, held, life, epoch, applied, machine, answered>>
+    /\ UNCHANGED <<log, held, incarnation, epoch, applied, machine, answered>>
 
 Read(n) ==
     /\ read[n].step = "told"
     /\ ~IsVoid(read[n], n)
     /\ Slot(n) >= Base(read[n].epoch) + read[n].index
     /\ read' = [read EXCEPT ![n] = [step |-> "read", due |-> read[n].due, seen |-> Range(machine[n])]]
-    /\ UNCHANGED <<log, held, life, epoch, applied, machine, answered>>
+    /\ UNCHANGED <<log, held, incarnation, epoch, applied, machine, answered>>
 
 (* A store is lost. This happens only if the newest epoch that can decide still has a quorum without it. The node then
    learns from the beginning, without a vote. *)
 Serving == Highest({e \in Epoch : IsOpen(e) /\ \E Q \in SUBSET Node : IsQuorum(Q, e)})
 
 Wipe(n) ==
-    /\ life[n] < MaxWipe
-    /\ \A m \in Node : life[m] = 0
+    /\ incarnation[n] < MaxWipe
+    /\ \A m \in Node : incarnation[m] = 0
     /\ Serving > 0
     /\ \E Q \in SUBSET (Node \ {n}) : IsQuorum(Q, Serving)
-    /\ life' = [life EXCEPT ![n] = @ + 1]
+    /\ incarnation' = [incarnation EXCEPT ![n] = @ + 1]
     /\ held' = [held EXCEPT ![n] = [e \in Epoch |-> {}]]
     /\ epoch' = [epoch EXCEPT ![n] = 1]
     /\ applied' = [applied EXCEPT ![n] = 0]
@@ -155,7 +155,7 @@ Wipe(n) ==
     /\ read' = [read EXCEPT ![n] = NoRead]
     /\ UNCHANGED <<log, answered>>
 
-SealInto(e, Q, S) == e < MaxEpoch /\ Decide(e, Q, [voters |-> {<<n, life[n]>> : n \in S}])
+SealInto(e, Q, S) == e < MaxEpoch /\ Decide(e, Q, [voters |-> {<<n, incarnation[n]>> : n \in S}])
 
 Next ==
     \/ \E e \in Epoch, Q \in SUBSET Node :

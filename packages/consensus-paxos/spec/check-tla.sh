@@ -69,5 +69,5 @@ finds FastPaxos FastPaxos Agreement FastPaxos.tla 'a \notin Q \/ report[a].ballo
 finds FastPaxos FastPaxos Agreement FastPaxos.cfg 'FastSize = 3' 'FastSize = 2'
 finds MCEpochsRead MCEpochs AnsweredIsHeld Epochs.tla 'IsSeal(log[e][i]) /\ e < MaxEpoch' 'IsSeal(log[e][i]) /\ e < MaxEpoch /\ i = Len(log[e])'
 finds MCEpochsRead MCEpochs ReadsAreCurrent Epochs.tla 'epoch[n] > r.epoch /\ r.index >= End(r.epoch)' 'FALSE'
-finds MCEpochsWipe MCEpochs DecisionsStay Epochs.tla '<<n, life[n]>> \in Voters(e)' '\E v \in Voters(e) : v[1] = n'
+finds MCEpochsWipe MCEpochs DecisionsStay Epochs.tla '<<n, incarnation[n]>> \in Voters(e)' '\E v \in Voters(e) : v[1] = n'
 finds ForcedEnd ForcedEnd SurvivorsKeepTheirWord ForcedEnd.cfg 'ByBallot = TRUE' 'ByBallot = FALSE'

@@ -164,7 +164,7 @@ export class BasicPaxos implements Mode {
     this.#core.outbox.settle(offer.id, 'offered')
   }
 
-  settle(): void {
+  afterInput(): void {
     this.#placeOffer()
     const { options, outbox, reads, window } = this.#core
     // When a read round ends, the next one begins at once for the reads that have arrived in the meantime.

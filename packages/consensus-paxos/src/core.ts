@@ -24,6 +24,6 @@ export interface Mode {
   onStepDown(): void
   onLearned(index: Index, entry: Bytes): void
   /** Called at the end of every step, and after each message from the node to itself. */
-  settle(): void
+  afterInput(): void
   role(): Role
 }

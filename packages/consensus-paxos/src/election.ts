@@ -21,7 +21,7 @@ export interface ElectionState {
   quietSince: number
   timeoutMs: number
   /** Identifies the current pre-vote, so that answers to earlier pre-votes can be ignored. */
-  nonce: number
+  attempt: number
   grants: Set<NodeId>
   candidacy: Candidacy | undefined
 }
@@ -37,7 +37,7 @@ interface Candidacy {
 }
 
 export function startElection(highestRound: number): ElectionState {
-  return { phase: 'None', highestRound, quietSince: 0, timeoutMs: 0, nonce: 0, grants: new Set(), candidacy: undefined }
+  return { phase: 'None', highestRound, quietSince: 0, timeoutMs: 0, attempt: 0, grants: new Set(), candidacy: undefined }
 }
 
 export class Election {
@@ -98,9 +98,9 @@ export class Election {
     this.#onCandidate()
     this.resetTimer()
     state.phase = 'PreVoting'
-    state.nonce++
+    state.attempt++
     state.grants = new Set([options.self])
-    outbox.send(outbox.others, { kind: 'preVote', boot: options.boot, nonce: state.nonce, decidedThrough: window.decidedThrough })
+    outbox.send(outbox.others, { kind: 'preVote', boot: options.boot, attempt: state.attempt, decidedThrough: window.decidedThrough })
     if (options.quorums.phase1(state.grants)) this.prepare()
   }
 
@@ -108,18 +108,18 @@ export class Election {
    * Answers a pre-vote request. Refuses it if this node is still in contact with a leader, because an election would
    * disrupt that leader. Also refuses it if the candidate is too far behind, or if this node's disk is stuck.
    */
-  onPreVote(from: NodeId, { boot, nonce, decidedThrough }: Extract<PaxosMessage, { kind: 'preVote' }>, hearsLeader: boolean): void {
+  onPreVote(from: NodeId, { boot, attempt, decidedThrough }: Extract<PaxosMessage, { kind: 'preVote' }>, hearsLeader: boolean): void {
     const { outbox, settings, window } = this.#core
     const isFit = window.decidedThrough - decidedThrough <= settings.farBehindMax
     const granted = isFit && /* @fault pre-vote-against-a-leader */ !hearsLeader && !outbox.isStalled(settings.electionTimeoutMs)
-    outbox.send([from], { kind: 'preVoteReply', boot, nonce, granted, promised: window.promised, decidedThrough: window.decidedThrough })
+    outbox.send([from], { kind: 'preVoteReply', boot, attempt, granted, promised: window.promised, decidedThrough: window.decidedThrough })
   }
 
   onPreVoteReply(from: NodeId, reply: Extract<PaxosMessage, { kind: 'preVoteReply' }>): void {
     const { options, learner } = this.#core
     const state = this.#state
     this.noteRound(reply.promised)
-    if (reply.boot !== options.boot || reply.nonce !== state.nonce) return
+    if (reply.boot !== options.boot || reply.attempt !== state.attempt) return
     if (!reply.granted) return learner.catchUpTo(reply.decidedThrough, from)
     if (state.phase !== 'PreVoting') return
     state.grants.add(from)

@@ -200,12 +200,12 @@ export class Leader {
   }
 
   /** Called at the end of each step. Sends the proposals that are ready. */
-  settle(): void {
+  afterInput(): void {
     const leading = this.#held.leading
     if (leading === undefined) return
     this.#pump(leading)
     this.#sendToLagging(leading)
-    this.#leadership.settle(leading, leading.proposals.size === 0)
+    this.#leadership.afterInput(leading, leading.proposals.size === 0)
   }
 
   onStepDown(): void {

@@ -11,7 +11,7 @@ export function messageCodec(members: readonly NodeId[]): Codec<PaxosMessage> {
   const reported = checked(record<ReportedSlot>({ index: slotIndex, ballot: anyBallot(members), decided: bool, entry: bytes }), (slot) =>
     slot.ballot.round === 0 && !slot.decided ? 'an accepted slot without its ballot' : undefined,
   )
-  const asked = { boot: u53, nonce: u53 }
+  const asked = { boot: u53, attempt: u53 }
   const request = { boot: u53, id: u53 }
   const status = { boot: u53, sequence: u53, decidedThrough: u53 }
   return messages<PaxosMessage>('Paxos', {

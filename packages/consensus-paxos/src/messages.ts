@@ -31,11 +31,11 @@ export type PaxosMessage =
   | { readonly kind: 'decision'; readonly index: Index; readonly entry: Bytes }
   | { readonly kind: 'ahead'; readonly decidedThrough: Index }
   // These messages are only used in the mode that has a leader.
-  | { readonly kind: 'preVote'; readonly boot: number; readonly nonce: number; readonly decidedThrough: Index }
+  | { readonly kind: 'preVote'; readonly boot: number; readonly attempt: number; readonly decidedThrough: Index }
   | {
       readonly kind: 'preVoteReply'
       readonly boot: number
-      readonly nonce: number
+      readonly attempt: number
       readonly granted: boolean
       readonly promised: Ballot
       readonly decidedThrough: Index

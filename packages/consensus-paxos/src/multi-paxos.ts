@@ -131,8 +131,8 @@ export class MultiPaxos implements Mode {
     this.#leader.onLearned(index, entry)
   }
 
-  settle(): void {
-    this.#leader.settle()
+  afterInput(): void {
+    this.#leader.afterInput()
   }
 
   role(): Role {

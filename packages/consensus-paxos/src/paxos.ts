@@ -84,10 +84,10 @@ export class Paxos implements Protocol<PaxosMessage> {
   step(input: Input<PaxosMessage>): readonly Effect<PaxosMessage>[] {
     const { options, outbox, settings } = this.#core
     this.#handle(input)
-    this.#mode.settle()
+    this.#mode.afterInput()
     for (let message = outbox.local.shift(); message !== undefined; message = outbox.local.shift()) {
       this.#mode.onMessage(options.self, message)
-      this.#mode.settle()
+      this.#mode.afterInput()
     }
     return outbox.take(this.#mode.role(), settings.electionTimeoutMs * 2)
   }

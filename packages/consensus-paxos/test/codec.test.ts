@@ -35,11 +35,11 @@ const message: fc.Arbitrary<PaxosMessage> = fc.oneof(
   fc.record({ kind: kind('chosen'), ballot, index }),
   fc.record({ kind: kind('decision'), index, entry }),
   fc.record({ kind: kind('ahead'), decidedThrough: number }),
-  fc.record({ kind: kind('preVote'), boot: number, nonce: number, decidedThrough: number }),
+  fc.record({ kind: kind('preVote'), boot: number, attempt: number, decidedThrough: number }),
   fc.record({
     kind: kind('preVoteReply'),
     boot: number,
-    nonce: number,
+    attempt: number,
     granted: fc.boolean(),
     promised: maybeBallot,
     decidedThrough: number,

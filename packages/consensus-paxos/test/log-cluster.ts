@@ -7,7 +7,7 @@ import { hostProtocol } from '@synod/consensus'
 import { protocol } from '@synod/consensus-paxos'
 import { bySize } from '@synod/consensus/quorums'
 import {
-  clusterIdentity,
+  logIdentity,
   openVirtualLog,
   type Change,
   type Configuration,
@@ -242,7 +242,7 @@ export class LogCluster {
     const founding = { cluster, epoch: 1, protocol: 'paxos', protocolOptions: this.#options.mode ?? 'multi', voters }
     const network = new PeerNetwork({
       transport,
-      identity: clusterIdentity(founding),
+      identity: logIdentity(founding),
       self: id,
       incarnation: 'ee'.repeat(16),
       boot: 1,

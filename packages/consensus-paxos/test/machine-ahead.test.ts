@@ -9,7 +9,7 @@ import type { MemoryDiskCopy } from '@synod/log/memory'
 import { command, LogCluster } from './log-cluster.ts'
 
 /** Records that the store has begun a new incarnation, as a node does when it finds that its store was set back. */
-const newLife: StoreOperation = {
+const newIncarnation: StoreOperation = {
   op: 'meta',
   epoch: 0,
   key: 'life',
@@ -72,9 +72,9 @@ test('the last slot of the machine is the end of an epoch', async () => {
 })
 
 test.each([
-  ['the seal is the last stored slot', 11, 0, [newLife]],
-  ['void entries follow the seal', 14, 2, [newLife]],
-  ['void entries follow the seal, and reach beyond the last slot of the machine', 14, 8, [newLife]],
+  ['the seal is the last stored slot', 11, 0, [newIncarnation]],
+  ['void entries follow the seal', 14, 2, [newIncarnation]],
+  ['void entries follow the seal, and reach beyond the last slot of the machine', 14, 8, [newIncarnation]],
   ['nothing else shows that the store is an older copy', 11, 0, []],
 ])('the node died after it had stored a seal, and before it had saved its chain of epochs: %s', async (_, last, voidEntries, marks) => {
   await setBackBehindTheEnd(last)
@@ -386,7 +386,7 @@ test('a slot cannot be read before it has been fetched, because the store may ho
   const [decided] = cluster.disks('n1').log.slots(1, slot, slot, Number.MAX_SAFE_INTEGER)
   const { log } = cluster.disks('n2')
   log.setBack(copy, 'a copy was restored')
-  log.apply(log.takeOver('n2', undefined).boot, [newLife, { op: 'slot', epoch: 1, ...first!, index: slot }])
+  log.apply(log.takeOver('n2', undefined).boot, [newIncarnation, { op: 'slot', epoch: 1, ...first!, index: slot }])
   await cluster.wait(cluster.start('n2'))
   const read = (at: number, { length }: Uint8Array): Promise<unknown> =>
     cluster.wait(cluster.node('n2').log.slices([{ slot: at, offset: 0, length }]))
@@ -432,7 +432,7 @@ test('a node that has diverged says so, although it cannot fetch the slots of it
   const { log } = cluster.disks('n2')
   log.setBack(copy, 'a copy was restored')
   const value = new TextEncoder().encode('n2 and n1 have applied different entries')
-  log.apply(log.takeOver('n2', undefined).boot, [newLife, { op: 'meta', epoch: 0, key: 'diverged', value }])
+  log.apply(log.takeOver('n2', undefined).boot, [newIncarnation, { op: 'meta', epoch: 0, key: 'diverged', value }])
   await cluster.wait(cluster.start('n2'))
   await cluster.scheduler.run(5_000)
   expect(cluster.node('n2').failures).toEqual([])

@@ -205,8 +205,8 @@ test('a leader that learns a decision other than its own proposal sends nothing 
 
 test('a candidate that is too far behind gets no pre-vote, and is told how far it is behind', () => {
   const lab = new Lab({ farBehindMax: 5 }, ['n1', 'n2', 'n3'], 20)
-  for (const decidedThrough of [14, 15]) lab.inject('n1', 'n2', { kind: 'preVote', boot: 1, nonce: decidedThrough, decidedThrough })
-  expect(lab.packets('preVoteReply').map(({ message }) => [message.nonce, message.granted, message.decidedThrough])).toEqual([
+  for (const decidedThrough of [14, 15]) lab.inject('n1', 'n2', { kind: 'preVote', boot: 1, attempt: decidedThrough, decidedThrough })
+  expect(lab.packets('preVoteReply').map(({ message }) => [message.attempt, message.granted, message.decidedThrough])).toEqual([
     [14, false, 20],
     [15, true, 20],
   ])

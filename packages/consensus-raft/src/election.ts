@@ -17,14 +17,14 @@ export interface ElectionState {
   quietSince: number
   timeoutMs: number
   /** Identifies the latest request for votes, so that answers to earlier requests can be ignored. */
-  nonce: number
+  attempt: number
   askedAt: number
   answered: Set<NodeId>
   granted: Set<NodeId>
 }
 
 export function startElection(): ElectionState {
-  return { phase: 'None', quietSince: 0, timeoutMs: 0, nonce: 0, askedAt: 0, answered: new Set(), granted: new Set() }
+  return { phase: 'None', quietSince: 0, timeoutMs: 0, attempt: 0, askedAt: 0, answered: new Set(), granted: new Set() }
 }
 
 interface ElectionEvents {
@@ -87,10 +87,10 @@ export class Election {
 
   onRequestVote(from: NodeId, request: MessageOf<'requestVote'>, hearsLeader: boolean): void {
     const { log, outbox, settings } = this.#core
-    const { boot, nonce, isPreVote } = request
+    const { boot, attempt, isPreVote } = request
     const isFit = log.isCoveredBy(request.last, request.lastTerm)
     const answer = (granted: boolean): MessageOf<'vote'> => {
-      return { kind: 'vote', term: log.term, boot, nonce, granted, decidedThrough: log.decidedThrough }
+      return { kind: 'vote', term: log.term, boot, attempt, granted, decidedThrough: log.decidedThrough }
     }
     if (isPreVote) {
       const granted =
@@ -107,11 +107,11 @@ export class Election {
     outbox.answer(from, answer(true))
   }
 
-  onVote(from: NodeId, { boot, nonce, granted }: MessageOf<'vote'>): void {
+  onVote(from: NodeId, { boot, attempt, granted }: MessageOf<'vote'>): void {
     const { options } = this.#core
     const state = this.#state
     // @fault raft-stale-vote-counted
-    if (!this.isCandidate || boot !== options.boot || nonce !== state.nonce) return
+    if (!this.isCandidate || boot !== options.boot || attempt !== state.attempt) return
     state.answered.add(from)
     if (granted) state.granted.add(from)
     if (!options.quorums.phase1(state.granted)) {
@@ -128,14 +128,14 @@ export class Election {
   #start(phase: 'PreVoting' | 'Voting'): void {
     const { options, log, outbox } = this.#core
     const state = this.#state
-    Object.assign(state, { phase, nonce: state.nonce + 1, answered: new Set(), granted: new Set() })
-    const { nonce } = state
+    Object.assign(state, { phase, attempt: state.attempt + 1, answered: new Set(), granted: new Set() })
+    const { attempt } = state
     // Even the node's own vote counts only when it is durable.
     outbox.answer(options.self, {
       kind: 'vote',
       term: log.term,
       boot: options.boot,
-      nonce,
+      attempt,
       granted: true,
       decidedThrough: log.decidedThrough,
     })
@@ -151,7 +151,7 @@ export class Election {
     for (const node of outbox.others) {
       if (state.answered.has(node)) continue
       const lastTerm = log.termAt(log.last) ?? 0
-      outbox.answer(node, { kind: 'requestVote', term, isPreVote, boot: options.boot, nonce: state.nonce, last: log.last, lastTerm })
+      outbox.answer(node, { kind: 'requestVote', term, isPreVote, boot: options.boot, attempt: state.attempt, last: log.last, lastTerm })
     }
   }
 }

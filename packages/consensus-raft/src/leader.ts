@@ -92,7 +92,7 @@ export class Leader {
   }
 
   /** Called at the end of each step. Answers the offers that are decided, and sends new entries. */
-  settle(): void {
+  afterInput(): void {
     const { log } = this.#core
     const leading = this.#held.leading
     if (leading === undefined) return
@@ -102,7 +102,7 @@ export class Leader {
       this.answer(origin, false, log.decidedThrough)
     }
     this.#replication.pump(leading.members)
-    this.#leadership.settle(leading, log.last === log.decidedThrough)
+    this.#leadership.afterInput(leading, log.last === log.decidedThrough)
   }
 
   onStepDown(): void {

@@ -1,18 +1,18 @@
 import { bool, bytes, list, MalformedError, messages, optional, record, u53, type Codec } from '@synod/codec'
-import type { LogEntry, MessageOf, RaftMessage } from './messages.ts'
+import type { MessageOf, RaftMessage, TermEntry } from './messages.ts'
 
-const asked = { term: u53, boot: u53, nonce: u53 }
+const asked = { term: u53, boot: u53, attempt: u53 }
 const fromLeader = { term: u53, sequence: u53 }
 
 const fields = messages<RaftMessage>('Raft', {
-  requestVote: { term: u53, isPreVote: bool, boot: u53, nonce: u53, last: u53, lastTerm: u53 },
+  requestVote: { term: u53, isPreVote: bool, boot: u53, attempt: u53, last: u53, lastTerm: u53 },
   vote: { ...asked, granted: bool, decidedThrough: u53 },
   append: {
     ...fromLeader,
     commit: u53,
     previous: u53,
     previousTerm: u53,
-    entries: list(record<LogEntry>({ term: u53, entry: bytes }), 8 + 4),
+    entries: list(record<TermEntry>({ term: u53, entry: bytes }), 8 + 4),
   },
   appended: { term: u53, match: u53 },
   conflict: { ...fromLeader, previous: u53, hint: u53, hintTerm: u53 },

@@ -5,20 +5,20 @@
 import type { Bytes } from '@synod/codec'
 import type { Index } from '@synod/log'
 
-export interface LogEntry {
+export interface TermEntry {
   readonly term: number
   readonly entry: Bytes
 }
 
 export type RaftMessage =
   // Election messages. A pre-vote contains the term in which the sender would become a candidate, but does not make any
-  // node enter that term. A `vote` echoes the `boot` and `nonce` of its request.
+  // node enter that term. A `vote` echoes the `boot` and `attempt` of its request.
   | {
       readonly kind: 'requestVote'
       readonly term: number
       readonly isPreVote: boolean
       readonly boot: number
-      readonly nonce: number
+      readonly attempt: number
       readonly last: Index
       readonly lastTerm: number
     }
@@ -26,7 +26,7 @@ export type RaftMessage =
       readonly kind: 'vote'
       readonly term: number
       readonly boot: number
-      readonly nonce: number
+      readonly attempt: number
       readonly granted: boolean
       readonly decidedThrough: Index
     }
@@ -39,7 +39,7 @@ export type RaftMessage =
       readonly commit: Index
       readonly previous: Index
       readonly previousTerm: number
-      readonly entries: readonly LogEntry[]
+      readonly entries: readonly TermEntry[]
     }
   /** The sender has the leader's log on disk up to the index `match`. */
   | { readonly kind: 'appended'; readonly term: number; readonly match: Index }

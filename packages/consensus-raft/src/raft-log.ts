@@ -6,10 +6,10 @@ import { ByteReader, type Bytes, ByteWriter, MalformedError, type NodeId } from 
 import type { ProtocolOptions } from '@synod/consensus'
 import { invariant, type Outbox } from '@synod/consensus/core-parts'
 import type { Index, StoreOperation } from '@synod/log'
-import type { LogEntry, RaftMessage } from './messages.ts'
+import type { RaftMessage, TermEntry } from './messages.ts'
 import type { Settings } from './settings.ts'
 
-interface HeldEntry extends LogEntry {
+interface HeldEntry extends TermEntry {
   /**
    * The total size of all entries up to and including this one. Only differences between these numbers are meaningful.
    */
@@ -134,8 +134,8 @@ export class RaftLog {
    * Returns as many entries as fit into `bytesMax`, starting at `from`. The first entry is included even if it is too
    * large.
    */
-  slice(from: Index, bytesMax: number): LogEntry[] {
-    const slice: LogEntry[] = []
+  slice(from: Index, bytesMax: number): TermEntry[] {
+    const slice: TermEntry[] = []
     for (let index = from; index <= this.last; index++) {
       if (slice.length > 0 && this.bytesBetween(from - 1, index) > bytesMax) break
       const { term, entry } = this.#state.entries.get(index)!
@@ -172,7 +172,7 @@ export class RaftLog {
    * Writes a leader's entries after `previous`. This log must already match the leader's up to that index. If an
    * existing entry differs, it is removed together with all later ones.
    */
-  write(previous: Index, entries: readonly LogEntry[]): void {
+  write(previous: Index, entries: readonly TermEntry[]): void {
     const known = entries.findIndex(({ term }, at) => /* @fault raft-late-append-truncates */ this.termAt(previous + 1 + at) !== term)
     if (known !== -1) this.#persist(this.#replace(previous + 1 + known, entries.slice(known)))
   }
@@ -193,14 +193,14 @@ export class RaftLog {
    * Otherwise, the entry could survive a crash without its mark, and a leader of an older term could overwrite it. This
    * node may still follow such a leader, because it may not have seen the term in which the entry was decided.
    */
-  learn(index: Index, learned: LogEntry): void {
+  learn(index: Index, learned: TermEntry): void {
     const operations = this.termAt(index) === learned.term ? [this.#operation(index, learned.entry)] : this.#replace(index, [learned])
     // @fault raft-learned-not-told-decided
     this.#persist(operations, index)
     this.decide(index)
   }
 
-  #replace(from: Index, entries: readonly LogEntry[]): StoreOperation[] {
+  #replace(from: Index, entries: readonly TermEntry[]): StoreOperation[] {
     const state = this.#state
     const { epoch } = this.#options
     const operations: StoreOperation[] = []

@@ -90,10 +90,10 @@ export class Raft implements Protocol<RaftMessage> {
   step(input: Input<RaftMessage>): readonly Effect<RaftMessage>[] {
     const { options, outbox, settings } = this.#core
     this.#handle(input)
-    this.#leader.settle()
+    this.#leader.afterInput()
     for (let message = outbox.local.shift(); message !== undefined; message = outbox.local.shift()) {
       this.#onMessage(options.self, message)
-      this.#leader.settle()
+      this.#leader.afterInput()
     }
     return outbox.take(this.#role(), settings.electionTimeoutMs * 2)
   }

@@ -65,9 +65,9 @@ export class Oracle extends AnyOracle<RaftMessage> {
     if (voter !== undefined) this.#vote(voter, node)
     // A pre-vote does not count as a vote. A node that grants one is still in a lower term than the term that the
     // candidate asked about.
-    if (message.kind === 'vote' && message.granted && this.#asked.has(`${to}/${message.boot}/${message.nonce}`))
+    if (message.kind === 'vote' && message.granted && this.#asked.has(`${to}/${message.boot}/${message.attempt}`))
       this.#vote(`${node}/${message.term}`, to)
-    if (isCandidate) this.#asked.add(`${node}/${message.boot}/${message.nonce}`)
+    if (isCandidate) this.#asked.add(`${node}/${message.boot}/${message.attempt}`)
   }
 
   /** The requests for real votes, not pre-votes. */

@@ -1,4 +1,4 @@
-import { clusterIdentity, longestStore, type Configuration, type LogStore } from '@synod/log'
+import { logIdentity, longestStore, type Configuration, type LogStore } from '@synod/log'
 import { entriesAnswerCodec, PeerNetwork } from '@synod/log/loglet-parts'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
@@ -49,7 +49,7 @@ class Rig {
         incarnation: '00'.repeat(16),
         boot: 1,
         nonce: 1,
-        identity: clusterIdentity(configuration),
+        identity: logIdentity(configuration),
         configuration,
         assemblyBytesMax: 1_000_000,
       })

@@ -1,6 +1,6 @@
 /** Tests the order in which the runtime carries out effects. The test decides which effects the core returns. */
 import { ByteReader, type Bytes } from '@synod/codec'
-import { clusterIdentity, longestStore, type Configuration, type Loglet, type LogStore, type StoreOperation } from '@synod/log'
+import { logIdentity, longestStore, type Configuration, type Loglet, type LogStore, type StoreOperation } from '@synod/log'
 import { PeerNetwork } from '@synod/log/loglet-parts'
 import { memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
@@ -65,7 +65,7 @@ class Rig {
         incarnation: '00'.repeat(16),
         boot: 1,
         nonce: 1,
-        identity: clusterIdentity(configuration),
+        identity: logIdentity(configuration),
         configuration,
         assemblyBytesMax: 1000,
       })

@@ -6,7 +6,7 @@ import { hash } from 'node:crypto'
 import { bytes, ByteWriter, messages, u53, type Bytes } from '@synod/codec'
 import { hostProtocol, majority, type Effect, type Protocol } from '@synod/consensus'
 import { Outbox, recoverWindow, SlotWindow, startOutbox } from '@synod/consensus/core-parts'
-import { clusterIdentity, longestStore, type Configuration, type Loglet } from '@synod/log'
+import { logIdentity, longestStore, type Configuration, type Loglet } from '@synod/log'
 import { PeerNetwork } from '@synod/log/loglet-parts'
 import { memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
@@ -43,7 +43,7 @@ class Rig {
       nonce: 1,
       configuration,
     }
-    const identity = clusterIdentity(configuration)
+    const identity = logIdentity(configuration)
     const network = new PeerNetwork({ ...common, identity, assemblyBytesMax: 64 * 2 ** 20 })
     this.peers.set(self, network)
     const send = (message: Message): Effect<Message> => ({ kind: 'send', to: ['n2'], message, reveals: 'nothing' })

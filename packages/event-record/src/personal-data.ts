@@ -3,7 +3,7 @@
  * log, and forgotten once its key is destroyed. A record is converted from one form to another without being decoded:
  * only its flags and its data change. How data is encrypted is up to the store.
  *
- *   encrypted data = generation u32 · ciphertext
+ *   encrypted data = key version u32 · ciphertext
  */
 import { ByteReader, ByteWriter, MalformedError, u32At, type Bytes } from '@synod/codec'
 import { contentOffset, dataHasType, recordTypeAt, subjectForms, subjectShift } from './event-record.ts'
@@ -11,11 +11,11 @@ import { contentOffset, dataHasType, recordTypeAt, subjectForms, subjectShift } 
 export interface EncryptedData {
   readonly subject: string
   /** How many times the subject had been forgotten when the data was encrypted. */
-  readonly generation: number
+  readonly keyVersion: number
   readonly ciphertext: Bytes
 }
 
-const generationBytes = 4
+const keyVersionBytes = 4
 const formMask = 3 << subjectShift
 const nothing: Bytes = new Uint8Array(0)
 
@@ -25,8 +25,8 @@ export function hasSubject(record: Bytes): boolean {
 }
 
 /**
- * Returns the form of the record's data: plaintext, encrypted or forgotten, or `none` if the record has no subject. The record
- * must be valid.
+ * Returns the form of the record's data: plaintext, encrypted or forgotten, or `none` if the record has no subject. The
+ * record must be valid.
  */
 export function subjectFormOf(record: Bytes): keyof typeof subjectForms {
   const form = (record[contentOffset]! & formMask) >> subjectShift
@@ -48,12 +48,12 @@ export function subjectOf(record: Bytes, tagsAt: number): string {
 }
 
 /** Returns the record with its data encrypted. `encrypt` is called with the plaintext. */
-export function withEncryptedData(record: Bytes, generation: number, encrypt: (data: Bytes) => Bytes): Bytes {
+export function withEncryptedData(record: Bytes, keyVersion: number, encrypt: (data: Bytes) => Bytes): Bytes {
   const ciphertext = encrypt(dataOf(record))
   return withData(
     record,
     subjectForms.encrypted,
-    new ByteWriter(generationBytes + ciphertext.length).u32(generation).raw(ciphertext).finish(),
+    new ByteWriter(keyVersionBytes + ciphertext.length).u32(keyVersion).raw(ciphertext).finish(),
   )
 }
 
@@ -63,17 +63,17 @@ export function withDecryptedData(record: Bytes, data: Bytes | undefined): Bytes
 }
 
 /**
- * Returns the subject, generation and ciphertext of an encrypted record. `tagsAt` is what `recordTagsAt` returned for
+ * Returns the subject, key version and ciphertext of an encrypted record. `tagsAt` is what `recordTagsAt` returned for
  * the record. Throws a MalformedError if the record's data is not encrypted.
  */
 export function encryptedData(record: Bytes, tagsAt: number): EncryptedData {
   const data = dataOf(record)
-  if (subjectFormOf(record) !== 'encrypted' || data.length < generationBytes)
+  if (subjectFormOf(record) !== 'encrypted' || data.length < keyVersionBytes)
     throw new MalformedError('the data of a subject is not encrypted')
   return {
     subject: subjectOf(record, tagsAt),
-    generation: u32At(data, 0),
-    ciphertext: data.subarray(generationBytes),
+    keyVersion: u32At(data, 0),
+    ciphertext: data.subarray(keyVersionBytes),
   }
 }
 

@@ -24,7 +24,7 @@ const event = fc.record(
 
 test('a record keeps everything but its data when it is encrypted, decrypted or forgotten', () => {
   fc.assert(
-    fc.property(event, bytes, fc.nat(), fc.boolean(), (given, ciphertext, generation, hasPrincipal) => {
+    fc.property(event, bytes, fc.nat(), fc.boolean(), (given, ciphertext, keyVersion, hasPrincipal) => {
       const plain = encodeRecord(given, drawUuid(), 7)
       const record = hasPrincipal ? withPrincipal(plain, 'shop') : plain
       const whole = decodeRecord(record)
@@ -32,13 +32,13 @@ test('a record keeps everything but its data when it is encrypted, decrypted or 
       expect(whole.tags[0]).toBe(given.subject)
       expect(subjectOf(record, recordTagsAt(record))).toBe(given.subject)
 
-      const encrypted = withEncryptedData(record, generation, (data) => {
+      const encrypted = withEncryptedData(record, keyVersion, (data) => {
         expect(data).toEqual(given.data)
         return ciphertext
       })
       expect([record, encrypted].map(subjectFormOf)).toEqual(['plaintext', 'encrypted'])
       expect(isRecord(encrypted)).toBe(true)
-      expect(encryptedData(encrypted, recordTagsAt(encrypted))).toEqual({ subject: given.subject, generation, ciphertext })
+      expect(encryptedData(encrypted, recordTagsAt(encrypted))).toEqual({ subject: given.subject, keyVersion, ciphertext })
       expect(withDecryptedData(encrypted, given.data)).toEqual(record)
 
       const forgotten = withDecryptedData(encrypted, undefined)

@@ -51,7 +51,7 @@ export class FlushConnection {
     }).catch((error: unknown) => {
       throw readSideErrorOf(error)
     })
-    this.#keysDeleted = Math.max(this.#keysDeleted, flush.keysForgotten)
+    this.#keysDeleted = Math.max(this.#keysDeleted, flush.keysDropped)
   }
 
   async close(): Promise<void> {
@@ -60,7 +60,7 @@ export class FlushConnection {
   }
 
   async #attempt(client: pg.Client, flush: Flush, last: OwnedMark): Promise<void> {
-    const { from, to, keys, keysForgotten, cells } = flush
+    const { from, to, keys, keysDropped, cells } = flush
     const { schema } = this.#settings
     const begun: unknown = await client.query(`begin; select ${markColumns} from "${schema}".mark for update`)
     const found = markOf((begun as readonly pg.QueryResult[])[1]?.rows[0])
@@ -86,11 +86,11 @@ export class FlushConnection {
     // Postgres only accepts several statements in one message if they have no parameters. So the values are written
     // into the SQL text, which is safe because they are numbers. Postgres cannot use the index for the condition with
     // `+ 0`, so it checks that condition against the row itself (see `wrongRow`).
-    await client.query(`with forgotten as (
-        delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysForgotten}
-          and sequence + 0 <= ${keysForgotten} returning sequence)
+    await client.query(`with dropped as (
+        delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysDropped}
+          and sequence + 0 <= ${keysDropped} returning sequence)
       update "${schema}".mark set slot = ${to.slot}, position = ${to.position}, streams = ${to.streams},
-        keys_added = keys_added + ${keys.length} - (select count(*) from forgotten),
+        keys_added = keys_added + ${keys.length} - (select count(*) from dropped),
         postings_added = postings_added + ${postingsAdded}, cells_added = cells_added + ${cellsAdded};
       commit`)
   }

@@ -37,8 +37,8 @@ export async function readMark(client: ClientBase, schema: string): Promise<Owne
 
 /**
  * Compares the stored mark with the one that this process wrote last. Throws a ReadSideError `fenced` if another
- * process has taken over the read side, or `set_back` if the stored mark is older. Flushes are not synced, so Postgres
- * may lose the most recent ones if it crashes while this process keeps running.
+ * process has taken over the read side, or `flushes_lost` if the stored mark is older. Flushes are not synced, so
+ * Postgres may lose the most recent ones if it crashes while this process keeps running.
  */
 export function checkMark(schema: string, found: OwnedMark, last: OwnedMark): void {
   if (found.boot > last.boot)
@@ -48,7 +48,7 @@ export function checkMark(schema: string, found: OwnedMark, last: OwnedMark): vo
     )
   if (found.boot < last.boot || found.mark.slot < last.mark.slot)
     throw new ReadSideError(
-      'set_back',
+      'flushes_lost',
       `the read side in schema ${schema} is at slot ${found.mark.slot}, but was left at slot ${last.mark.slot}: Postgres has lost what it had not synced; restart this node, and it will rebuild the missing part from its log`,
     )
 }

@@ -80,7 +80,7 @@ export class ReadPool {
 
   /** Returns the error for a failed read. Also stops all reads if this read has found a wrong mark. */
   readFailed(error: unknown): ReadSideError {
-    if (error instanceof ReadSideError && (error.code === 'fenced' || error.code === 'set_back')) this.failed(error)
+    if (error instanceof ReadSideError && (error.code === 'fenced' || error.code === 'flushes_lost')) this.failed(error)
     return readSideErrorOf(error)
   }
 

@@ -27,7 +27,7 @@ export function flush(n: number): Flush {
           { number: 2, name: 'two' },
         ]
       : []
-  return { from: at(n - 1), to: at(n), streams, slots: [slot], keys: [], keysForgotten: 0, postings: postingsOf(n), cells: cellsOf(n) }
+  return { from: at(n - 1), to: at(n), streams, slots: [slot], keys: [], keysDropped: 0, postings: postingsOf(n), cells: cellsOf(n) }
 }
 
 function postingsOf(n: number): Flush['postings'] {

@@ -12,7 +12,7 @@ const patiently = { timeout: 30_000 }
 /** Returns the n-th flush, and adds an idempotency key to it. Only the two newest keys are kept. */
 function keyedFlush(n: number): Flush {
   const key = { sequence: n, principal: 'p', key: `key ${n}`, digest: Uint8Array.of(1), answer: Uint8Array.of(2) }
-  return { ...flush(n), keys: [key], keysForgotten: Math.max(0, n - 2) }
+  return { ...flush(n), keys: [key], keysDropped: Math.max(0, n - 2) }
 }
 
 /** Opens a read side, and writes three flushes. */
@@ -177,11 +177,11 @@ test('a list of streams does not contain the stream that has taken the place of 
   await expect(side.streamsNumbered([1])).rejects.toMatchObject({ code: 'damaged' })
 })
 
-test('forgetting a lost idempotency key does not delete the key that has taken its place', async () => {
+test('dropping a lost idempotency key does not delete the key that has taken its place', async () => {
   const { open, zero } = await filled()
   await zero('keys')
   const side = await open(0)
-  await side.flush({ ...flush(4), keys: [4, 5, 6].flatMap((n) => keyedFlush(n).keys), keysForgotten: 3 })
+  await side.flush({ ...flush(4), keys: [4, 5, 6].flatMap((n) => keyedFlush(n).keys), keysDropped: 3 })
   expect((await side.keys(3, 10)).map(({ sequence }) => sequence)).toEqual([4, 5, 6])
 })
 

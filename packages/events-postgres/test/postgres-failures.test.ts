@@ -217,8 +217,8 @@ describe('a Postgres read side', () => {
         snapshot: () => side.takeSnapshot(async () => {}),
       }
       for (const call of [calls[first], ...Object.values(calls)]) {
-        await expect(call()).rejects.toMatchObject({ code: 'set_back', message: expect.stringContaining('had not synced') })
-        expect(failures).toMatchObject([{ code: 'set_back' }])
+        await expect(call()).rejects.toMatchObject({ code: 'flushes_lost', message: expect.stringContaining('had not synced') })
+        expect(failures).toMatchObject([{ code: 'flushes_lost' }])
       }
     },
   )
@@ -479,7 +479,7 @@ test('Postgres probes an idle connection within a minute, so that a failed machi
   await expectFlushes(side, 1)
 })
 
-test('a flush does not revisit forgotten keys that a long transaction, such as a snapshot, can still see', async () => {
+test('a flush does not revisit dropped keys that a long transaction, such as a snapshot, can still see', async () => {
   await using database = await testDatabase()
   const { connectionString } = database
   const side = postgresReadSide({ connectionString })
@@ -490,7 +490,7 @@ test('a flush does not revisit forgotten keys that a long transaction, such as a
   const flushes = 10
   for (let n = 1; n <= flushes; n++) {
     const key = { sequence: n, principal: '', key: `key ${n}`, digest: new Uint8Array(16), answer: Uint8Array.of(1) }
-    await side.flush({ ...flush(n), keys: [key], keysForgotten: n })
+    await side.flush({ ...flush(n), keys: [key], keysDropped: n })
   }
   // A backend reports its statistics at the latest when it ends.
   await side.close()

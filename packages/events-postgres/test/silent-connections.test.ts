@@ -9,7 +9,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 const name = 'a'.repeat(64)
 const mark = { slot: 0, position: 0, streams: 0 }
 const cells = [{ key: 'key', value: Uint8Array.of(1) }]
-const flush = { from: mark, to: mark, streams: [], slots: [], keys: [], keysForgotten: 0, postings: [], cells }
+const flush = { from: mark, to: mark, streams: [], slots: [], keys: [], keysDropped: 0, postings: [], cells }
 
 async function setUp(statementTimeoutMs = 30_000) {
   const { connectionString, port, database } = await testDatabase()

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 /** Returns the n-th flush, which has one slot without events. */
 function flush(n: number): Flush {
   const at = (slot: number) => ({ slot, position: 0, streams: 0 })
-  return { from: at(n - 1), to: at(n), streams: [], slots: [], keys: [], keysForgotten: 0, postings: [], cells: [] }
+  return { from: at(n - 1), to: at(n), streams: [], slots: [], keys: [], keysDropped: 0, postings: [], cells: [] }
 }
 
 test('flushes before a sync survive if the server is killed, so the log may reclaim their slots', async () => {

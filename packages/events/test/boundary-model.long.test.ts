@@ -2,7 +2,7 @@
  * Applies random appends and retention changes to the state machine, and compares every verdict with the verdict of a
  * model that knows only the log. The appends include writes, checks, keys, ids, retries, and conditions that were
  * looked up a while ago. The batches are random too. Flushes happen before, during and after the prefetch of a batch.
- * Crashes set the read side back to an earlier flush, or empty it.
+ * In a crash, the read side may lose its newest flushes, or all of them.
  */
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'

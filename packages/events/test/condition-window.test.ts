@@ -3,9 +3,9 @@ import fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { ConditionWindow } from '../src/append/condition-window.ts'
 
-const mark = fc.integer({ min: 0xffff_fff0, max: 0xffff_ffff })
-const marks = fc.uniqueArray(mark, { minLength: 1, maxLength: 5 })
-const item = fc.record({ types: fc.uniqueArray(mark, { maxLength: 2 }), tags: fc.uniqueArray(mark, { maxLength: 2 }) })
+const shortHash = fc.integer({ min: 0xffff_fff0, max: 0xffff_ffff })
+const shortHashes = fc.uniqueArray(shortHash, { minLength: 1, maxLength: 5 })
+const item = fc.record({ types: fc.uniqueArray(shortHash, { maxLength: 2 }), tags: fc.uniqueArray(shortHash, { maxLength: 2 }) })
 
 test('finds the same matches as a list, also after it grew or was restarted', () => {
   fc.assert(
@@ -13,7 +13,7 @@ test('finds the same matches as a list, also after it grew or was restarted', ()
       fc.constantFrom(1, 3, 700),
       fc.nat(1000),
       fc.constantFrom(0, 2 ** 31 - 1000, 2 ** 32 - 1000, 2 ** 52 - 1000),
-      fc.array(marks, { minLength: 1, maxLength: 900, size: 'max' }),
+      fc.array(shortHashes, { minLength: 1, maxLength: 900, size: 'max' }),
       fc.array(fc.record({ items: fc.array(item, { minLength: 1, maxLength: 3 }), after: fc.nat(2000) }), { minLength: 20, maxLength: 20 }),
       (positionsMax, offset, base, events, conditions) => {
         const before = base + offset
@@ -25,7 +25,7 @@ test('finds the same matches as a list, also after it grew or was restarted', ()
         for (const event of events) {
           for (const one of event) window.add(one)
           window.endEvent()
-          expect(Array.from({ length: window.newestMarks }, (_, at) => window.newestMark(at))).toEqual(event)
+          expect(Array.from({ length: window.newestShortHashes }, (_, at) => window.newestShortHash(at))).toEqual(event)
         }
         const head = before + events.length
         for (const { items, after: drawn } of conditions) {
@@ -65,7 +65,8 @@ test.each([
   ['that many events have, but never together', { types: [], tags: [2, 3] }],
   ['that many events have, but never with the type', { types: [1], tags: [3] }],
 ])('does not visit each event to check tags %s', (_, wanted) => {
-  // The window keeps its marks in Uint32Arrays, so the number of reads from such arrays is a measure of its work.
+  // The window keeps its short hashes in Uint32Arrays, so the number of reads from such arrays is a measure of its
+  // work.
   let reads = 0
   onTestFinished(() => void vi.unstubAllGlobals())
   vi.stubGlobal(

@@ -176,9 +176,9 @@ describe('the machine', () => {
     const machine = createEventMachine({ readSide, onFailure: (error) => failures.push(error) })
     await machine.open()
     const onFailure = open.mock.calls[0]?.[1]
-    for (const code of ['set_back', 'closed'] as const) onFailure?.(new ReadSideError(code, 'gone'))
-    expect(failures).toMatchObject([{ code: 'set_back' }])
-    await expect(machine.prefetch([])).rejects.toMatchObject({ code: 'set_back' })
+    for (const code of ['flushes_lost', 'closed'] as const) onFailure?.(new ReadSideError(code, 'gone'))
+    expect(failures).toMatchObject([{ code: 'flushes_lost' }])
+    await expect(machine.prefetch([])).rejects.toMatchObject({ code: 'flushes_lost' })
     await machine.close()
   })
 

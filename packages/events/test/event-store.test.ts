@@ -101,7 +101,7 @@ describe('append', () => {
     await expect(appendEvents(store, refused)).rejects.toMatchObject({ code: 'wrong_expected_revision', actual: 'noStream' })
   })
 
-  test('ids and keys are forgotten exactly at their limits', async () => {
+  test('ids and keys are dropped exactly at their limits', async () => {
     const { store } = await openNode({ machine: { idWindow: 3, keysMax: 2 } })
     const append = (id: number): Promise<unknown> =>
       appendEvents(store, { stream: 'a', events: [event('x', 0, { id: uuid(id) })], expected: 'any' })

@@ -190,7 +190,7 @@ class History {
         if (waitedMs > 20_000) return void this.problems.push(`The group has stalled: ${(await this.#store.groups.get('g')).why}.`)
         await pause(this.scheduler, 100)
       }
-      if (this.#group.setAside === 0) break
+      if (this.#group.parkedOrReplayed === 0) break
       await this.#store.groups.replay('g', {})
     }
     for (const { position, isHidden, acknowledgedIn } of this.#events)
@@ -201,10 +201,10 @@ class History {
    * Returns true if no replayed event is open, and each partition is either done or stopped at the `parkedMax` limit.
    */
   #isAtRest(): boolean {
-    const { owners, setAside, definition } = this.#group
+    const { owners, parkedOrReplayed, definition } = this.#group
     return owners.every((_owner, partition) => {
-      const { reopened, settled, stoppedAt } = this.#group.partition(partition)
-      return reopened.size === 0 && (settled >= this.#events.length || (stoppedAt > 0 && setAside >= definition.parkedMax))
+      const { replayed, settled, stoppedAt } = this.#group.partition(partition)
+      return replayed.size === 0 && (settled >= this.#events.length || (stoppedAt > 0 && parkedOrReplayed >= definition.parkedMax))
     })
   }
 

@@ -90,7 +90,7 @@ class Model {
   readonly replayed = new Set<number>()
   readonly acknowledged = new Set<number>()
 
-  get setAside(): number {
+  get parkedOrReplayed(): number {
     return [...this.places.values()].filter((place) => place === 'parked').length + this.replayed.size
   }
 
@@ -100,7 +100,7 @@ class Model {
       if (this.places.get(position) !== 'open') continue
       const attempts = Math.max(attempt, this.attempts.get(position) ?? 0)
       if (!parks && attempts < attemptsMax) this.attempts.set(position, attempts)
-      else if (this.replayed.has(position) || this.setAside < parkedMax) this.#done(position, 'parked')
+      else if (this.replayed.has(position) || this.parkedOrReplayed < parkedMax) this.#done(position, 'parked')
       else if (attempts > 0) this.attempts.set(position, attempts)
     }
     for (const position of positionsOf(partition)) if (position <= through && !this.replayed.has(position)) this.#done(position, 'settled')
@@ -185,23 +185,23 @@ function expected({ places, attempts }: Model): string {
 
 function checkAgainst(view: GroupView, model: Model): void {
   expect(told(view)).toBe(expected(model))
-  expect(view.setAside).toBe(model.setAside)
+  expect(view.parkedOrReplayed).toBe(model.parkedOrReplayed)
   for (const position of model.acknowledged)
     if (model.places.get(position) === 'parked') throw new Error(`${position} was acknowledged and is parked`)
 }
 
-/** Checks that the assignment is even, includes no member that has left, and moves no partition unnecessarily. */
+/** Checks that the assignment is even, includes no consumer that has left, and moves no partition unnecessarily. */
 function checkAssignment(view: GroupView, before: readonly (string | undefined)[]): void {
-  const ids = [...view.members.keys()]
+  const ids = [...view.consumers.keys()]
   const counts = ids.map((id) => view.owners.filter((owner) => owner === id).length)
   if (ids.length === 0) return expect(new Set(view.owners)).toEqual(new Set([undefined]))
-  expect(view.owners.every((owner) => owner !== undefined && view.members.has(owner))).toBe(true)
+  expect(view.owners.every((owner) => owner !== undefined && view.consumers.has(owner))).toBe(true)
   expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
   const had = ids.map((id) => before.filter((owner) => owner === id).length)
   const larger = partitions % ids.length
   const share = Math.floor(partitions / ids.length)
   // The largest number of partitions that an even assignment can leave with their owners. This maximum is reached by
-  // giving the larger shares to the members that had the most partitions.
+  // giving the larger shares to the consumers that had the most partitions.
   const kept = had.toSorted((a, b) => b - a).reduce((sum, count, at) => sum + Math.min(count, at < larger ? share + 1 : share), 0)
   expect(view.owners.filter((owner, partition) => owner === before[partition]).length - (ids.length === 0 ? partitions : 0)).toBe(kept)
 }
@@ -272,13 +272,14 @@ test('groups say what the model says, through every command, repetition, flush a
             const verdict = both({ kind: 'expire', instance, seen: next.late ? (seen ?? 0) - 1 : (seen ?? 7) })
             const isGone = seen !== undefined && !next.late
             expect(verdict.result).toBe(isGone ? 'done' : 'stale')
-            if (isGone) expect([...replica.part.get(group)!.members.values()].some((member) => member.instance === instance)).toBe(false)
+            if (isGone)
+              expect([...replica.part.get(group)!.consumers.values()].some((consumer) => consumer.instance === instance)).toBe(false)
             break
           }
           case 'settle': {
             const dice = diceOf(next.dice)
             const partition = Math.floor(dice() * partitions)
-            const owner = view.members.get(owners[partition] ?? '')
+            const owner = view.consumers.get(owners[partition] ?? '')
             const instance = owner?.instance ?? 'i0'
             const part = honestPart(model, partition, next.foreign ? 9 : (owner?.number ?? 9), dice)
             const command: GroupCommand = {
@@ -348,7 +349,7 @@ test('a partition accepts repeated failures and those of replayed events, but on
     return state.settle(report, { generation: 1, attemptsMax: 10, hasRoom: () => true })
   }
   const replay = (run: number): void => {
-    for (let at = 1; at <= room; at++) state.reopen(run * room + at, 2)
+    for (let at = 1; at <= room; at++) state.replay(run * room + at, 2)
   }
   expect([fail(0, 1, true), fail(1, 1, true), fail(2, 1)]).toEqual([true, true, true])
   // A node reads replayed events first, before the other failed events can fill the partition's feed.
@@ -364,7 +365,7 @@ test('the events of a key are parked in order, even if the first one is rejected
   const state = new PartitionState(0)
   const feed = new PartitionFeed({ partition: 0, number: 1, group: { partition: () => state, definition: wholeDefinition(definition) } })
   const read = (position: number): void => feed.take({ ...placeOf(position), record: new Uint8Array(1) } as RecordedEvent, 'key')
-  const report = (): boolean => state.settle(feed.begin(), { generation: 1, attemptsMax: 1, hasRoom: () => state.setAside < 2 })
+  const report = (): boolean => state.settle(feed.begin(), { generation: 1, attemptsMax: 1, hasRoom: () => state.parkedOrReplayed < 2 })
   read(1)
   read(2)
   feed.deliver(feed.peek()!)
@@ -381,13 +382,13 @@ test('the events of a key are parked in order, even if the first one is rejected
 test('the events of a key are parked in order, even if the consumer has a replayed event of the key while they wait for room', () => {
   const state = new PartitionState(0)
   let room = 2
-  const rules = { generation: 1, attemptsMax, hasRoom: () => state.setAside < room }
+  const rules = { generation: 1, attemptsMax, hasRoom: () => state.parkedOrReplayed < room }
   const failures = [1, 2].map((position) => ({ ...placeOf(position), attempt: 1, key: 'key', parks: true, reason: '' }))
   state.settle({ number: 1, partition: 0, through: 2, settled: [], failures }, rules)
-  state.reopen(1, 2)
+  state.replay(1, 2)
   const feed = new PartitionFeed({ partition: 0, number: 1, group: { partition: () => state, definition: wholeDefinition(definition) } })
   const eventAt = (position: number): RecordedEvent => ({ ...placeOf(position), record: new Uint8Array(1) }) as RecordedEvent
-  feed.takeReopened(eventAt(1), 'key')
+  feed.takeReplayed(eventAt(1), 'key')
   feed.deliver(feed.peek()!)
   feed.take(eventAt(3), 'key')
   state.settle(feed.begin(), rules)

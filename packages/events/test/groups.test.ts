@@ -271,7 +271,8 @@ describe('a group', () => {
         { position: 2, partition: expect.any(Number), attempts: 1, reason: 'no' },
         { position: 4, partition: expect.any(Number), attempts: 0, reason: 'follows' },
       ])
-      // The consumer is still a member. The new node only proposes to expire the crashed instance after a long silence.
+      // The consumer is still in the group. The new node only proposes to expire the crashed instance after a long
+      // silence.
       expect(status.consumers).toHaveLength(1)
     }
   })
@@ -687,19 +688,19 @@ describe('a consumer', () => {
     await reader.end()
   })
 
-  test('that cannot join gives up after a few seconds, even if another one on its node is a member', async () => {
+  test('that cannot join gives up after a few seconds, even if another one on its node has joined', async () => {
     const { store, log } = await open()
-    const member = new Reader(store)
-    await member.assigned(4)
+    const joined = new Reader(store)
+    await joined.assigned(4)
     log.refusal = { fate: 'never', why: 'notServing' }
     await expect(new Reader(store).next()).rejects.toMatchObject({ code: 'unavailable' })
     log.refusal = undefined
-    await member.end()
+    await joined.end()
     await store.close()
   })
 
   test('ends with an error if its node has no quorum, and other nodes remove it', async () => {
-    const { store, log } = await open({}, { limits: { groupHeartbeatMs: 20, groupMemberSilenceMs: 60 } })
+    const { store, log } = await open({}, { limits: { groupHeartbeatMs: 20, groupNodeSilenceMs: 60 } })
     const reader = new Reader(store)
     await reader.assigned(4)
     log.refusal = { fate: 'never', why: 'notServing' }
@@ -713,12 +714,12 @@ describe('a consumer', () => {
   })
 
   // Found by `simulate --protocol fast --seed 62`: the partition of such a consumer was stuck.
-  test('does not stay a member if its join is decided once more after it has left', async () => {
+  test('does not stay in its group if its join is decided once more after it has left', async () => {
     const { store, log, machine } = await open({ partitions: 1 }, { limits: { groupHeartbeatMs: 20 } })
     await append(store, 'a')
     const reader = new Reader(store, { consumer: 'one' })
     await reader.event()
-    const { instance, number } = [...machine.index.groups.get('g')!.members.values()][0]!
+    const { instance, number } = [...machine.index.groups.get('g')!.consumers.values()][0]!
     await reader.end()
     await expect.poll(() => store.groups.get('g')).toMatchObject({ consumers: [] })
     const body = encodeGroupCommand({ kind: 'join', group: 'g', instance, node: '', number, consumer: 'one' })
@@ -741,7 +742,7 @@ describe('a consumer', () => {
     })
     const second = new Reader(store)
     const assigned = await second.next()
-    expect(machine.index.groups.get('g')?.members.size).toBe(2)
+    expect(machine.index.groups.get('g')?.consumers.size).toBe(2)
     expect(assigned).toEqual({ kind: 'assigned', generation: 2, partitions: [2, 3] })
     await store.close()
   })

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { kindReader } from '../src/machine/command-kinds.ts'
 import { encodeGroupCommand, readGroupCommand, type GroupCommand } from '../src/groups/group-command.ts'
 import { definitionParts } from '../src/groups/group-definition.ts'
-import { GroupState, memberId } from '../src/groups/group-state.ts'
+import { GroupState, consumerId } from '../src/groups/group-state.ts'
 import { parkedShape, PartitionState } from '../src/groups/partition-state.ts'
 import { decodeCell, encodeCell } from '../src/read-side/cells.ts'
 
@@ -65,7 +65,7 @@ test('invalid commands are refused', () => {
 
 test('15,000 damaged cells of groups are refused or decoded', () => {
   const group = new GroupState('g', definitionParts({ partitions: 3 }), 5)
-  group.join({ id: memberId('i-1', 1), instance: 'i-1', number: 1, consumer: 'c' })
+  group.join({ id: consumerId('i-1', 1), instance: 'i-1', number: 1, name: 'c' })
   group.settle('i-1', [
     { number: 1, partition: 2, through: 6, settled: [8, 11], failures: [failure, { ...failure, position: 10, parks: false }] },
   ])

@@ -162,7 +162,7 @@ test('keys from a node that lags behind are forgotten again', async () => {
   b.forgotten.set('customer-7', { count: 2 })
   await b.keys.fetch(tree)
   b.keys.use(tree)
-  expect([0, 1, 2].map((generation) => b.keys.key('customer-7', generation) === undefined)).toEqual([true, true, false])
+  expect([0, 1, 2].map((keyVersion) => b.keys.key('customer-7', keyVersion) === undefined)).toEqual([true, true, false])
 })
 
 test('a node that stores no keys offers none, but uses those of the others', async () => {

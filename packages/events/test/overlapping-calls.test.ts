@@ -24,7 +24,7 @@ describe('a store that closes', () => {
     const node = await openNode()
     await acknowledgeOne(node)
     await Promise.all([node.store.close(), node.store.close()])
-    expect(node.machine.index.groups.get('g')?.members.size).toBe(0)
+    expect(node.machine.index.groups.get('g')?.consumers.size).toBe(0)
   })
 
   test('refuses a subscription that begins while its consumers are leaving', async () => {

@@ -1,6 +1,6 @@
 /**
  * Compares the state machine with a simple model under random changes of retention, appends, ticks with wrong clocks,
- * flushes and restarts. A restart may set the read side back to an earlier flush or to nothing. At the end, a state
+ * flushes and restarts. At a restart, the read side may lose its newest flushes, or all of them. At the end, a state
  * machine that is built from the log alone has the same state. Hidden events never come back.
  */
 import fc from 'fast-check'
@@ -21,7 +21,7 @@ type Step =
   | { readonly kind: 'delete'; readonly stream: string; readonly isHard: boolean; readonly expected: Expected }
   | { readonly kind: 'tick'; readonly voter: number; readonly laterMs: number; readonly slowMs: number; readonly behindMs: number }
   | { readonly kind: 'begin'; readonly voter: number }
-  | { readonly kind: 'restart'; readonly setBack: number }
+  | { readonly kind: 'restart'; readonly flushesLost: number }
   | { readonly kind: 'flush' | 'crowd' }
 
 const stream = fc.constantFrom(...names)
@@ -60,7 +60,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
   // A voter restarts, and so has another nonce.
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('begin' as const), voter: fc.nat(2) }) },
-  { weight: 2, arbitrary: fc.record({ kind: fc.constant('restart' as const), setBack: fc.nat(3) }) },
+  { weight: 2, arbitrary: fc.record({ kind: fc.constant('restart' as const), flushesLost: fc.nat(3) }) },
   { weight: 3, arbitrary: fc.record({ kind: fc.constantFrom('flush' as const, 'crowd' as const) }) },
 )
 
@@ -142,7 +142,7 @@ class Run {
         this.#processes[one.voter]!++
         return
       case 'restart':
-        return this.#restart(one.setBack)
+        return this.#restart(one.flushesLost)
       case 'flush':
         await this.#node.machine.flush()
         this.#storages.push(structuredClone(this.#node.storage))
@@ -231,9 +231,9 @@ class Run {
   }
 
   /** The process crashes, and the read side loses this many flushes. */
-  async #restart(setBack: number): Promise<void> {
+  async #restart(flushesLost: number): Promise<void> {
     const slots = (await this.#node?.log.crash()) ?? []
-    const from = Math.max(0, this.#storages.length - 1 - setBack)
+    const from = Math.max(0, this.#storages.length - 1 - flushesLost)
     this.#storages = this.#storages.slice(0, from + 1)
     this.#node = await openNode({ ...this.#machine, storage: structuredClone(this.#storages[from]!), slots })
     this.#ticks = new TickProposer(this.#node)

@@ -21,7 +21,7 @@ interface FilledSegment {
 const checkPauseMs = 1000
 
 export class SegmentReleaser {
-  readonly #store: Pick<LogStore, 'ownJournal'>
+  readonly #store: Pick<LogStore, 'writeAheadLog'>
   readonly #folder: JournalFolder
   readonly #bytesMax: number
   readonly #filled: FilledSegment[]
@@ -31,7 +31,7 @@ export class SegmentReleaser {
   #bytes = 0
   #failures = 0
 
-  constructor(store: Pick<LogStore, 'ownJournal'>, folder: JournalFolder, bytesMax: number, former: readonly string[]) {
+  constructor(store: Pick<LogStore, 'writeAheadLog'>, folder: JournalFolder, bytesMax: number, former: readonly string[]) {
     this.#store = store
     this.#folder = folder
     this.#bytesMax = bytesMax
@@ -65,7 +65,7 @@ export class SegmentReleaser {
     if (performance.now() - this.#checkedAt < checkPauseMs) return
     this.#checkedAt = performance.now()
     try {
-      const { writtenTo, neededFrom } = (await this.#store.ownJournal?.()) ?? { writtenTo: 0, neededFrom: 0 }
+      const { writtenTo, neededFrom } = (await this.#store.writeAheadLog?.()) ?? { writtenTo: 0, neededFrom: 0 }
       for (const segment of this.#filled) if (segment.last < sequence) segment.writtenTo ??= writtenTo
       this.#neededFrom = neededFrom
     } catch {

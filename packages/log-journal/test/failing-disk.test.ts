@@ -175,7 +175,7 @@ it('releases later segments, even if somebody has deleted the oldest one', async
 
 it('releases segments above its limit, and counts the failures, if the database never reports its checkpoint', async () => {
   const inner = database.store()
-  inner.ownJournal = () => Promise.reject(new Error('permission denied for function pg_control_checkpoint'))
+  inner.writeAheadLog = () => Promise.reject(new Error('permission denied for function pg_control_checkpoint'))
   const store = journaledLogStore(inner, { folder, segmentBytes: 64 * 1024, bytesMax: 200 * 1024 })
   stores.push(store)
   await store.open('n1')

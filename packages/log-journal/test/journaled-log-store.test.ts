@@ -39,7 +39,7 @@ test('copying continues after the database has failed to report its checkpoint',
   const store = journaledLogStore(inner, { folder, segmentBytes: 64 * 1024 })
   onTestFinished(() => store.close().then(() => rm(folder, { recursive: true, force: true })))
   const checkpoint = Promise.withResolvers<never>()
-  inner.ownJournal = () => checkpoint.promise
+  inner.writeAheadLog = () => checkpoint.promise
   const write = (value: number): Promise<void> => store.write([{ op: 'meta', epoch: 1, key: 'key', value: Uint8Array.of(value) }])
   const copied = async (value: number): Promise<void> => {
     await expect.poll(async () => (await inner.meta(1)).get('key')?.[0]).toBe(value)

@@ -1,7 +1,7 @@
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import type { Genesis, LogStore, StoreOperation } from '@synod/log'
 
-/** A memory store that can forget its last writes, like a database that has lost the end of its own journal. */
+/** A memory store that can forget its last writes, like a database that has lost the end of its write-ahead log. */
 export class StoreWithHistory {
   #disk = new MemoryDisk()
   #genesis: Genesis | undefined
@@ -32,7 +32,7 @@ export class StoreWithHistory {
       await write(operations)
       this.#writes.push(structuredClone(operations))
     }
-    store.ownJournal = () => Promise.resolve({ writtenTo: this.#writes.length, neededFrom: this.checkpoint })
+    store.writeAheadLog = () => Promise.resolve({ writtenTo: this.#writes.length, neededFrom: this.checkpoint })
     return store
   }
 

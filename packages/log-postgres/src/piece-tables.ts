@@ -122,7 +122,10 @@ export async function replacePieces(
       [epoch, from, slots ?? null, kept ?? null],
     )
     if (rowCount !== 1)
-      throw new StoreError('damaged', `another program has changed the piece of the log that begins at slot ${from}: replace this node`)
+      throw new StoreError(
+        'damaged',
+        `another program has changed the piece of the log that begins at slot ${from} of epoch ${epoch}: replace this node`,
+      )
   }
   for (const { epoch, from, slots, kept, keptBytes } of now) {
     await client.query(

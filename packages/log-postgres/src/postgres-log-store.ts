@@ -185,7 +185,7 @@ class PostgresLogStore implements LogStore {
     await reclaimer.alone(() => writer.commits.alone(() => repairer.repair(epoch, slots, () => writer.reloadPieces())))
   }
 
-  async ownJournal(): Promise<{ readonly writtenTo: number; readonly neededFrom: number }> {
+  async writeAheadLog(): Promise<{ readonly writtenTo: number; readonly neededFrom: number }> {
     this.#usable()
     try {
       const { rows } = await this.#reader.pool.query<{ written: string; needed: string }>(

@@ -9,7 +9,7 @@ export type { Epoch, Index, Slot } from './slot.ts'
 // Epochs, members and formats.
 export { EpochChain } from './epochs/epoch-chain.ts'
 export type { Change, WantedProtocol } from './members/change.ts'
-export { clusterIdentity, votersMax, type Configuration, type Genesis } from './members/configuration.ts'
+export { logIdentity, votersMax, type Configuration, type Genesis } from './members/configuration.ts'
 export { foundCluster } from './members/found-cluster.ts'
 export { firstFormats, knownFormats, type Formats } from './formats.ts'
 

@@ -162,11 +162,11 @@ export interface LogStore {
    */
   repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void>
   /**
-   * Returns two positions in the database's own journal (its write-ahead log), in bytes. `writtenTo` is the current end
-   * of the journal. `neededFrom` is where the database starts reading the journal after a crash. A write that ended
-   * before `neededFrom` survives even if the end of the journal is lost.
+   * Returns two positions in the database's write-ahead log, in bytes. `writtenTo` is its current end. `neededFrom` is
+   * where the database starts reading it after a crash. A write that ended before `neededFrom` survives even if the end
+   * of the write-ahead log is lost.
    */
-  ownJournal?(): Promise<{ readonly writtenTo: number; readonly neededFrom: number }>
+  writeAheadLog?(): Promise<{ readonly writtenTo: number; readonly neededFrom: number }>
   /**
    * Returns the store's counters by name, such as the bytes used and the rows written. Some counters, such as
    * `storage_bytes`, have a metric of their own. The rest appear in `synod_package_number`, with their name as a label.

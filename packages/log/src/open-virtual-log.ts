@@ -1,6 +1,6 @@
 import { PlaceholderLog } from './placeholder-log.ts'
 import { recoverState } from './entries/applier.ts'
-import { clusterIdentity, hasVote } from './members/configuration.ts'
+import { logIdentity, hasVote } from './members/configuration.ts'
 import { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
@@ -54,7 +54,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     options.keepsHistory === true ? trustedIncarnation(founding, voters) : undefined,
   )
   const diverged = await divergence(options.store, found, options.keepsHistory === true)
-  const peers = openLogPeers(options, clusterIdentity(genesis.configuration), genesis.incarnation, boot)
+  const peers = openLogPeers(options, logIdentity(genesis.configuration), genesis.incarnation, boot)
   answerJoin(peers.exchange, genesis, knownFormats(machine), () => 0)
   answerPrepare(peers.exchange, options.loadLoglet)
   // This node may need a snapshot, and only members of the cluster send snapshots. The nodes listed in the config may

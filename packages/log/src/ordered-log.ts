@@ -116,7 +116,7 @@ export interface OrderedLog<O> {
    */
   slices(requests: readonly SlotSlice[], options?: { readonly mustExist?: boolean }): Promise<(Bytes | undefined)[]>
   readonly space: LogSpace
-  /** The identity of the cluster in hexadecimal digits. Empty if the node's state is `wiped` or `foreign`. */
+  /** The identity of the log in hexadecimal digits. Empty if the node's state is `wiped` or `foreign`. */
   readonly identity: string
   /** The configuration of the current epoch. Undefined if the node's state is `wiped` or `foreign`. */
   configuration(): Configuration | undefined

@@ -11,7 +11,7 @@ import { bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import { Applier } from './entries/applier.ts'
 import { RecentHashes } from './history/chain-hash.ts'
 import type { Change } from './members/change.ts'
-import { clusterIdentity, type Configuration, type Genesis, type Voter } from './members/configuration.ts'
+import { logIdentity, type Configuration, type Genesis, type Voter } from './members/configuration.ts'
 import { answerEntries } from './epochs/decided-entries.ts'
 import { principalBytesMax } from './entries/entry-codec.ts'
 import type { Envelope } from './entries/entry.ts'
@@ -106,7 +106,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const fail = (error: unknown): void => this.#fail(error)
     const { router, network, exchange } = peers
     this.#peers = peers
-    this.identity = bytesToHex(clusterIdentity(configuration))
+    this.identity = bytesToHex(logIdentity(configuration))
     // A node that has diverged may have applied wrong entries, so it does not serve entries to its peers.
     if (diverged === undefined) {
       exchange.answer('entries', (_, question) =>
@@ -384,9 +384,16 @@ export class VirtualLog<O> implements OrderedLog<O> {
     }
   }
 
-  #offerSnapshots(cluster: string, machine: MachineSnapshots): SnapshotSource {
+  #offerSnapshots(identity: string, machine: MachineSnapshots): SnapshotSource {
     const { store, scheduler, warn } = this.#options
-    const source = new SnapshotSource({ cluster, store, machine, chain: () => this.#epochs.chain, scheduler, ...(warn && { warn }) })
+    const source = new SnapshotSource({
+      logIdentity: identity,
+      store,
+      machine,
+      chain: () => this.#epochs.chain,
+      scheduler,
+      ...(warn && { warn }),
+    })
     store.onReplacing = () => source.onReplacingPiece()
     // A node that takes no part in the epoch and only learns from its peers may be far behind, so it does not serve
     // snapshots.
@@ -404,7 +411,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     if (isFollowed) this.#readableThrough = saved
     const filled = await this.#epochs.fetchMissingTail(saved, flushed)
     if (filled === undefined) return
-    const replayed = filled < flushed ? 'foreign' : await this.#applier.replay()
+    const replayed = filled < flushed ? 'otherLog' : await this.#applier.replay()
     if (replayed === 'setBack' && !isFollowed)
       return this.#histories.onSetBack(`the read side has applied the end of an epoch that the log still continues`)
     if (replayed !== 'matching') {

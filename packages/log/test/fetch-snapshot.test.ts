@@ -1,5 +1,5 @@
 import { bytesToHex, type Bytes, type NodeId } from '@synod/codec'
-import { EpochChain, clusterIdentity, type Recovered } from '@synod/log'
+import { EpochChain, logIdentity, type Recovered } from '@synod/log'
 import { BackupFolder, SnapshotSource, takeBackup } from '@synod/log/backup'
 import { memoryLogStore } from '@synod/log/memory'
 import { pause, systemScheduler, type Scheduler } from '@synod/scheduler'
@@ -21,8 +21,8 @@ async function openSources() {
   const from = await openNode(new Sequencer(), emptyDisks())
   await from.log.propose({ version: 1, principal: '', body: new Uint8Array(1), blobs: [] })
   from.machine.flush()
-  const cluster = bytesToHex(clusterIdentity(genesis.configuration))
-  const common = { cluster, store: from.store, workShareMax: 1, chain: () => EpochChain.begin(genesis.configuration) }
+  const identity = bytesToHex(logIdentity(genesis.configuration))
+  const common = { logIdentity: identity, store: from.store, workShareMax: 1, chain: () => EpochChain.begin(genesis.configuration) }
   const able = new SnapshotSource({ ...common, machine: from.machine.snapshots })
   const unable = new SnapshotSource({
     ...common,

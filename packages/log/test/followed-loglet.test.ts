@@ -37,7 +37,7 @@ async function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } 
   await store.open('n1')
   const loglet = new FollowedLoglet({
     epoch: 1,
-    branch: chain.current.branch,
+    epochHash: chain.current.hash,
     store,
     exchange: exchange!,
     peers: () => ['n2', 'n3'],

@@ -1,4 +1,4 @@
-import { clusterIdentity, foundCluster } from '@synod/log'
+import { logIdentity, foundCluster } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
 import { expect, it } from 'vitest'
 
@@ -9,7 +9,7 @@ it('every founder gets the same configuration and its own incarnation, and no tw
   expect(n1.configuration).toMatchObject({ epoch: 1, protocol: 'paxos', protocolOptions: '{"mode":"basic"}' })
   expect(n1.configuration.voters).toEqual([n1, n2].map(({ node, incarnation }) => ({ node, incarnation })))
   expect(n1.incarnation).not.toBe(n2.incarnation)
-  expect(clusterIdentity(n1.configuration)).not.toEqual(clusterIdentity(other.get('n1')!.configuration))
+  expect(logIdentity(n1.configuration)).not.toEqual(logIdentity(other.get('n1')!.configuration))
   const store = memoryLogStore()
   await store.writeGenesis(n1)
   expect((await store.open('n1', n1.configuration.cluster)).genesis).toEqual(n1)

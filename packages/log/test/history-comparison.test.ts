@@ -39,7 +39,7 @@ function node(self: string, answerers: Map<string, Answerer>, delay?: Promise<vo
     scheduler: { now: () => 0, at },
     epochs: {
       running: { isFollowed: true, record: { configuration: { voters: ['n1', 'n2', 'n3'].map((id) => ({ node: id })) } } },
-      chain: { current: { branch: new Uint8Array(8) }, endOfBranch: () => Infinity },
+      chain: { current: { hash: new Uint8Array(8) }, endOfEpochWith: () => Infinity },
       stored: () => [],
     },
   } as unknown as ConstructorParameters<typeof HistoryComparison>[0])

@@ -1,4 +1,4 @@
-import { clusterIdentity, type Configuration } from '@synod/log'
+import { logIdentity, type Configuration } from '@synod/log'
 import { PeerNetwork } from '@synod/log/loglet-parts'
 import { memoryNetwork, type MemoryNetwork } from '@synod/transport/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
@@ -51,7 +51,7 @@ class Harness {
       incarnation,
       boot,
       nonce,
-      identity: clusterIdentity(founding),
+      identity: logIdentity(founding),
       configuration: config,
       assemblyBytesMax,
       warn: (message) => this.warnings.push(message),

@@ -28,7 +28,7 @@ import { Sequencer } from './support/sequencer.ts'
 
 const open: (OrderedLog<number> | SnapshotSource)[] = []
 const limits = { saveSlotsMax: 10 }
-const { cluster } = genesis.configuration
+const logIdentity = genesis.configuration.cluster
 
 afterEach(async () => {
   for (const each of open.splice(0).toReversed()) await each.close()
@@ -61,7 +61,7 @@ async function* everyThird({ from, to }: Piece): AsyncIterable<readonly KeptSlot
 
 function sourceOf({ store, machine }: TestNode, more: Partial<ConstructorParameters<typeof SnapshotSource>[0]> = {}): SnapshotSource {
   const source = new SnapshotSource({
-    cluster,
+    logIdentity,
     store,
     machine: machine.snapshots,
     chain: () => EpochChain.begin(genesis.configuration),
@@ -87,7 +87,7 @@ async function install(on: NodeDisks, ask: Ask, more: Partial<InstallSnapshotOpt
   const recovered = await store.open('n1')
   const { snapshots } = new ListMachine(on.list)
   try {
-    return await installSnapshot({ cluster, store, recovered, machine: snapshots, ask, failuresMax: 2, ...more })
+    return await installSnapshot({ logIdentity, store, recovered, machine: snapshots, ask, failuresMax: 2, ...more })
   } finally {
     await store.close()
   }
@@ -215,7 +215,7 @@ it('contains every epoch up to its slot, and shows no epoch as sealed of which i
         { op: 'decidedThrough', epoch, index },
       ])
   const { snapshots } = new ListMachine({ slot: 30, list: ['a'] })
-  const source = new SnapshotSource({ cluster, store, machine: snapshots, chain: () => chain })
+  const source = new SnapshotSource({ logIdentity, store, machine: snapshots, chain: () => chain })
   open.push(source)
   const { epochs } = await install(disks(), asking(source))
   expect(epochs.map(({ epoch, decidedThrough }) => [epoch, decidedThrough])).toEqual([
@@ -394,7 +394,7 @@ it('malformed requests get no answer', async () => {
 it('the snapshot of another cluster is refused, and nothing is changed', async () => {
   const from = await sender(new Sequencer())
   const on = disks()
-  const other = sourceOf(from, { cluster: 'ef'.repeat(16) })
+  const other = sourceOf(from, { logIdentity: 'ef'.repeat(16) })
   await expect(install(on, asking(other))).rejects.toMatchObject({ name: 'SnapshotError', code: 'wrong_cluster' })
   expect((await memoryLogStore(on.log).open('n1')).epochs).toEqual([])
 })
@@ -450,7 +450,7 @@ it('if nobody fetches pages of a snapshot, a new one is taken, even if the old o
 it('a snapshot is dropped when nobody requests it any more', async () => {
   const from = await sender(new Sequencer())
   const source = new SnapshotSource({
-    cluster,
+    logIdentity,
     store: from.store,
     machine: from.machine.snapshots,
     chain: () => EpochChain.begin(genesis.configuration),

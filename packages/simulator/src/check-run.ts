@@ -169,9 +169,9 @@ async function checkKeys({ world, asked, onViolation }: Run, { subjects }: LogMo
   for (const { id, disk } of asked.nodes) {
     const find = () => findForgottenKey(disk.keys.contents, subjects)
     while (find() !== undefined && world.now < until) await world.sleep(50)
-    const { subject, generation } = find() ?? {}
+    const { subject, keyVersion } = find() ?? {}
     if (subject === undefined) continue
-    const message = `${deleteMsMax} ms later, the disk of ${id} still has the key of ${subject} that was forgotten as number ${generation}`
+    const message = `${deleteMsMax} ms later, the disk of ${id} still has the key of ${subject} that was forgotten as number ${keyVersion}`
     onViolation({ kind: 'personal data', message })
   }
 }

@@ -2,7 +2,7 @@
  * Confirms that a greeting came from the member that it names. Anybody can send a greeting with a member's id: a
  * stranger, or a node that runs on a restored copy of the member's database. So the node that receives a greeting
  * connects to the member's known addresses, and asks the member whether it sent the greeting. The member recognises its
- * greeting by the token in it. Each link has its own token, which is sent only to the node at the other end.
+ * greeting by the link id in it. Each link has its own random id, which is sent only to the node at the other end.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Credentials } from '@synod/transport'
@@ -12,9 +12,9 @@ import { decodeAnswer, encodeHello, greetingBytesMax, type Hello, type Verdict }
 
 export interface CallBackOptions {
   readonly self: NodeId
-  readonly cluster: Bytes
+  readonly logIdentity: Bytes
   /** The greeting to confirm. */
-  readonly greeted: Pick<Hello, 'from' | 'token'>
+  readonly greeted: Pick<Hello, 'from' | 'linkId'>
   readonly addresses: readonly Address[]
   readonly credentials: Credentials | undefined
   readonly signal: AbortSignal
@@ -45,10 +45,10 @@ export async function callBack({ addresses, ...question }: CallBackOptions): Pro
  * Asks the member at this address whether it sent the greeting. Returns undefined if the member does not answer there.
  */
 async function ask(
-  { self, cluster, greeted: { from, token }, credentials, signal }: Omit<CallBackOptions, 'addresses'>,
+  { self, logIdentity, greeted: { from, linkId }, credentials, signal }: Omit<CallBackOptions, 'addresses'>,
   address: Address,
 ): Promise<Verdict | undefined> {
-  const greeting = encodeHello({ kind: 'question', from: self, to: from, cluster, token, pingMs: 0 })
+  const greeting = encodeHello({ kind: 'question', from: self, to: from, logIdentity, linkId, pingMs: 0 })
   const socket = dial({ address, peer: from, credentials, greeting, signal })
   try {
     let heard: Bytes = new Uint8Array(0)

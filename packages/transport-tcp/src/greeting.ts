@@ -4,8 +4,9 @@
  * that was reached, and that node's maximum frame size.
  *
  *   hello     "SYNh" · length u8 of the rest · version u8 · [length u8, id] of the sender · [length u8, id] that it wants to reach ·
- *             [length u8, identity] of its cluster, empty before it has joined one · token u53 · pingMs u32
- *   question  "SYNq", and the rest as above. It means: a greeting with this token named you as its sender. Was it yours?
+ *             [length u8, identity] of its log, empty before it has joined a cluster · linkId u53 · pingMs u32
+ *   question  "SYNq", and the rest as above. It means: a greeting with this link id named you as its sender.
+ *             Was it yours?
  *   answer    "SYNa" · length u8 of the rest · version u8 · verdict u8 · [length u8, id] of the answering node · frameBytesMax u32
  *
  * The three messages begin with different bytes, so that a node cannot mistake its own hello for an answer. A node may
@@ -42,8 +43,8 @@ export interface Hello {
   readonly kind: 'hello' | 'question'
   readonly from: NodeId
   readonly to: NodeId
-  readonly cluster: Bytes
-  readonly token: number
+  readonly logIdentity: Bytes
+  readonly linkId: number
   readonly pingMs: number
 }
 
@@ -60,18 +61,18 @@ export interface DecodedGreeting<T> {
 }
 
 /**
- * Whether two cluster identities are compatible. An empty identity matches any other: it belongs to a node that has not
- * joined a cluster yet. Such a node holds no data, and the layer above decides which cluster it joins.
+ * Whether the identities of two logs are compatible. An empty identity matches any other: it belongs to a node that has
+ * not joined a cluster yet. Such a node holds no data, and the layer above decides which cluster it joins.
  */
-export function isSameCluster(one: Bytes, other: Bytes): boolean {
+export function isSameLog(one: Bytes, other: Bytes): boolean {
   return one.length === 0 || other.length === 0 || bytesEqual(one, other)
 }
 
-export function encodeHello({ kind, from, to, cluster, token, pingMs }: Omit<Hello, 'known'>): Bytes {
+export function encodeHello({ kind, from, to, logIdentity, linkId, pingMs }: Omit<Hello, 'known'>): Bytes {
   const rest = new ByteWriter().u8(version)
   writeId(rest, from)
   writeId(rest, to)
-  return withPrefix(magics[kind], rest.u8(cluster.length).raw(cluster).u53(token).u32(pingMs).finish())
+  return withPrefix(magics[kind], rest.u8(logIdentity.length).raw(logIdentity).u53(linkId).u32(pingMs).finish())
 }
 
 export function encodeAnswer({ verdict, self, frameBytesMax }: Answer): Bytes {
@@ -91,8 +92,8 @@ export function decodeHello(bytes: Bytes): DecodedGreeting<Hello | { readonly kn
     if (rest.u8() !== version) return { known: false }
     const [from, to] = [readId(rest), readId(rest)]
     const length = rest.u8()
-    if (length > identityBytesMax) throw new MalformedError('the identity of the cluster is too long')
-    const hello = { known: true, kind, from, to, cluster: rest.raw(length).slice(), token: rest.u53(), pingMs: rest.u32() } as const
+    if (length > identityBytesMax) throw new MalformedError('the identity of the log is too long')
+    const hello = { known: true, kind, from, to, logIdentity: rest.raw(length).slice(), linkId: rest.u53(), pingMs: rest.u32() } as const
     rest.end()
     return hello
   })

@@ -10,7 +10,7 @@ import { type Bytes, MalformedError, type NodeId } from '@synod/codec'
 import type { IdentityCheck } from '@synod/transport/tls'
 import type { Counters, PeerCounters } from './counters.ts'
 import { FrameParser } from './frame-parser.ts'
-import { decodeHello, encodeAnswer, isSameCluster, type Hello, type Verdict } from './greeting.ts'
+import { decodeHello, encodeAnswer, isSameLog, type Hello, type Verdict } from './greeting.ts'
 import { signOfLife } from './outgoing-link.ts'
 import type { TcpOptions } from './tcp-options.ts'
 
@@ -27,13 +27,13 @@ const pingMsMax = 60_000
 
 export interface IncomingConnectionOptions {
   readonly self: NodeId
-  /** The identity of this node's cluster. Empty until the node has joined a cluster. */
-  readonly cluster: Bytes
+  /** The identity of this node's log. Empty until the node has joined a cluster. */
+  readonly logIdentity: Bytes
   readonly checkIdentity: IdentityCheck
   readonly isPeer: (node: NodeId) => boolean
-  /** Whether this node's greetings to the peer contain this token. */
-  readonly isOwnToken: (peer: NodeId, token: number) => boolean
-  /** Asks the peer whether it really sent a greeting with this token. */
+  /** Whether this node's greetings to the peer contain this link id. */
+  readonly isOwnLinkId: (peer: NodeId, linkId: number) => boolean
+  /** Asks the peer whether it really sent a greeting with this link id. */
   readonly callBack: (greeted: Hello) => Promise<Verdict>
   readonly options: TcpOptions
   readonly counters: Counters
@@ -52,7 +52,7 @@ export class IncomingConnection {
   readonly #with: IncomingConnectionOptions
   readonly #socket: Socket
   #greeting: Bytes | undefined = new Uint8Array(0)
-  #token: number | undefined
+  #linkId: number | undefined
   #peerCounters: PeerCounters | undefined
   #parser: FrameParser | undefined
   #ticksSilentMax = Number.POSITIVE_INFINITY
@@ -70,11 +70,11 @@ export class IncomingConnection {
   }
 
   /**
-   * The random token in the peer's greeting. Undefined until the greeting has been accepted. If two connections have
-   * different tokens, they come from different processes or different links.
+   * The random link id in the peer's greeting. Undefined until the greeting has been accepted. If two connections have
+   * different link ids, they come from different processes or different links.
    */
-  get token(): number | undefined {
-    return this.#token
+  get linkId(): number | undefined {
+    return this.#linkId
   }
 
   /**
@@ -133,10 +133,10 @@ export class IncomingConnection {
     })
   }
 
-  #welcome({ from, token, pingMs }: Hello, frames: Bytes): void {
+  #welcome({ from, linkId, pingMs }: Hello, frames: Bytes): void {
     const { options, onWelcome } = this.#with
     this.#answer('welcome')
-    this.#token = token
+    this.#linkId = linkId
     this.#peerCounters = this.#with.countersOf(from)
     this.#ticksSilentMax = Math.ceil((pingsMissedMax * Math.min(pingMs, pingMsMax)) / options.pingMs) + 1
     this.#parser = new FrameParser(options.frameBytesMax, {
@@ -151,13 +151,13 @@ export class IncomingConnection {
     this.#onData(frames)
   }
 
-  #verdict({ kind, from, to, cluster, token }: Hello): Verdict {
-    const { self, checkIdentity, isPeer, isOwnToken } = this.#with
+  #verdict({ kind, from, to, logIdentity, linkId }: Hello): Verdict {
+    const { self, checkIdentity, isPeer, isOwnLinkId } = this.#with
     if (to !== self) {
       this.#warn(`by ${from}, which wanted to reach ${to}: correct the address of ${to} in the config of ${from}`)
       return 'wrongAddress'
     }
-    if (!isSameCluster(cluster, this.#with.cluster)) {
+    if (!isSameLog(logIdentity, this.#with.logIdentity)) {
       this.#warn(`by ${from}, which belongs to another cluster: correct the address of ${self} in its config`)
       return 'otherCluster'
     }
@@ -171,7 +171,7 @@ export class IncomingConnection {
       this.#warn(`by ${from}, which is not a peer: add it to the config of ${self}, or correct the config of ${from}`)
       return 'notAPeer'
     }
-    return kind === 'hello' || isOwnToken(from, token) ? 'welcome' : 'notYou'
+    return kind === 'hello' || isOwnLinkId(from, linkId) ? 'welcome' : 'notYou'
   }
 
   #refuseImpostor(from: NodeId, verdict: Verdict): void {

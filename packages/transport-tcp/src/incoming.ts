@@ -145,7 +145,7 @@ export class Incoming {
 
   #onWelcome(from: NodeId, link: IncomingConnection): void {
     this.#greeted.get(from)?.delete(link)
-    for (const former of this.#links.get(from) ?? []) if (former.token !== link.token) former.destroy()
+    for (const former of this.#links.get(from) ?? []) if (former.linkId !== link.linkId) former.destroy()
     this.#admit(this.#links, from, link)
     this.#with.onLink(from)
   }

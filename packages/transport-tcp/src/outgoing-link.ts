@@ -35,8 +35,8 @@ export interface OutgoingLinkOptions {
   /** At least one address. The first one is the most likely to be right. */
   readonly addresses: readonly Address[]
   readonly credentials: Credentials | undefined
-  /** The identity of this node's cluster. Empty until the node has joined a cluster. */
-  readonly cluster: Bytes
+  /** The identity of this node's log. Empty until the node has joined a cluster. */
+  readonly logIdentity: Bytes
   readonly options: TcpOptions
   readonly counters: Counters
   readonly peerCounters: PeerCounters
@@ -47,10 +47,10 @@ export interface OutgoingLinkOptions {
 export class OutgoingLink implements Link<Address> {
   readonly #with: OutgoingLinkOptions
   /**
-   * A random number that this node sends in its greeting. The peer connects back to this node and presents the number,
-   * to check that the greeting really came from here.
+   * A random number that identifies this link. This node sends it in its greeting. The peer connects back to this node
+   * and presents the number, to check that the greeting really came from here.
    */
-  readonly token = randomBytes(6).readUIntBE(0, 6)
+  readonly linkId = randomBytes(6).readUIntBE(0, 6)
   #addresses: readonly Address[]
   /** The index of the address in use. */
   #turn = 0
@@ -182,11 +182,11 @@ export class OutgoingLink implements Link<Address> {
   }
 
   #dial(): void {
-    const { self, peer, cluster, options, counters } = this.#with
+    const { self, peer, logIdentity, options, counters } = this.#with
     this.#retry = undefined
     this.#greeting = new Uint8Array(0)
     const credentials = this.#isPlain ? undefined : this.#with.credentials
-    const greeting = encodeHello({ kind: 'hello', from: self, to: peer, cluster, token: this.token, pingMs: options.pingMs })
+    const greeting = encodeHello({ kind: 'hello', from: self, to: peer, logIdentity, linkId: this.linkId, pingMs: options.pingMs })
     const socket = dial({ address: this.#address, peer, credentials, greeting })
     this.#socket = socket
     const late = setTimeout(() => socket.destroy(), options.greetingMsMax)

@@ -42,7 +42,7 @@ export const transport: TransportFactory = {
 class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> {
   readonly frameBytesMax: number
   protected readonly counts = countersFromZero()
-  readonly #cluster: Bytes
+  readonly #logIdentity: Bytes
   readonly #credentials: Credentials | undefined
   readonly #options: TcpOptions
   /**
@@ -57,7 +57,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   constructor(given: TransportOptions, options: TcpOptions) {
     super(given, { options, zero: peerCountersFromZero })
     this.frameBytesMax = options.frameBytesMax
-    this.#cluster = given.cluster ?? new Uint8Array(0)
+    this.#logIdentity = given.logIdentity ?? new Uint8Array(0)
     this.#credentials = given.credentials
     this.#options = options
     this.#peerWarning = new WarningThrottle(given.warn)
@@ -78,10 +78,10 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
       options: this.#options,
       counters: this.counts,
       warn: (message) => this.#strangerWarning.warn(message),
-      cluster: this.#cluster,
+      logIdentity: this.#logIdentity,
       credentials: this.#credentials,
       isPeer: (node) => this.links.has(node),
-      isOwnToken: (peer, token) => this.links.get(peer)?.token === token,
+      isOwnLinkId: (peer, linkId) => this.links.get(peer)?.linkId === linkId,
       callBack: (greeted) => this.#callBack(greeted),
       countersOf: (node) => this.countersOf(node),
       onLink: (from) => this.links.get(from)?.reconnectNow(),
@@ -109,7 +109,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
       self: this.self,
       peer,
       addresses,
-      cluster: this.#cluster,
+      logIdentity: this.#logIdentity,
       credentials: this.#credentials,
       options: this.#options,
       counters: this.counts,
@@ -141,6 +141,6 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   #callBack(greeted: Hello): Promise<Verdict> {
     const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(Math.floor(this.#options.greetingMsMax / 2))])
     const addresses = this.links.get(greeted.from)?.addresses ?? []
-    return callBack({ self: this.self, cluster: this.#cluster, credentials: this.#credentials, greeted, addresses, signal })
+    return callBack({ self: this.self, logIdentity: this.#logIdentity, credentials: this.#credentials, greeted, addresses, signal })
   }
 }

@@ -11,8 +11,8 @@ test('nodes of two clusters do not connect, even if their names match, and both 
   nodes = await Nodes.create('n1', 'n2')
   const warned: string[] = []
   const warn = (message: string): void => void warned.push(message)
-  const n1 = await nodes.open('n1', { cluster: new Uint8Array(16).fill(1), warn })
-  const n2 = await nodes.open('n2', { cluster: new Uint8Array(16).fill(2), warn })
+  const n1 = await nodes.open('n1', { logIdentity: new Uint8Array(16).fill(1), warn })
+  const n2 = await nodes.open('n2', { logIdentity: new Uint8Array(16).fill(2), warn })
   await counted(n1, { dialsRejected: 2 })
   await counted(n2, { dialsRejected: 2 })
   for (const node of [n1, n2]) expect(node.counters()).toMatchObject({ linksOpened: 0 })
@@ -22,7 +22,7 @@ test('nodes of two clusters do not connect, even if their names match, and both 
 
 test('a node without a cluster connects to nodes of any cluster', async () => {
   nodes = await Nodes.create('n1', 'n2')
-  const n1 = await nodes.open('n1', { cluster: new Uint8Array(16).fill(1) })
+  const n1 = await nodes.open('n1', { logIdentity: new Uint8Array(16).fill(1) })
   const n2 = await nodes.open('n2')
   n2.onFrame((from, frame) => n2.send(from, frame))
   await echoed(n1, 'n2')

@@ -99,8 +99,8 @@ describe('frames', () => {
 })
 
 describe('greetings', () => {
-  const cluster = new Uint8Array(16).fill(7)
-  const hello = { known: true, kind: 'hello', from: 'n1', to: 'node-2', cluster, token: 2 ** 47, pingMs: 1000 } as const
+  const logIdentity = new Uint8Array(16).fill(7)
+  const hello = { known: true, kind: 'hello', from: 'n1', to: 'node-2', logIdentity, linkId: 2 ** 47, pingMs: 1000 } as const
   const answer = { verdict: 'welcome', self: 'n'.repeat(64), frameBytesMax: 0xffff_ffff } as const
   const helloBytes = encodeHello(hello)
   const answerBytes = encodeAnswer(answer)

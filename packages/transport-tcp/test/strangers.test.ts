@@ -51,8 +51,8 @@ function hello(from: string, to: string, { version = 1, pingMs = 1000 } = {}): B
   const id = (text: string) => [text.length, ...Buffer.from(text, 'latin1')]
   const ping = Buffer.alloc(4)
   ping.writeUInt32BE(pingMs)
-  const [cluster, token] = [[0], Buffer.alloc(8)]
-  const rest = [version, ...id(from), ...id(to), ...cluster, ...token, ...ping]
+  const [logIdentity, linkId] = [[0], Buffer.alloc(8)]
+  const rest = [version, ...id(from), ...id(to), ...logIdentity, ...linkId, ...ping]
   return Buffer.from([...Buffer.from('SYNh'), rest.length, ...rest])
 }
 

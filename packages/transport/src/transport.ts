@@ -93,11 +93,11 @@ export interface TransportOptions {
    */
   readonly addresses: ReadonlyMap<NodeId, string>
   /**
-   * The identity of this node's cluster, up to 32 bytes. Absent until the node has joined a cluster. When two nodes
-   * connect, a transport can compare their cluster identities to report a wrong address. The comparison is optional,
-   * because the layer above checks every frame.
+   * The identity of this node's log, up to 32 bytes. Absent until the node has joined a cluster. When two nodes
+   * connect, a transport can compare the identities of their logs to report a wrong address. The comparison is
+   * optional, because the layer above checks every frame.
    */
-  readonly cluster?: Bytes
+  readonly logIdentity?: Bytes
   /**
    * Passed only to a factory that sets `usesCredentials`. Without credentials, every peer is trusted to be who it
    * claims to be.

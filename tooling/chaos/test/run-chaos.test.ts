@@ -96,8 +96,9 @@ test('the nodes are stopped if the cluster never becomes healthy', async () => {
 test.each([
   { what: 'a full disk', code: 70, line: { event: 'failed', code: 'disk_full' }, found: [] },
   { what: 'a database that is down', code: 70, line: { event: 'failed', code: 'unavailable' }, found: [] },
-  { what: 'a crash of its database', code: 70, line: { event: 'failed', code: 'set_back' }, mayHaveLostFlushes: true, found: [] },
-  { what: 'lost flushes without a crash', code: 70, line: { event: 'failed', code: 'set_back' }, found: ['n1 logged'] },
+  { what: 'a crash of its database', code: 70, line: { event: 'failed', code: 'flushes_lost' }, mayHaveLostFlushes: true, found: [] },
+  { what: 'a crash under an earlier build', code: 70, line: { event: 'failed', code: 'set_back' }, mayHaveLostFlushes: true, found: [] },
+  { what: 'lost flushes without a crash', code: 70, line: { event: 'failed', code: 'flushes_lost' }, found: ['n1 logged'] },
   { what: 'a takeover of its store', code: 70, line: { event: 'failed', code: 'fenced' }, mayHaveLostFlushes: true, found: ['n1 logged'] },
   { what: 'a kill', code: 'SIGKILL', line: { event: 'starting' }, found: [] },
   { what: 'a broken invariant', code: 70, line: { event: 'failed', code: 'internal' }, found: ['n1 logged'] },

@@ -12,19 +12,19 @@ export const repair: Scene = {
   prepare: withDecided('tea', 'rice'),
   parts: [
     {
-      text: 'Three nodes keep the same list: the log. Slots 1 and 2 are decided. A slot is decided when a majority, here two of three nodes, has accepted the same entry. Then it can never change again.',
+      text: 'Three nodes keep the same list: the log. An entry is chosen when a majority, here two of three nodes, has accepted it. Then its slot can never change again. A node that knows this marks the slot as decided, like slots 1 and 2.',
     },
     {
-      text: 'n1 is cut off and misses what follows. n3 proposes plum for slot 3. It first asks for promises, and then asks the others to accept plum. n2 does. With n3 itself, that is a majority, so plum is decided. So far, only n3 knows.',
+      text: 'n1 is cut off and misses what follows. n3 proposes plum for slot 3. It first asks for promises, and then asks the others to accept plum. n2 does. With n3 itself, that is a majority, so plum is chosen. So far, only n3 knows.',
       begin: (world) => propose(world.cut('n1', 'n2').cut('n1', 'n3'), 'n3', 'plum'),
       until: (world) => know(world, 'plum', ['n3']),
     },
     {
-      text: 'n3 crashes before it can tell anybody. n1 has nothing in slot 3. n2 has accepted plum, but cannot know that it was decided. The only node that knew is dead. Is plum lost?',
+      text: 'n3 crashes before it can tell anybody. n1 has nothing in slot 3. n2 has accepted plum, but cannot know that it was chosen. The only node that knew is dead. Is plum lost?',
       begin: (world) => world.crash('n3').reconnect('n1', 'n2'),
     },
     {
-      text: 'n1 is back and wants salt in slot 3. It has to ask for promises first. When its ballot is high enough, n2 promises, and reports that it has accepted plum. So plum may have been decided, and n1 must finish it before its own entry. salt gets slot 4.',
+      text: 'n1 is back and wants salt in slot 3. It has to ask for promises first. When its ballot is high enough, n2 promises, and reports that it has accepted plum. So plum may have been chosen, and n1 must finish it before its own entry. salt gets slot 4.',
       begin: (world) => propose(world, 'n1', 'salt'),
       until: (world) => know(world, 'plum') && know(world, 'salt'),
     },

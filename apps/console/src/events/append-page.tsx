@@ -7,7 +7,7 @@ import { formatCount } from '../parts/count.ts'
 import { formText } from '../parts/form-text.ts'
 import type { Place } from '../place.ts'
 import { client, explain } from '../store.ts'
-import { linkToEvents, parseList } from './event-query.ts'
+import { linkToEvents, parseList } from './event-criteria.ts'
 
 type Outcome = { readonly stream: string; readonly appended: Appended } | { readonly problem: string }
 

@@ -7,7 +7,7 @@ import { formatTime } from '../parts/time.ts'
 import { linkTo } from '../place.ts'
 import type { StoredEvent } from '../store.ts'
 import { correlationsOf } from './correlations.ts'
-import { formatList, linkToEvents } from './event-query.ts'
+import { formatList, linkToEvents } from './event-criteria.ts'
 
 /** The search for related events begins this many positions after the event, and goes backward. */
 const eventsAfter = 2_000n

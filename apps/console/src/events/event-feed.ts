@@ -6,7 +6,7 @@
 import { StreamNotFoundError } from '@synod/client'
 import { pause } from '../parts/pause.ts'
 import { client, explain, type StoredEvent } from '../store.ts'
-import { toFilter, type EventQuery } from './event-query.ts'
+import { toFilter, type EventCriteria } from './event-criteria.ts'
 import { charactersMax, EventWindow, sizeOf } from './event-window.ts'
 
 const pageEvents = 200
@@ -22,7 +22,7 @@ const turnMilliseconds = 10
 const retryMilliseconds = 1000
 
 export class EventFeed {
-  readonly #query: EventQuery
+  readonly #criteria: EventCriteria
   readonly #onChange: () => void
   readonly #stopping = new AbortController()
   #live = new EventWindow()
@@ -41,8 +41,8 @@ export class EventFeed {
   isLoaded = false
   problem: string | undefined
 
-  constructor(query: EventQuery, onChange: () => void) {
-    this.#query = query
+  constructor(criteria: EventCriteria, onChange: () => void) {
+    this.#criteria = criteria
     this.#onChange = onChange
   }
 
@@ -107,11 +107,11 @@ export class EventFeed {
   }
 
   get #firstPlace(): bigint {
-    return this.#query.stream === undefined ? 1n : 0n
+    return this.#criteria.stream === undefined ? 1n : 0n
   }
 
   #placeOf(event: StoredEvent | undefined): bigint | undefined {
-    return this.#query.stream === undefined ? event?.position : event?.revision
+    return this.#criteria.stream === undefined ? event?.position : event?.revision
   }
 
   async #run(): Promise<void> {
@@ -119,7 +119,7 @@ export class EventFeed {
     while (!signal.aborted) {
       await this.#attempt(() => this.#loadAndFollow(signal))
       this.isFollowing = false
-      if (this.#query.before !== undefined && this.isLoaded) return
+      if (this.#criteria.before !== undefined && this.isLoaded) return
       this.#onChange()
       if (this.problem !== undefined) await pause(retryMilliseconds)
     }
@@ -136,7 +136,7 @@ export class EventFeed {
   }
 
   async #loadAndFollow(signal: AbortSignal): Promise<void> {
-    const { stream, before } = this.#query
+    const { stream, before } = this.#criteria
     const end = await this.#findEnd()
     const live = new EventWindow()
     live.isComplete = end < this.#firstPlace
@@ -147,7 +147,7 @@ export class EventFeed {
     this.isFollowing = before === undefined
     this.#onChange()
     if (before !== undefined) return
-    const where = stream === undefined ? { filter: toFilter(this.#query) } : { stream }
+    const where = stream === undefined ? { filter: toFilter(this.#criteria) } : { stream }
     for await (const message of client.subscribe({ ...where, from: end + 1n, signal })) {
       if (message.kind === 'fellBehind' && message.lag > lagMax) {
         this.skipped += message.lag
@@ -174,7 +174,7 @@ export class EventFeed {
    * the last revision is -1 and the last position is 0.
    */
   async #findEnd(): Promise<bigint> {
-    const { stream } = this.#query
+    const { stream } = this.#criteria
     const { signal } = this.#stopping
     if (stream === undefined) {
       for await (const { position } of client.readAll({ direction: 'backward', limit: 1, consistency: 'local', signal })) return position
@@ -190,7 +190,7 @@ export class EventFeed {
 
   /** Adds a page of older events, starting at the revision or position `from`. */
   async #readBackward(events: EventWindow, from: bigint): Promise<void> {
-    const { stream, text } = this.#query
+    const { stream, text } = this.#criteria
     const options = { from, direction: 'backward', consistency: 'local', signal: this.#stopping.signal } as const
     const limited = { ...options, limit: text === '' ? pageEvents : searchedEvents }
     const found: StoredEvent[] = []
@@ -201,7 +201,7 @@ export class EventFeed {
     this.#onChange()
     try {
       const source =
-        stream === undefined ? client.readAll({ ...limited, filter: toFilter(this.#query) }) : client.readStream(stream, limited)
+        stream === undefined ? client.readAll({ ...limited, filter: toFilter(this.#criteria) }) : client.readStream(stream, limited)
       for await (const event of source) {
         read++
         events.searchedDownTo = this.#placeOf(event)
@@ -225,7 +225,7 @@ export class EventFeed {
   }
 
   #matches({ data, metadata }: StoredEvent): boolean {
-    const { text } = this.#query
+    const { text } = this.#criteria
     return text === '' || [data, metadata].some((payload) => typeof payload === 'string' && payload.includes(text))
   }
 

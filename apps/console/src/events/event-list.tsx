@@ -12,7 +12,7 @@ import { VirtualRows } from '../parts/virtual-rows.tsx'
 import { linkTo, replacePlace, usePlace } from '../place.ts'
 import { EventDetail } from './event-detail.tsx'
 import { EventFeed } from './event-feed.ts'
-import { linkToEvents, parsePosition, type EventQuery } from './event-query.ts'
+import { linkToEvents, parsePosition, type EventCriteria } from './event-criteria.ts'
 import { EventRow } from './event-row.tsx'
 import { useEventAt } from './use-event-at.ts'
 
@@ -21,18 +21,18 @@ const rowHeight = 26
 const narrowRowHeight = 44
 
 export interface EventListProps {
-  readonly query: EventQuery
+  readonly criteria: EventCriteria
   /** Filters and other controls, which are shown before the list's status indicator. */
   readonly children: ComponentChildren
 }
 
-export function EventList({ query, children }: EventListProps): JSX.Element {
-  const feed = useFeed(query)
+export function EventList({ criteria, children }: EventListProps): JSX.Element {
+  const feed = useFeed(criteria)
   const { events } = feed
   const chosen = parsePosition(usePlace().parameters.get('event'))
   const selected = chosen === undefined ? -1 : events.indexOf(chosen)
   const event = useEventAt(chosen, events.at(selected))
-  const isInStream = query.stream !== undefined
+  const isInStream = criteria.stream !== undefined
   const isNarrow = useIsNarrow()
   /** Whether the user has paused the list explicitly, as opposed to just scrolling it. */
   const isPaused = useRef(false)
@@ -41,9 +41,9 @@ export function EventList({ query, children }: EventListProps): JSX.Element {
     const next = events.at(index)
     if (next === undefined) return
     feed.hold()
-    replacePlace(linkToEvents(query, { event: next.position }))
+    replacePlace(linkToEvents(criteria, { event: next.position }))
   }
-  const close = (): void => replacePlace(linkToEvents(query))
+  const close = (): void => replacePlace(linkToEvents(criteria))
   const toggle = (): void => {
     isPaused.current = !feed.isStill
     if (!feed.isStill) return feed.hold()
@@ -68,7 +68,7 @@ export function EventList({ query, children }: EventListProps): JSX.Element {
     <div class="page events">
       <div class="toolbar">
         {children}
-        <FeedState feed={feed} query={query} onToggle={toggle} />
+        <FeedState feed={feed} criteria={criteria} onToggle={toggle} />
       </div>
       {feed.problem !== undefined && <p class="problem">{feed.problem}</p>}
       <div class={`row row-head ${isInStream ? 'row-stream' : 'row-all'}`} aria-hidden="true">
@@ -80,7 +80,7 @@ export function EventList({ query, children }: EventListProps): JSX.Element {
         {isInStream && <span class="metadata">metadata</span>}
       </div>
       {feed.isLoaded && events.length === 0 ? (
-        <Nothing query={query} feed={feed} />
+        <Nothing criteria={criteria} feed={feed} />
       ) : (
         <VirtualRows
           count={events.length}
@@ -89,22 +89,22 @@ export function EventList({ query, children }: EventListProps): JSX.Element {
           selected={selected}
           onScroll={onScroll}
           // A text search may have to read all events, so it only continues when the user asks for more.
-          onEnd={() => (feed.isStill && query.text === '' ? void feed.readOlder() : undefined)}
+          onEnd={() => (feed.isStill && criteria.text === '' ? void feed.readOlder() : undefined)}
           renderRow={(index) => {
             const row = events.at(index)
             return row && <EventRow event={row} isInStream={isInStream} isSelected={index === selected} onSelect={() => select(index)} />
           }}
         />
       )}
-      {events.length > 0 && <ListEnd query={query} feed={feed} />}
+      {events.length > 0 && <ListEnd criteria={criteria} feed={feed} />}
       {event !== undefined && <EventDetail event={event} onClose={close} />}
     </div>
   )
 }
 
-function useFeed(query: EventQuery): EventFeed {
+function useFeed(criteria: EventCriteria): EventFeed {
   const redraw = useRedraw()
-  const feed = useMemo(() => new EventFeed(query, redraw), [linkToEvents(query)])
+  const feed = useMemo(() => new EventFeed(criteria, redraw), [linkToEvents(criteria)])
   useEffect(() => {
     feed.start()
     return () => feed.stop()
@@ -114,17 +114,17 @@ function useFeed(query: EventQuery): EventFeed {
 
 interface FeedStateProps {
   readonly feed: EventFeed
-  readonly query: EventQuery
+  readonly criteria: EventCriteria
   readonly onToggle: () => void
 }
 
-function FeedState({ feed, query, onToggle }: FeedStateProps): JSX.Element {
+function FeedState({ feed, criteria, onToggle }: FeedStateProps): JSX.Element {
   const redraw = useRedraw()
   useEffect(() => {
     const timer = setInterval(redraw, 1000)
     return () => clearInterval(timer)
   }, [])
-  const { before, ...following } = query
+  const { before, ...following } = criteria
   if (before !== undefined) {
     return (
       <a class="button" href={linkToEvents(following)}>
@@ -147,17 +147,17 @@ function FeedState({ feed, query, onToggle }: FeedStateProps): JSX.Element {
 }
 
 /** The end of the list. If there may be more events, it offers the user a way to continue. */
-function ListEnd({ query, feed }: { readonly query: EventQuery; readonly feed: EventFeed }): JSX.Element | null {
+function ListEnd({ criteria, feed }: { readonly criteria: EventCriteria; readonly feed: EventFeed }): JSX.Element | null {
   const { events } = feed
   if (events.isFull) {
-    const oldest = query.stream === undefined ? events.oldest?.position : events.oldest?.revision
+    const oldest = criteria.stream === undefined ? events.oldest?.position : events.oldest?.revision
     return (
       <p class="list-end">
-        The list is full. <a href={linkToEvents({ ...query, before: oldest ?? 0n })}>Continue with older events</a>
+        The list is full. <a href={linkToEvents({ ...criteria, before: oldest ?? 0n })}>Continue with older events</a>
       </p>
     )
   }
-  if (query.text === '' || events.isComplete) return null
+  if (criteria.text === '' || events.isComplete) return null
   return (
     <p class="list-end">
       {events.searchedDownTo !== undefined && `Searched down to ${formatCount(events.searchedDownTo)}. `}
@@ -174,9 +174,9 @@ function SearchButton({ feed }: { readonly feed: EventFeed }): JSX.Element {
   )
 }
 
-function Nothing({ query, feed }: { readonly query: EventQuery; readonly feed: EventFeed }): JSX.Element {
-  const { stream } = query
-  const isFiltered = linkToEvents(query) !== linkToEvents(stream === undefined ? {} : { stream })
+function Nothing({ criteria, feed }: { readonly criteria: EventCriteria; readonly feed: EventFeed }): JSX.Element {
+  const { stream } = criteria
+  const isFiltered = linkToEvents(criteria) !== linkToEvents(stream === undefined ? {} : { stream })
   return (
     <div class="rows nothing-here">
       <p>{isFiltered ? 'No event matches.' : 'There are no events yet.'}</p>

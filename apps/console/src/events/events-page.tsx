@@ -5,7 +5,7 @@ import { formText } from '../parts/form-text.ts'
 import { useKeys } from '../parts/use-keys.ts'
 import { go, type Place } from '../place.ts'
 import { EventList } from './event-list.tsx'
-import { formatList, linkToEvents, parseEventQuery, parseList, type EventQuery } from './event-query.ts'
+import { formatList, linkToEvents, parseEventCriteria, parseList, type EventCriteria } from './event-criteria.ts'
 
 const filters = [
   { name: 'types', label: 'type', hint: 'any of…' },
@@ -15,22 +15,22 @@ const filters = [
 ] as const
 
 export function EventsPage({ place }: { readonly place: Place }): JSX.Element {
-  const query = parseEventQuery(place)
+  const criteria = parseEventCriteria(place)
   return (
-    <EventList query={query}>
-      <EventFilters query={query} />
+    <EventList criteria={criteria}>
+      <EventFilters criteria={criteria} />
     </EventList>
   )
 }
 
-function EventFilters({ query }: { readonly query: EventQuery }): JSX.Element {
+function EventFilters({ criteria }: { readonly criteria: EventCriteria }): JSX.Element {
   const form = useRef<HTMLFormElement>(null)
   useKeys({ '/': () => form.current?.querySelector('input')?.focus() })
   const apply = (): void => {
     if (form.current === null) return
     const given = new FormData(form.current)
     const lists = Object.fromEntries(filters.map(({ name }) => [name, parseList(formText(given, name))]))
-    go(linkToEvents({ ...query, ...lists, text: formText(given, 'text').trim() }))
+    go(linkToEvents({ ...criteria, ...lists, text: formText(given, 'text').trim() }))
   }
   const submit = (event: Event): void => {
     event.preventDefault()
@@ -41,12 +41,12 @@ function EventFilters({ query }: { readonly query: EventQuery }): JSX.Element {
       {filters.map(({ name, label, hint }) => (
         <label key={name}>
           {label}
-          <input name={name} value={formatList(query[name])} placeholder={hint} autocomplete="off" spellcheck={false} />
+          <input name={name} value={formatList(criteria[name])} placeholder={hint} autocomplete="off" spellcheck={false} />
         </label>
       ))}
       <label>
         text
-        <input name="text" value={query.text} placeholder="contains…" autocomplete="off" spellcheck={false} />
+        <input name="text" value={criteria.text} placeholder="contains…" autocomplete="off" spellcheck={false} />
       </label>
       <button type="submit" hidden />
     </form>

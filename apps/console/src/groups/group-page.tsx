@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks'
 import { formatCount } from '../parts/count.ts'
 import { useAnswer } from '../parts/use-answer.ts'
 import { VirtualRows } from '../parts/virtual-rows.tsx'
-import { linkToEvents } from '../events/event-query.ts'
+import { linkToEvents } from '../events/event-criteria.ts'
 import { client } from '../store.ts'
 import { ParkedEvents } from './parked-events.tsx'
 

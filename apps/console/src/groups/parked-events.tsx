@@ -2,7 +2,7 @@
 import type { ParkedEvent } from '@synod/client'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { linkToEvents } from '../events/event-query.ts'
+import { linkToEvents } from '../events/event-criteria.ts'
 import { formatCount } from '../parts/count.ts'
 import { previewOf } from '../parts/payload.tsx'
 import { useAnswer } from '../parts/use-answer.ts'

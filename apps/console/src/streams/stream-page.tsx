@@ -1,7 +1,7 @@
 /** One stream: its properties, and its events with data and metadata side by side. */
 import type { JSX } from 'preact'
 import { EventList } from '../events/event-list.tsx'
-import { linkToEvents, parseEventQuery } from '../events/event-query.ts'
+import { linkToEvents, parseEventCriteria } from '../events/event-criteria.ts'
 import { formatCount } from '../parts/count.ts'
 import { useAnswer } from '../parts/use-answer.ts'
 import { linkTo, type Place } from '../place.ts'
@@ -13,7 +13,7 @@ export function StreamPage({ place, stream }: { readonly place: Place; readonly 
   const { answer } = useAnswer(() => client.streamMetadata(stream, { consistency: 'local' }), [stream], refreshMilliseconds)
   const category = stream.split('-')[0] ?? stream
   return (
-    <EventList key={stream} query={parseEventQuery(place)}>
+    <EventList key={stream} criteria={parseEventCriteria(place)}>
       <div class="stream-head">
         <h1>{stream}</h1>
         {answer !== undefined && answer.state !== 'open' && answer.state !== 'absent' && <span class="state bad">{answer.state}</span>}

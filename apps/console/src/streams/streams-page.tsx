@@ -2,7 +2,7 @@
 import type { ListedStream } from '@synod/client'
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
-import { linkToEvents } from '../events/event-query.ts'
+import { linkToEvents } from '../events/event-criteria.ts'
 import { formatCount } from '../parts/count.ts'
 import { formatAge, formatTime } from '../parts/time.ts'
 import { useKeys } from '../parts/use-keys.ts'

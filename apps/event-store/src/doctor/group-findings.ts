@@ -8,7 +8,7 @@ import type { Site } from './site.ts'
  * Says which consumer groups the doctor could not see, if the token's rights do not cover all groups. This is not a
  * finding, because it says nothing about the health of the cluster.
  */
-export function hiddenGroupsNote({ caller }: ObservedCluster): string | undefined {
+export function uncheckedGroupsNote({ caller }: ObservedCluster): string | undefined {
   if (caller === undefined || (caller.groups.includes('') && caller.read.includes(''))) return undefined
   return `consumer groups that ${caller.name} may not use were not checked: to check all of them, the token needs the rights "groups" and "read" for all names`
 }

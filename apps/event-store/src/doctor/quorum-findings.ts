@@ -12,12 +12,12 @@ export function quorumFindings(cluster: ObservedCluster, site: Site): readonly F
   const { nodes } = cluster
   const down = nodes.filter(isDown)
   // With external durability, a node accepts appends without the others.
-  const quorum = hasExternalDurability(cluster) ? 1 : quorumOf(nodes)
+  const quorumSize = hasExternalDurability(cluster) ? 1 : quorumSizeOf(nodes)
   // Count the running nodes instead of trusting their state: a node still reports that it is serving for a few seconds
   // after its peers are gone.
-  const isEnough = nodes.length - down.length >= quorum
+  const isEnough = nodes.length - down.length >= quorumSize
   if (isEnough && nodes.some(({ state }) => state === 'serving' || state === 'catchingUp'))
-    return down.map((node) => nodeDown(node, nodes, quorum, site))
+    return down.map((node) => nodeDown(node, nodes, quorumSize, site))
   // Report nothing while nodes are still starting, because their real state will be known soon.
   if (isEnough && nodes.some(({ state }) => state === 'starting')) return []
   return [noQuorum(cluster, down, site)]
@@ -28,7 +28,7 @@ export function isEpochLost(cluster: ObservedCluster): boolean {
   const { nodes } = cluster
   const intact = nodes.filter((node) => !hasBrokenEpoch(node) && !lostStates.has(node.state))
   // With external durability, every node stops as soon as it hears from a node whose epoch is broken.
-  return nodes.some(hasBrokenEpoch) && (hasExternalDurability(cluster) || intact.length < quorumOf(nodes))
+  return nodes.some(hasBrokenEpoch) && (hasExternalDurability(cluster) || intact.length < quorumSizeOf(nodes))
 }
 
 function hasExternalDurability({ mode }: ObservedCluster): boolean {
@@ -39,8 +39,8 @@ function isDown({ state, checkup, stranger }: ObservedNode): boolean {
   return state === 'unreachable' && checkup === undefined && stranger === undefined
 }
 
-function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quorum: number, site: Site): Finding {
-  const spare = nodes.filter(({ state }) => state === 'serving').length - quorum
+function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quorumSize: number, site: Site): Finding {
+  const spare = nodes.filter(({ state }) => state === 'serving').length - quorumSize
   return {
     name: 'nodeDown',
     about: id,
@@ -52,7 +52,7 @@ function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quo
 
 function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site: Site): Finding {
   const { nodes } = cluster
-  const quorum = quorumOf(nodes)
+  const quorumSize = quorumSizeOf(nodes)
   const lost = nodes.filter(({ state }) => lostStates.has(state))
   // Put the most up-to-date stores first, so that they form the new quorum. Any event that exists only outside that
   // quorum is discarded.
@@ -66,8 +66,8 @@ function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site:
       .map(({ id, state }) => `${id} is ${state}`),
   ]
   const common = { name: 'noQuorum', what: `No node accepts appends: ${listed(reasons)}.` } as const
-  const needed = `At least ${quorum} of the ${nodes.length} members have to take part.`
-  const missing = quorum - (nodes.length - lost.length - setBack.length)
+  const needed = `At least ${quorumSize} of the ${nodes.length} members have to take part.`
+  const missing = quorumSize - (nodes.length - lost.length - setBack.length)
   const foreign = nodes.filter(({ state }) => state === 'foreign')
   // If a node is connected to a foreign store, advise fixing that first. The fix probably loses nothing, because the
   // node's own store and the foreign store should both be intact. The steps further down would discard data.
@@ -78,7 +78,7 @@ function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site:
       steps: [{ what: `First fix the foreignStore problem on ${namesOf(foreign)}. ${askAgain}`, commands: [] }],
     }
   const harmless = lost.flatMap(safeSteps)
-  if (down.length === 0 && nodes.length - lost.length < quorum)
+  if (down.length === 0 && nodes.length - lost.length < quorumSize)
     return {
       ...common,
       meaning: `${needed} Too many of them have no valid store or no vote.`,
@@ -202,7 +202,7 @@ function giveVotes(nodes: readonly ObservedNode[], site: Site): readonly Step[] 
   return [...site.keepHistory(nodes.map(({ id }) => id)), { what: askAgain, commands: [] }]
 }
 
-function quorumOf(nodes: readonly ObservedNode[]): number {
+function quorumSizeOf(nodes: readonly ObservedNode[]): number {
   return Math.floor(nodes.length / 2) + 1
 }
 

@@ -13,7 +13,7 @@ import {
   type ReadSideFactory,
   type RestoreUntil,
 } from '@synod/events'
-import { clusterIdentity, type LogStore, type LogStoreOptions, type VirtualLogOptions } from '@synod/log'
+import { logIdentity, type LogStore, type LogStoreOptions, type VirtualLogOptions } from '@synod/log'
 import { restoreBackup, type Backup } from '@synod/log/backup'
 import { journaledLogStore } from '@synod/log-journal'
 import { lockFolder } from '@synod/local-servers'
@@ -93,7 +93,7 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
     options: config.transport.options,
     warn: (message) => warn(message, 'transport'),
     ...(certificates !== undefined && { credentials: certificates }),
-    ...(genesis !== undefined && { cluster: clusterIdentity(genesis.configuration) }),
+    ...(genesis !== undefined && { logIdentity: logIdentity(genesis.configuration) }),
     ...(onLink !== undefined && { onLink }),
   })
   try {

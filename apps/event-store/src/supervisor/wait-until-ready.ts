@@ -44,7 +44,7 @@ const stuckStates: ReadonlySet<string> = new Set(['wiped', 'foreign', 'diverged'
  * if no process is left, or if the signal aborts.
  */
 export async function waitUntilReady({ nodes, passes, signal, report, slowMilliseconds = 15_000 }: WaitUntilReadyOptions): Promise<void> {
-  const quorum = Math.floor(nodes.length / 2) + 1
+  const quorumSize = Math.floor(nodes.length / 2) + 1
   const ready = new Set<AwaitedNode>()
   const learningSince = new Map<AwaitedNode, number>()
   const reported = new Map<string, string>()
@@ -78,10 +78,10 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
       } else if (isSlow) reportOnce(node.id, `${node.id} is not ready. It is ${state}: ${why}`)
     }
     if (ready.size > 0 && ready.size + out.length + learners === nodes.length) return
-    if (ready.size === 0 && nodes.length - out.length < quorum) {
+    if (ready.size === 0 && nodes.length - out.length < quorumSize) {
       reportOnce(
         '',
-        `no quorum is possible: ${quorum} of ${nodes.length} nodes are needed, and ${out.join(', ')} cannot take part. ` +
+        `no quorum is possible: ${quorumSize} of ${nodes.length} nodes are needed, and ${out.join(', ')} cannot take part. ` +
           `Nothing can be appended until these problems are solved. ` +
           `If their databases are lost for good, docs/reconfiguration.md says how the remaining nodes can continue`,
       )

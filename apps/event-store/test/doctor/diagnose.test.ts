@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import type { NodeConfig } from '../../src/config/node-config.ts'
 import { diagnose } from '../../src/doctor/diagnose.ts'
 import { findingSeverities, type Finding } from '../../src/doctor/finding.ts'
-import { hiddenGroupsNote } from '../../src/doctor/group-findings.ts'
+import { uncheckedGroupsNote } from '../../src/doctor/group-findings.ts'
 import { observeCluster, type ObservedCluster, type ObservedGroup, type ObservedNode } from '../../src/doctor/observe-cluster.ts'
 import { everything } from '../../src/node/access/rights.ts'
 import { checkUp } from '../../src/node/check-up.ts'
@@ -78,10 +78,10 @@ const linksTo = (peer: string, link: Partial<Checkup['links'][number]>): Checkup
 
 test('the doctor says so if the token does not let it see all consumer groups', () => {
   const noteWith = (rights: object): string | undefined =>
-    hiddenGroupsNote({ ...cluster({}), caller: { name: 'ada', ...everything, ...rights } })
+    uncheckedGroupsNote({ ...cluster({}), caller: { name: 'ada', ...everything, ...rights } })
   for (const rights of [{ groups: [], read: [] }, { groups: ['mail'] }, { read: ['order-'] }])
     expect(noteWith(rights)).toMatch(/^consumer groups that ada may not use were not checked/)
-  expect([noteWith({}), hiddenGroupsNote(cluster({}))]).toEqual([undefined, undefined])
+  expect([noteWith({}), uncheckedGroupsNote(cluster({}))]).toEqual([undefined, undefined])
 })
 
 test('the doctor says so if it does not get the consumer groups', async () => {

@@ -78,7 +78,7 @@ test('a client that does not read a large answer is disconnected', async () => {
 })
 
 // With TLS, Node.js sees no progress within one write, and would mistake a slow client for one that reads nothing.
-test('a large answer is written to the socket in pieces', async () => {
+test('a large answer is written to the socket in chunks', async () => {
   const accepted = await serveLargePages()
   const page = await fetch(`${served.url}/events`)
   expect(accepted[0]?.writableLength).toBeLessThan(200_000)
@@ -178,11 +178,11 @@ test.each([
   let answer = ''
   socket.on('data', (chunk) => (answer += String(chunk)))
   socket.write(`${line} HTTP/1.1\r\nhost: 127.0.0.1\r\n${length}\r\n\r\n`)
-  const piece = Buffer.from(`10000\r\n${'x'.repeat(65_536)}\r\n`)
+  const chunk = Buffer.from(`10000\r\n${'x'.repeat(65_536)}\r\n`)
   let sent = 0
   while (!socket.closed && sent < 64 * 1024 * 1024) {
-    sent += piece.length
-    if (!socket.write(piece)) await Promise.race([once(socket, 'drain'), once(socket, 'close')]).catch(() => undefined)
+    sent += chunk.length
+    if (!socket.write(chunk)) await Promise.race([once(socket, 'drain'), once(socket, 'close')]).catch(() => undefined)
   }
   expect(answer).toMatch(`HTTP/1.1 ${status} `)
   expect(answer).toMatch(/\r\nconnection: close\r\n/i)

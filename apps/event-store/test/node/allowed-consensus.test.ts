@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { composeNode, initStore, nodeConfigSchema, NodeFacade, type OpenNode, type NodeConfig } from 'synod'
 import { ByteReader, ByteWriter, hexToBytes } from '@synod/codec'
-import { clusterIdentity } from '@synod/log'
+import { logIdentity } from '@synod/log'
 import { PeerNetwork } from '@synod/log/loglet-parts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { transport as memory } from '../fixtures/memory-adapters.ts'
@@ -97,7 +97,7 @@ test('a frame from a peer that asks for the package does not load it either', as
     incarnation: 'e'.repeat(32),
     boot: 1,
     nonce: 1,
-    identity: clusterIdentity({ cluster, epoch: 1, protocol: solo, protocolOptions: '{}', voters: [{ node: 'n1', incarnation }] }),
+    identity: logIdentity({ cluster, epoch: 1, protocol: solo, protocolOptions: '{}', voters: [{ node: 'n1', incarnation }] }),
     configuration: { epoch: 0, voters: [] },
     assemblyBytesMax: 1024,
   })

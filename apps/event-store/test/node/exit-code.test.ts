@@ -8,7 +8,7 @@ test.each([
   { what: 'a log of a newer build', error: new StoreError('unknown_version', ''), code: 78 },
   { what: 'a read side of a newer build', error: new ReadSideError('unknown_version', ''), code: 78 },
   { what: 'a full disk', error: new StoreError('disk_full', ''), code: 70 },
-  { what: 'a read side that was set back', error: new ReadSideError('set_back', ''), code: 70 },
+  { what: 'a read side that has lost flushes', error: new ReadSideError('flushes_lost', ''), code: 70 },
 ])('$what ends a node with $code', ({ error, code }) => {
   expect(nodeExitCode(error)).toBe(code)
 })

@@ -23,7 +23,7 @@ import {
   openOperatingServer,
   type OpenNode,
 } from 'synod'
-import { clusterIdentity } from '@synod/log'
+import { logIdentity } from '@synod/log'
 import { freePort } from '@synod/local-servers'
 import type { Transport } from '@synod/transport'
 import { transport } from '@synod/transport-tcp'
@@ -99,7 +99,12 @@ beforeAll(async () => {
     ['n2', n2.address],
   ])
   const isLinked = Promise.withResolvers<void>()
-  member = await transport.open({ self: 'n2', addresses, cluster: identity, onLink: (_, state) => state === 'up' && isLinked.resolve() })
+  member = await transport.open({
+    self: 'n2',
+    addresses,
+    logIdentity: identity,
+    onLink: (_, state) => state === 'up' && isLinked.resolve(),
+  })
   member.onFrame((_, answer) => {
     reached.answers++
     if (Buffer.from(answer).includes(trap)) reached.refusedPackages++
@@ -115,7 +120,7 @@ afterAll(async () => {
 }, 60_000)
 
 const id = (text: string): Uint8Array => Uint8Array.of(text.length, ...Buffer.from(text))
-const identity = clusterIdentity(founding)
+const identity = logIdentity(founding)
 const rest = new ByteWriter().u8(1).raw(id('n2')).raw(id('n1')).u8(identity.length).raw(identity).u53(7).u32(1000).finish()
 const hello = new ByteWriter().raw(Buffer.from('SYNh')).u8(rest.length).raw(rest).finish()
 
@@ -136,7 +141,7 @@ const configuration = (protocol: string): ByteWriter =>
     .raw(hexToBytes(incarnation))
     .raw(new Uint8Array(4)) // no address, URL, first leader or formats
 const question = (topic: number, body: Uint8Array): Uint8Array => new ByteWriter().u8(1).u53(7).u8(topic).raw(body).finish()
-const firstEpoch = (): ByteWriter => new ByteWriter().u53(1).raw(new Uint8Array(8)) // with its branch
+const firstEpoch = (): ByteWriter => new ByteWriter().u53(1).raw(new Uint8Array(8)) // with its hash
 const slotsFrom = new ByteWriter().u53(1).u53(1).finish()
 /** The channels and topics are those of packages/log/src/peers/log-exchange.ts. */
 const bodies = [

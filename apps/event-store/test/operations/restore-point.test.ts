@@ -246,11 +246,11 @@ test('what was forgotten before the next backup stays forgotten, and its subject
   expect(texts((await restore({ position: 4 })).events)).toEqual(['forgotten', 'forgotten', 'customer-9', 'customer-7'])
 })
 
-test('a backup is not restored under its original cluster identity, because old checkpoints would then be accepted', async () => {
+test('a backup is not restored under the identity of its original log, because old checkpoints would then be accepted', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)
   // The fixture's snapshots have a made-up identity. A real node's snapshots have the identity of its log.
-  const manifest = { ...(await folder.manifest(await backUp(node))), cluster: node.log.identity }
+  const manifest = { ...(await folder.manifest(await backUp(node))), logIdentity: node.log.identity }
   const store = memoryLogStore(new MemoryDisk())
   const machine = createEventMachine({ readSide: memoryReadSide(), keys: memoryKeyStore() }).snapshots
   await expect(restoreBackup({ folder, point: { manifest, ownPages: [] }, genesis: soloGenesis, store, machine })).rejects.toThrow('--new')

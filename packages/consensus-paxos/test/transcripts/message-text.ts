@@ -39,9 +39,9 @@ function details(message: PaxosMessage): string {
     case 'ahead':
       return `decided ${message.decidedThrough}`
     case 'preVote':
-      return `boot ${message.boot} nonce ${message.nonce} decided ${message.decidedThrough}`
+      return `boot ${message.boot} attempt ${message.attempt} decided ${message.decidedThrough}`
     case 'preVoteReply':
-      return `boot ${message.boot} nonce ${message.nonce} ${message.granted ? 'granted' : 'denied'}, promised ${message.promised.round === 0 ? 'nothing' : text(message.promised)}, decided ${message.decidedThrough}`
+      return `boot ${message.boot} attempt ${message.attempt} ${message.granted ? 'granted' : 'denied'}, promised ${message.promised.round === 0 ? 'nothing' : text(message.promised)}, decided ${message.decidedThrough}`
     case 'heartbeat':
       return `${text(message.ballot)} round ${message.sequence} commit ${message.commit}`
     case 'heartbeatAck':

@@ -152,7 +152,7 @@ export class Leadership<M, L extends LeadershipState> {
    * Called at the end of each step. Answers reads. If all proposed entries are decided (`isIdle`), also sends the
    * decided index to the followers, because there is no further proposal to piggyback it on.
    */
-  settle(leading: L, isIdle: boolean): void {
+  afterInput(leading: L, isIdle: boolean): void {
     const { clock, options, reads } = this.#parts
     if (isIdle) this.#sendCommit(leading)
     const decidedThrough = this.#port.decidedThrough()

@@ -1,33 +1,33 @@
 /**
  * The history of a simulated cluster (a `World`). A timeline can return to any exact point in time: it keeps copies of
- * the world at regular intervals, and reruns the cores from the last copy before that point. Changing the world at an
- * earlier time discards all history after that time.
+ * the world (keyframes) at regular intervals, and reruns the cores from the last keyframe before that point. Changing
+ * the world at an earlier time discards all history after that time.
  */
 import type { World } from './world.ts'
 
-const checkpointMs = 100
+const keyframeMs = 100
 /**
  * The maximum number of saved copies of the world. A copy is saved every 100 ms and at every change, so the copies
  * cover up to 100 seconds of virtual time.
  */
-const checkpointsMax = 1_000
+const keyframesMax = 1_000
 
 export class Timeline<M> {
   /** The saved copies of the world, in chronological order. If several have the same time, the last one is used. */
-  readonly #checkpoints: World<M>[]
+  readonly #keyframes: World<M>[]
   /** The last world that was requested. If possible, a request for a later time continues from this world. */
   #current: World<M>
   #end: number
 
   constructor(start: World<M>) {
-    this.#checkpoints = [start]
+    this.#keyframes = [start]
     this.#current = start
     this.#end = start.now
   }
 
   /** The earliest time that is still kept. */
   get start(): number {
-    return this.#checkpoints[0]!.now
+    return this.#keyframes[0]!.now
   }
 
   /** The latest time that has been reached. */
@@ -37,9 +37,9 @@ export class Timeline<M> {
 
   /** Returns the world at this time, or at `start` if that is later. */
   at(time: number): World<M> {
-    for (let last = this.#checkpoints.at(-1)!; last.now + checkpointMs <= time; last = this.#checkpoints.at(-1)!)
-      this.#keep(later(last, last.now + checkpointMs))
-    const before = this.#checkpoints.findLast(({ now }) => now <= time) ?? this.#checkpoints[0]!
+    for (let last = this.#keyframes.at(-1)!; last.now + keyframeMs <= time; last = this.#keyframes.at(-1)!)
+      this.#keep(later(last, last.now + keyframeMs))
+    const before = this.#keyframes.findLast(({ now }) => now <= time) ?? this.#keyframes[0]!
     const from = this.#current.now >= before.now && this.#current.now <= time ? this.#current : before
     this.#current = time > from.now ? later(from, time) : from
     this.#end = Math.max(this.#end, this.#current.now)
@@ -52,7 +52,7 @@ export class Timeline<M> {
    */
   change(time: number, change: (world: World<M>) => World<M>): World<M> {
     const changed = change(this.at(time).fork())
-    while (this.#checkpoints.length > 1 && this.#checkpoints.at(-1)!.now > changed.now) this.#checkpoints.pop()
+    while (this.#keyframes.length > 1 && this.#keyframes.at(-1)!.now > changed.now) this.#keyframes.pop()
     this.#keep(changed)
     this.#current = changed
     this.#end = changed.now
@@ -60,8 +60,8 @@ export class Timeline<M> {
   }
 
   #keep(world: World<M>): void {
-    this.#checkpoints.push(world)
-    if (this.#checkpoints.length > checkpointsMax) this.#checkpoints.shift()
+    this.#keyframes.push(world)
+    if (this.#keyframes.length > keyframesMax) this.#keyframes.shift()
   }
 }
 

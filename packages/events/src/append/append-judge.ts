@@ -20,7 +20,7 @@ import { hasSubject, recordIdOffset, recordTagsAt, encryptedData, type EventPlac
 import type { Envelope } from '@synod/log'
 import { readAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
 import type { CommandPart } from '../machine/command-kinds.ts'
-import { markOf, type ConditionWindow } from './condition-window.ts'
+import { shortHashOf, type ConditionWindow } from './condition-window.ts'
 import type { RecentKeys } from '../machine/recent-keys.ts'
 import type { IdempotencyKeys } from '../machine/idempotency-keys.ts'
 import type { PostingsIndex } from '../read-side/postings-index.ts'
@@ -139,8 +139,8 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   /**
-   * Returns the encrypted data of each event that has a subject. Returns undefined if any of these events has data that is
-   * not encrypted.
+   * Returns the encrypted data of each event that has a subject. Returns undefined if any of these events has data that
+   * is not encrypted.
    */
   #encrypted(blobs: readonly Bytes[]): readonly EncryptedData[] | undefined {
     const encrypted: EncryptedData[] = []
@@ -180,9 +180,9 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   #isOutdated({ after, items, through, found }: Condition): boolean {
     if (found === 'tooBroad') return false
     if (found !== undefined) return /* @fault condition-trusts-what-is-hidden */ !this.#visibility.hidesNothing && this.#isHidden(found)
-    const mark = (kind: 'type' | 'tag') => (text: string) => markOf(this.#postings.termOf(kind, text))
-    const marked = items.map(({ types, tags }) => ({ types: types.map(mark('type')), tags: tags.map(mark('tag')) }))
-    return this.#window.mayMatch(marked, Math.max(after, through))
+    const shortHash = (kind: 'type' | 'tag') => (text: string) => shortHashOf(this.#postings.termOf(kind, text))
+    const hashed = items.map(({ types, tags }) => ({ types: types.map(shortHash('type')), tags: tags.map(shortHash('tag')) }))
+    return this.#window.mayMatch(hashed, Math.max(after, through))
   }
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {

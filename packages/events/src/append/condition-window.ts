@@ -1,67 +1,70 @@
 /**
  * Holds the terms of the newest events (hashes of their types and tags, see read-side/terms.ts), so that an append's
  * condition can be checked against the events that were appended after the condition was looked up. A term is
- * represented by its mark, the first 32 bits of its hash. Every node holds the same positions with the same marks, even
- * after a restart, because the marks are also in the read side (slot-index.ts). So a comparison has the same result on
- * every node.
+ * represented by its first 32 bits, which are called its *short hash*. Every node holds the same positions with the
+ * same short hashes, even after a restart, because the short hashes are also in the read side (slot-index.ts). So a
+ * comparison has the same result on every node.
  *
- * Two terms may have the same mark. This does no harm, because a match only means that the condition has to be looked
- * up again.
+ * Two terms may have the same short hash. This does no harm, because a match only means that the condition has to be
+ * looked up again.
  *
  * A slot may hold a thousand conditions, so checking a condition must not visit every event in the window. Positions
- * are therefore grouped in blocks of 32. For each mark and block, a hash table has a 32-bit mask that says which events
- * of the block have the mark. A check takes about one step per block for each mark of the condition. Each process
- * chooses its hash function at random, so that a client cannot choose tags that all land in one bucket. The choice does
- * not affect the result of a check.
+ * are therefore grouped in blocks of 32. For each short hash and block, a hash table has a 32-bit mask that says which
+ * events of the block have the short hash. A check takes about one step per block for each short hash of the condition.
+ * Each process chooses its hash function at random, so that a client cannot choose tags that all land in one bucket.
+ * The choice does not affect the result of a check.
  */
 import type { Term } from '../read-side/terms.ts'
 
-interface MarkedItem {
+interface HashedItem {
   readonly types: readonly number[]
   readonly tags: readonly number[]
 }
 
-export function markOf(term: Term): number {
+export function shortHashOf(term: Term): number {
   return ((term.charCodeAt(0) << 24) | (term.charCodeAt(1) << 16) | (term.charCodeAt(2) << 8) | term.charCodeAt(3)) >>> 0
 }
 
 /**
- * Limits the work of one check, because no other command is applied while it runs. The work is the number of marks in
- * the condition, times the number of marks in the events that are checked. A check at this limit takes about
- * `comparisonsMax / 32` steps. The limit affects verdicts, so it must be the same on every node.
+ * Limits the work of one check, because no other command is applied while it runs. The work is the number of short
+ * hashes in the condition, times the number of short hashes in the events that are checked. A check at this limit takes
+ * about `comparisonsMax / 32` steps. The limit affects verdicts, so it must be the same on every node.
  */
 const comparisonsMax = 2 ** 22
 /**
  * The hash table has a fixed number of buckets, and need not grow. A check that stays within `comparisonsMax` finds at
- * most about 1,000 unrelated marks in the buckets that it searches (`comparisonsMax / 2 ** bucketBits`).
+ * most about 1,000 unrelated short hashes in the buckets that it searches (`comparisonsMax / 2 ** bucketBits`).
  */
 const bucketBits = 12
 
 export class ConditionWindow {
   readonly #positionsMax: number
   /**
-   * The marks of all positions, one after another. This array, the next three and `#ends` are ring buffers, whose
-   * lengths are powers of two.
+   * The short hashes of all positions, one after another. This array, the next three and `#ends` are ring buffers,
+   * whose lengths are powers of two.
    */
-  #marks = new Uint32Array(1024)
-  /** For each mark, the low 32 bits of its event's position. */
+  #shortHashes = new Uint32Array(1024)
+  /** For each short hash, the low 32 bits of its event's position. */
   #positions = new Uint32Array(1024)
   /**
-   * For each mark, a mask with one bit per event of the block. The bits are set for the mark's own event, and for the
-   * block's earlier events that have the same mark.
+   * For each short hash, a mask with one bit per event of the block. The bits are set for the short hash's own event,
+   * and for the block's earlier events that have the same short hash.
    */
   #bits = new Uint32Array(1024)
-  /** For each mark, where the next older mark of its bucket is. A bucket lists a mark only once per block. */
+  /**
+   * For each short hash, where the next older short hash of its bucket is. A bucket lists a short hash only once per
+   * block.
+   */
   #older = new Float64Array(1024)
   /**
-   * For each bucket, the index of its newest mark. Following `#older` from there lists the bucket's marks. The list
-   * ends at the first mark that has left the window.
+   * For each bucket, the index of its newest short hash. Following `#older` from there lists the bucket's short hashes.
+   * The list ends at the first short hash that has left the window.
    */
   readonly #newest = new Float64Array(2 ** bucketBits).fill(-1)
   readonly #factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
   /**
-   * Where the marks of each position end. The marks of a position begin where those of the previous position end. So
-   * this array also has an entry for the position just before the window.
+   * Where the short hashes of each position end. The short hashes of a position begin where those of the previous
+   * position end. So this array also has an entry for the position just before the window.
    */
   #ends = new Float64Array(512)
   #end = 0
@@ -85,25 +88,25 @@ export class ConditionWindow {
     this.#ends[this.#head & (this.#ends.length - 1)] = this.#end
   }
 
-  /** Adds a mark for the next event, the one at position head + 1. */
-  add(mark: number): void {
-    while (this.#end - this.#startOf(this.#first) === this.#marks.length) this.#makeRoom()
-    const mask = this.#marks.length - 1
+  /** Adds a short hash for the next event, the one at position head + 1. */
+  add(shortHash: number): void {
+    while (this.#end - this.#startOf(this.#first) === this.#shortHashes.length) this.#makeRoom()
+    const mask = this.#shortHashes.length - 1
     const position = this.#head + 1
-    const bucket = this.#bucketOf(mark)
+    const bucket = this.#bucketOf(shortHash)
     const added = this.#end++
     const place = added & mask
-    this.#marks[place] = mark
+    this.#shortHashes[place] = shortHash
     this.#positions[place] = position
     this.#bits[place] = 1 << (position & 31)
     this.#older[place] = this.#newest[bucket]!
     this.#newest[bucket] = added
-    // If the block already has this mark, copy the older entry's bits to the new entry, and remove the older entry from
-    // the bucket.
+    // If the block already has this short hash, copy the older entry's bits to the new entry, and remove the older
+    // entry from the bucket.
     const blockStart = this.#startOf(Math.max(this.#first, position - (position & 31)))
     for (let newer = place; this.#older[newer]! >= blockStart;) {
       const older = this.#older[newer]! & mask
-      if (this.#marks[older] === mark) {
+      if (this.#shortHashes[older] === shortHash) {
         this.#bits[place] |= this.#bits[older]!
         this.#older[newer] = this.#older[older]!
         return
@@ -112,7 +115,7 @@ export class ConditionWindow {
     }
   }
 
-  /** Must be called after the last mark of each event. */
+  /** Must be called after the last short hash of each event. */
   endEvent(): void {
     if (this.#head - this.#first + 2 === this.#ends.length) this.#ends = doubled(this.#ends)
     this.#head++
@@ -121,20 +124,20 @@ export class ConditionWindow {
     if (this.#head - this.#first === this.#positionsMax) this.#first++
   }
 
-  /** How many marks the newest event has. */
-  get newestMarks(): number {
+  /** How many short hashes the newest event has. */
+  get newestShortHashes(): number {
     return this.#end - this.#startOf(this.#head)
   }
 
-  newestMark(index: number): number {
-    return this.#marks[(this.#startOf(this.#head) + index) & (this.#marks.length - 1)]!
+  newestShortHash(index: number): number {
+    return this.#shortHashes[(this.#startOf(this.#head) + index) & (this.#shortHashes.length - 1)]!
   }
 
   /**
    * Returns true if an event after the position `after` may match one of the items. Also returns true if the window
    * does not reach back to `after`, or if the check exceeds `comparisonsMax`.
    */
-  mayMatch(items: readonly MarkedItem[], after: number): boolean {
+  mayMatch(items: readonly HashedItem[], after: number): boolean {
     if (after < this.#first - 1) return true
     const wanted = items.reduce((sum, { types, tags }) => sum + types.length + tags.length, 0)
     if ((this.#end - this.#startOf(after + 1)) * wanted > comparisonsMax) return true
@@ -149,19 +152,19 @@ export class ConditionWindow {
   }
 
   /**
-   * Keeps only the candidates that have at least one of the marks. Returns false if no candidate is left. `start` is
-   * the index of the first mark of the events being checked. `base` is the position at which the first block of these
-   * events begins.
+   * Keeps only the candidates that have at least one of the short hashes. Returns false if no candidate is left.
+   * `start` is the index of the first short hash of the events being checked. `base` is the position at which the first
+   * block of these events begins.
    */
-  #narrow(marks: readonly number[], start: number, base: number): boolean {
+  #narrow(shortHashes: readonly number[], start: number, base: number): boolean {
     const candidates = this.#candidates
     const kept = this.#spare.fill(0, 0, blockOf(this.#head, base) + 1)
-    const mask = this.#marks.length - 1
+    const mask = this.#shortHashes.length - 1
     let left = 0
-    for (const mark of marks) {
-      for (let at = this.#newest[this.#bucketOf(mark)]!; at >= start; at = this.#older[at & mask]!) {
+    for (const shortHash of shortHashes) {
+      for (let at = this.#newest[this.#bucketOf(shortHash)]!; at >= start; at = this.#older[at & mask]!) {
         const place = at & mask
-        if (this.#marks[place] !== mark) continue
+        if (this.#shortHashes[place] !== shortHash) continue
         const block = blockOf(this.#positions[place]!, base)
         left |= kept[block]! |= candidates[block]! & this.#bits[place]!
       }
@@ -171,8 +174,8 @@ export class ConditionWindow {
     return left !== 0
   }
 
-  #bucketOf(mark: number): number {
-    return Math.imul(mark, this.#factor) >>> (32 - bucketBits)
+  #bucketOf(shortHash: number): number {
+    return Math.imul(shortHash, this.#factor) >>> (32 - bucketBits)
   }
 
   #startOf(position: number): number {
@@ -180,12 +183,12 @@ export class ConditionWindow {
   }
 
   #makeRoom(): void {
-    if (this.#marks.length >= comparisonsMax && this.#first <= this.#head) {
+    if (this.#shortHashes.length >= comparisonsMax && this.#first <= this.#head) {
       // A check that includes the oldest event would exceed `comparisonsMax`, so dropping that event changes no result.
       this.#first++
       return
     }
-    this.#marks = doubled(this.#marks)
+    this.#shortHashes = doubled(this.#shortHashes)
     this.#positions = doubled(this.#positions)
     this.#bits = doubled(this.#bits)
     this.#older = doubled(this.#older)

@@ -101,7 +101,7 @@ export function readSideConformance(name: string, make: () => Promise<ReadSideUn
       expect(await use.side.slots(5, 9, 1)).toEqual([])
     })
 
-    test('keys are listed in order, without the forgotten ones', async () => {
+    test('keys are listed in order, without the dropped ones', async () => {
       await use.flush([[1]], 5)
       await use.flush([[1]], 3, 4)
       expect(await use.side.keys(0, 100)).toEqual(use.samples.keys.slice(4))
@@ -112,7 +112,7 @@ export function readSideConformance(name: string, make: () => Promise<ReadSideUn
       await use.flush([[1]])
       const from = use.samples.mark
       use.samples.mark = { ...from, slot: 1000 }
-      await use.side.flush({ from, to: use.samples.mark, streams: [], slots: [], keys: [], keysForgotten: 0, postings: [], cells: [] })
+      await use.side.flush({ from, to: use.samples.mark, streams: [], slots: [], keys: [], keysDropped: 0, postings: [], cells: [] })
       await use.flush([[1]])
       await use.reopen()
     })

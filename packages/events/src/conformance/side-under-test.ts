@@ -64,8 +64,8 @@ export class SideUnderTest {
     return next
   }
 
-  flush(slots: readonly SampleSlot[], keys = 0, forget = 0, cells: Flush['cells'] = []): Promise<void> {
-    return this.side.flush(this.samples.next(slots, keys, forget, cells))
+  flush(slots: readonly SampleSlot[], keys = 0, drop = 0, cells: Flush['cells'] = []): Promise<void> {
+    return this.side.flush(this.samples.next(slots, keys, drop, cells))
   }
 }
 
@@ -92,15 +92,15 @@ export class SampleFlushes {
   readonly revisions: number[] = []
   readonly slots: SlotToFlush[] = []
   readonly keys: KeyRow[] = []
-  forgotten = 0
+  dropped = 0
   readonly postings = new Map<Term, number[]>()
   readonly cells = new Map<string, Cell>()
 
   /**
    * Builds the next flush, with consecutively numbered slots. `keys` is how many new idempotency keys to add, and
-   * `forget` is how many of the oldest ones to forget.
+   * `drop` is how many of the oldest ones to drop.
    */
-  next(slots: readonly SampleSlot[], keys = 0, forget = 0, cells: readonly Cell[] = []): Flush {
+  next(slots: readonly SampleSlot[], keys = 0, drop = 0, cells: readonly Cell[] = []): Flush {
     const from = this.mark
     let { slot, position } = from
     const made = slots.flatMap((events) => {
@@ -113,7 +113,7 @@ export class SampleFlushes {
     const streams: StreamName[] = []
     for (let number = from.streams + 1; number < this.revisions.length; number++) streams.push({ number, name: sampleName(number) })
     const rows = Array.from({ length: keys }, () => this.#key())
-    this.forgotten += forget
+    this.dropped += drop
     this.slots.push(...made)
     this.mark = { slot, position, streams: from.streams + streams.length }
     for (const cell of cells) {
@@ -121,7 +121,7 @@ export class SampleFlushes {
       else this.cells.set(cell.key, cell)
     }
     const postings = this.#postings(from.position + 1, position)
-    return { from, to: this.mark, streams, slots: made, keys: rows, keysForgotten: this.forgotten, postings, cells }
+    return { from, to: this.mark, streams, slots: made, keys: rows, keysDropped: this.dropped, postings, cells }
   }
 
   #slot(slot: number, firstPosition: number, events: SampleSlot): SlotToFlush {

@@ -62,7 +62,7 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       expect(await side.slots(1, 10_000, 10_000)).toEqual(
         samples.slots.map(({ slot, firstPosition, count, index }) => ({ slot, firstPosition, count, index })),
       )
-      expect(await side.keys(0, 1000)).toEqual(samples.keys.slice(samples.forgotten))
+      expect(await side.keys(0, 1000)).toEqual(samples.keys.slice(samples.dropped))
       const names = samples.revisions.flatMap((revisions, number) =>
         revisions > 0 ? [{ number, name: sampleName(number), revision: revisions - 1 }] : [],
       )

@@ -1,8 +1,8 @@
 /**
- * The commands of consumer groups, and the state machine's answers. A member represents a consumer in a group, and is
- * identified by (instance, number). An instance is one run of a node: each time the node opens its store, it becomes a
- * new instance with a unique name. A heartbeat covers all members of an instance. If a consumer leaves while its node
- * is running, the node proposes `leave`.
+ * The commands of consumer groups, and the state machine's answers. A consumer in a group is identified by (instance,
+ * number). An instance is one run of a node: each time the node opens its store, it becomes a new instance with a
+ * unique name. A heartbeat covers all consumers of an instance. If a consumer leaves while its node is running, the
+ * node proposes `leave`.
  */
 import { bool, checked, list, messages, optional, record, u53, type ByteReader, type Bytes, text, hex } from '@synod/codec'
 import { kindWriter } from '../machine/command-kinds.ts'
@@ -27,7 +27,7 @@ export interface Failure {
   readonly reason: string
 }
 
-/** A member's report about one of its partitions. */
+/** A consumer's report about one of its partitions. */
 export interface PartitionReport {
   readonly number: number
   readonly partition: number
@@ -58,7 +58,7 @@ export type GroupCommand =
   | { readonly kind: 'leave'; readonly group: string; readonly instance: string; readonly numbers: readonly number[] }
   | { readonly kind: 'heartbeat'; readonly instance: string }
   /**
-   * Removes all members of an instance that has gone silent. `seen` is the slot of the instance's last heartbeat, as
+   * Removes all consumers of an instance that has gone silent. `seen` is the slot of the instance's last heartbeat, as
    * far as the proposing node knows.
    */
   | { readonly kind: 'expire'; readonly instance: string; readonly seen: number }
@@ -74,8 +74,8 @@ export type GroupCommand =
 
 export type GroupVerdict =
   /**
-   * `count` is the number of replayed events for `replay`, the number of removed members for `expire`, and 0 for other
-   * commands.
+   * `count` is the number of replayed events for `replay`, the number of removed consumers for `expire`, and 0 for
+   * other commands.
    */
   | { readonly result: 'done'; readonly generation: number; readonly count: number }
   | { readonly result: 'notFound' }
@@ -84,7 +84,7 @@ export type GroupVerdict =
   | { readonly result: 'full'; readonly what: 'groups' | 'consumers' }
   /**
    * Nothing was changed, for one of these reasons: a `settle` is for another generation, a `heartbeat` or `expire` is
-   * for an instance without members, or an `expire` does not name the instance's last heartbeat.
+   * for an instance without consumers, or an `expire` does not name the instance's last heartbeat.
    */
   | { readonly result: 'stale'; readonly generation: number }
   /** The reports were applied, except for the partitions in `refused`, which are unchanged. */

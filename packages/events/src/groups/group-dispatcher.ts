@@ -1,16 +1,16 @@
 /**
  * Runs a group on one node: delivers events to its local consumers, and reports to the log how far they have got. Every
  * node with consumers of the group has a dispatcher. The dispatchers do not talk to each other. Each learns from the
- * replicated state who is a member, which generation is current and whether the group still exists (`#reconcile`). It
- * cannot rely on verdicts for this, because a verdict may come late or never. State that lasts for only one generation
- * is in local-group.ts.
+ * replicated state which consumers have joined, which generation is current and whether the group still exists
+ * (`#reconcile`). It cannot rely on verdicts for this, because a verdict may come late or never. State that lasts for
+ * only one generation is in local-group.ts.
  *
  * A dispatcher proposes only one command at a time. Acknowledgements that arrive in the meantime go into the next
  * command. `#next` and `#giveUp` ensure that one kind of command cannot keep the others waiting forever.
  *
  * If the outcome of a command is unknown, the command is proposed again, because applying it twice does no harm. The
- * exception is a join: if it is applied after its consumer has left, it creates a member without a consumer.
- * `StoreGroups` removes such members.
+ * exception is a join: if it is applied after its consumer has left, the replicated state lists a consumer that no
+ * longer exists. `StoreGroups` removes such consumers.
  */
 import type { Rejection } from '@synod/event-record'
 import { pause, type Scheduler } from '@synod/scheduler'
@@ -23,7 +23,7 @@ import { LocalGroup, type LocalPartition } from './local-group.ts'
 import type { GroupPages } from './group-pages.ts'
 import { GroupScan } from './group-scan.ts'
 import { GroupSettlement } from './group-settlement.ts'
-import { memberId, type GroupView } from './group-state.ts'
+import { consumerId, type GroupView } from './group-state.ts'
 import { LocalConsumer } from './local-consumer.ts'
 import type { PartitionFeed } from './partition-feed.ts'
 
@@ -62,7 +62,7 @@ export class GroupDispatcher {
   readonly #consumers = new Set<LocalConsumer>()
   readonly #scan: GroupScan
   readonly #deadlines: DeliveryDeadlines
-  /** The local state of the current generation. Undefined until the first consumer has become a member. */
+  /** The local state of the current generation. Undefined until the first consumer has joined. */
   #local: LocalGroup | undefined
   #isProposing = false
   #isReconcileDue = false
@@ -105,7 +105,7 @@ export class GroupDispatcher {
     return consumer
   }
 
-  /** Ends the consumer. Its member leaves the group once all events that the consumer has acknowledged are settled. */
+  /** Ends the consumer. It leaves the group once all events that it has acknowledged are settled. */
   remove(consumer: LocalConsumer, error?: EventStoreError): void {
     if (!this.#consumers.has(consumer)) return
     consumer.end(error)
@@ -209,8 +209,9 @@ export class GroupDispatcher {
   #reconcile(): void {
     const { instance, localGroupCount } = this.#options
     const view = this.#options.view()
-    if (view !== undefined) for (const consumer of this.#consumers) consumer.follow(view.members.has(memberId(instance, consumer.number)))
-    if (this.#local === undefined && ![...this.#consumers].some(({ state }) => state === 'member')) return
+    if (view !== undefined)
+      for (const consumer of this.#consumers) consumer.follow(view.consumers.has(consumerId(instance, consumer.number)))
+    if (this.#local === undefined && ![...this.#consumers].some(({ state }) => state === 'joined')) return
     // If the view is a different object, the group was deleted and then created again with the same name.
     if (view === undefined || view !== (this.#local?.view ?? view)) return this.#onDeleted(view !== undefined)
     if (view.generation !== this.#local?.generation) {
@@ -231,7 +232,7 @@ export class GroupDispatcher {
    */
   #onDeleted(isCreatedAgain: boolean): void {
     this.#local = undefined
-    const ended = [...this.#consumers].filter(({ isNew, state }) => !isNew || (state === 'member' && !isCreatedAgain))
+    const ended = [...this.#consumers].filter(({ isNew, state }) => !isNew || (state === 'joined' && !isCreatedAgain))
     const error = new EventStoreError('group_not_found', `group ${JSON.stringify(this.#options.group)} was deleted`)
     for (const consumer of ended) consumer.number = 0
     for (const consumer of ended) this.remove(consumer, error)
@@ -343,7 +344,7 @@ export class GroupDispatcher {
       command: { kind: 'join', group, instance, node, number, consumer: name },
       onVerdict: (verdict) => {
         if (verdict.result !== 'done') return this.#onRefused(consumer, verdict)
-        // The member or its group may have been removed in the meantime. `#reconcile` checks for that.
+        // The consumer or its group may have been removed in the meantime. `#reconcile` checks for that.
         consumer.follow(true)
         this.#reconcile()
       },

@@ -1,6 +1,6 @@
 /**
  * Tracks which of the nodes that have consumers are alive. Each such node proposes a heartbeat every few seconds. If
- * node A has applied no heartbeat from node B for `groupMemberSilenceMs`, measured on A's monotonic clock, A proposes
+ * node A has applied no heartbeat from node B for `groupNodeSilenceMs`, measured on A's monotonic clock, A proposes
  * to expire B. The proposal names the last heartbeat that A knows of. The state machine refuses the proposal if a later
  * heartbeat was decided. So a node that lags behind cannot expire a live node, and the verdict does not depend on any
  * clock.
@@ -20,10 +20,10 @@ interface GroupLivenessOptions {
   readonly node: string
   readonly groups: GroupsView
   readonly scheduler: Scheduler
-  readonly limits: Pick<EventLimits, 'groupHeartbeatMs' | 'groupMemberSilenceMs'>
+  readonly limits: Pick<EventLimits, 'groupHeartbeatMs' | 'groupNodeSilenceMs'>
   /** Proposes a command to the log. Rejects if the outcome is unknown. */
   readonly propose: (command: GroupCommand) => Promise<unknown>
-  /** Called when none of this node's heartbeats has been decided for more than `groupMemberSilenceMs`. */
+  /** Called when none of this node's heartbeats has been decided for more than `groupNodeSilenceMs`. */
   readonly onSilent: () => void
   /** Called at each periodic check of the other nodes. These checks only run while some node has consumers. */
   readonly onCheck: (now: number) => void
@@ -72,7 +72,7 @@ export class GroupLiveness {
     }
     const now = scheduler.now()
     this.#lastHeartbeatAt ??= now
-    if (now - this.#lastHeartbeatAt > limits.groupMemberSilenceMs) {
+    if (now - this.#lastHeartbeatAt > limits.groupNodeSilenceMs) {
       this.#lastHeartbeatAt = now
       onSilent()
     }
@@ -105,10 +105,10 @@ export class GroupLiveness {
       const wasThisNode = node !== '' && node === ownNode
       if (heard?.seen !== seen) this.#heard.set(instance, { seen, at: now })
       if (instance === self) continue
-      const isSilent = heard?.seen === seen && now - heard.at >= limits.groupMemberSilenceMs
+      const isSilent = heard?.seen === seen && now - heard.at >= limits.groupNodeSilenceMs
       if (isSilent || wasThisNode) {
         this.#heard.set(instance, { seen, at: now })
-        // A failure can be ignored, because this node repeats the proposal after another `groupMemberSilenceMs`. If the
+        // A failure can be ignored, because this node repeats the proposal after another `groupNodeSilenceMs`. If the
         // instance is an earlier run of this node, the proposal is repeated at the next check. The other nodes also
         // propose to expire the instance.
         void propose({ kind: 'expire', instance, seen }).catch(() => {})

@@ -3,7 +3,7 @@
  * that change them. It also tracks instances: a node becomes a new instance each time it opens its store
  * (group-command.ts). Changes are written as cells, so that the cost of a flush depends only on what has changed:
  *
- *   group/<name>                                 definition, members, owners, generation
+ *   group/<name>                                 definition, consumers, owners, generation
  *   group/<name>/p/<partition>                   how far the partition has got
  *   group/<name>/parked/<partition>/<position>   one parked event
  *   group-instance/<instance>                    the name of its node, and the slot of its last heartbeat
@@ -20,7 +20,7 @@ import type { ReadSide } from '../read-side/read-side.ts'
 import type { SlotBuilder } from '../machine/slot-builder.ts'
 import { readGroupCommand, type GroupCommand, type GroupVerdict } from './group-command.ts'
 import { groupFormat } from './group-format.ts'
-import { GroupState, memberId, type GroupView } from './group-state.ts'
+import { GroupState, consumerId, type GroupView } from './group-state.ts'
 import { parkedShape, PartitionState } from './partition-state.ts'
 
 export interface GroupInstance {
@@ -51,7 +51,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   readonly #builder: Pick<SlotBuilder, 'cell'>
   readonly #head: () => number
   readonly #groups = new Map<string, GroupState>()
-  readonly #instances = new Map<string, { readonly node: string; seen: number; members: number }>()
+  readonly #instances = new Map<string, { readonly node: string; seen: number; consumers: number }>()
   readonly #listeners = new Set<(group: string | undefined) => void>()
 
   /** `head` returns the position of the last event as of the command that is being applied. */
@@ -82,7 +82,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
     this.#groups.clear()
     this.#instances.clear()
     for await (const { key, value } of cellsWith(this.#readSide, 'group-instance/'))
-      this.#instances.set(key.slice('group-instance/'.length), { ...decodeCell(key, value, instanceShape.read), members: 0 })
+      this.#instances.set(key.slice('group-instance/'.length), { ...decodeCell(key, value, instanceShape.read), consumers: 0 })
     for await (const { key, value } of cellsWith(this.#readSide, 'group/')) {
       const [, name = '', what, partition, position] = key.split('/')
       const state = this.#groups.get(name)
@@ -90,7 +90,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
       else if (what === 'p') state.loadPartition(Number(partition), PartitionState.decode(key, value))
       else state.loadParked(Number(partition), Number(position), decodeCell(key, value, parkedShape.read))
     }
-    for (const { members } of this.#groups.values()) for (const { instance } of members.values()) this.#count(instance, 1)
+    for (const { consumers } of this.#groups.values()) for (const { instance } of consumers.values()) this.#count(instance, 1)
   }
 
   decode(reader: ByteReader): GroupCommand {
@@ -144,27 +144,27 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
       this.#builder.cell(partitionKeyOf(name, partition), null)
       for (const position of parked.keys()) this.#builder.cell(parkedKeyOf(name, partition, position), null)
     }
-    for (const { instance } of state.members.values()) this.#count(instance, -1)
+    for (const { instance } of state.consumers.values()) this.#count(instance, -1)
     this.#notify(name)
     return { result: 'done', generation: state.generation, count: 0 }
   }
 
   #join(state: GroupState, { instance, node, number, consumer }: Extract<GroupCommand, { kind: 'join' }>, slot: number): GroupVerdict {
-    const id = memberId(instance, number)
-    if (!state.members.has(id)) {
-      if (state.members.size >= groupFormat.consumersMax) return { result: 'full', what: 'consumers' }
+    const id = consumerId(instance, number)
+    if (!state.consumers.has(id)) {
+      if (state.consumers.size >= groupFormat.consumersMax) return { result: 'full', what: 'consumers' }
       if (!this.#instances.has(instance)) {
-        this.#instances.set(instance, { node, seen: slot, members: 0 })
+        this.#instances.set(instance, { node, seen: slot, consumers: 0 })
         this.#writeInstance(instance)
       }
-      state.join({ id, instance, number, consumer })
+      state.join({ id, instance, number, name: consumer })
       this.#count(instance, 1)
     }
     return this.#done(state)
   }
 
   #leave(state: GroupState, instance: string, numbers: readonly number[]): GroupVerdict {
-    this.#count(instance, -state.leave(numbers.map((number) => memberId(instance, number))))
+    this.#count(instance, -state.leave(numbers.map((number) => consumerId(instance, number))))
     return this.#done(state)
   }
 
@@ -178,7 +178,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   }
 
   /**
-   * Removes a silent instance's members from all groups. The command is refused if there has been a heartbeat after
+   * Removes a silent instance's consumers from all groups. The command is refused if there has been a heartbeat after
    * `seen`, which means that the proposing node had outdated information.
    */
   #expire(instance: string, seen: number): GroupVerdict {
@@ -186,7 +186,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
     if (known === undefined || /* @fault expired-on-an-old-heartbeat */ known.seen !== seen) return { result: 'stale', generation: 0 }
     let count = 0
     for (const state of this.#groups.values()) {
-      const ids = [...state.members.values()].filter((member) => member.instance === instance).map(({ id }) => id)
+      const ids = [...state.consumers.values()].filter((consumer) => consumer.instance === instance).map(({ id }) => id)
       if (ids.length === 0) continue
       count += state.leave(ids)
       this.#done(state)
@@ -220,12 +220,12 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
     return { result: 'done', generation: state.generation, count }
   }
 
-  /** Adds `more` to an instance's number of members, and forgets the instance if it has none left. */
+  /** Adds `more` to an instance's number of consumers, and forgets the instance if it has none left. */
   #count(instance: string, more: number): void {
     const known = this.#instances.get(instance)
     if (known === undefined || more === 0) return
-    known.members += more
-    if (known.members > 0) return
+    known.consumers += more
+    if (known.consumers > 0) return
     this.#instances.delete(instance)
     this.#builder.cell(`group-instance/${instance}`, null)
   }

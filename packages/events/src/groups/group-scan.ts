@@ -93,19 +93,19 @@ export class GroupScan {
     }
     const share = set.share()
     const open = [...set.feeds.values()].filter((feed) => hasRoom(feed, share))
-    const replayed = open.filter(({ nextReopened }) => nextReopened !== undefined)
-    if (replayed.length > 0) await this.#readReopened(set, replayed, share)
-    const behind = open.filter((feed) => feed.nextReopened === undefined && feed.next <= this.#options.pages.head())
+    const replayed = open.filter(({ nextReplayed }) => nextReplayed !== undefined)
+    if (replayed.length > 0) await this.#readReplayed(set, replayed, share)
+    const behind = open.filter((feed) => feed.nextReplayed === undefined && feed.next <= this.#options.pages.head())
     if (behind.length > 0 && this.#options.feeds() === set) await this.#readPage(set, behind, share)
     return replayed.length + behind.length > 0
   }
 
-  async #readReopened(set: FeedSet, feeds: readonly PartitionFeed[], share: FeedShare): Promise<void> {
+  async #readReplayed(set: FeedSet, feeds: readonly PartitionFeed[], share: FeedShare): Promise<void> {
     for (const feed of feeds) {
-      for (let position = feed.nextReopened; position !== undefined && feed.hasRoom(share); position = feed.nextReopened) {
+      for (let position = feed.nextReplayed; position !== undefined && feed.hasRoom(share); position = feed.nextReplayed) {
         const event = await this.#options.pages.at(position)
         if (this.#options.feeds() !== set) return
-        feed.takeReopened(event, event === undefined ? '' : keyOf(event, set.definition.partitionBy).name)
+        feed.takeReplayed(event, event === undefined ? '' : keyOf(event, set.definition.partitionBy).name)
       }
     }
     this.#options.onRead(feeds)

@@ -1,7 +1,7 @@
 /**
  * The replicated state of one group, as a pure state machine. Its generation goes up whenever a partition gets a new
  * owner, or events are replayed. A progress report is ignored if it is for an earlier generation, or if it comes from a
- * member that does not own the partition.
+ * consumer that does not own the partition.
  *
  * Until its first report, a partition counts as settled up to the group's `start`.
  */
@@ -13,16 +13,15 @@ import type { PartitionReport } from './group-command.ts'
 import { definitionShape, wholeDefinition, type DefinitionParts } from './group-definition.ts'
 import { PartitionState, type Parked, type PartitionView } from './partition-state.ts'
 
-interface GroupMember {
-  /** `memberId(instance, number)`. */
+interface GroupConsumer {
+  /** `consumerId(instance, number)`. */
   readonly id: string
   readonly instance: string
   readonly number: number
-  /** The consumer's name. */
-  readonly consumer: string
+  readonly name: string
 }
 
-export function memberId(instance: string, number: number): string {
+export function consumerId(instance: string, number: number): string {
   return `${instance}/${number}`
 }
 
@@ -36,19 +35,19 @@ export function replayFilter(positions: readonly number[] | undefined): (positio
   return (position) => sorted[firstWhere(0, sorted.length, (at) => sorted[at]! >= position)] === position
 }
 
-const membersShape = list(record<Omit<GroupMember, 'id'>>({ instance: text(), number: u53, consumer: text() }), 16)
+const consumersShape = list(record<Omit<GroupConsumer, 'id'>>({ instance: text(), number: u53, name: text() }), 16)
 
 /** A read-only view of a group's state. It is not a copy, so it changes when a command is applied. */
 export interface GroupView {
   readonly name: string
   readonly definition: Required<GroupDefinition>
   readonly generation: number
-  /** The members by id, in the order in which they joined. */
-  readonly members: ReadonlyMap<string, GroupMember>
-  /** The owner of each partition, as a member id, indexed by partition. */
+  /** The consumers by id, in the order in which they joined. */
+  readonly consumers: ReadonlyMap<string, GroupConsumer>
+  /** The owner of each partition, as a consumer id, indexed by partition. */
   readonly owners: readonly (string | undefined)[]
   /** How many events are parked, or were replayed and have not been settled since. `parkedMax` limits this number. */
-  readonly setAside: number
+  readonly parkedOrReplayed: number
   partition(partition: number): PartitionView
   /** Yields every parked event of the group, in no particular order. */
   parked(): Iterable<Parked & { readonly position: number; readonly partition: number }>
@@ -58,8 +57,8 @@ export class GroupState implements GroupView {
   readonly name: string
   readonly start: number
   generation = 0
-  setAside = 0
-  members = new Map<string, GroupMember>()
+  parkedOrReplayed = 0
+  consumers = new Map<string, GroupConsumer>()
   owners: readonly (string | undefined)[]
   /** True if anything except the partitions has changed since the group was last written. */
   isChanged = true
@@ -115,16 +114,16 @@ export class GroupState implements GroupView {
     this.isChanged = true
   }
 
-  join(member: GroupMember): void {
-    if (this.members.has(member.id)) return
-    this.members.set(member.id, member)
+  join(consumer: GroupConsumer): void {
+    if (this.consumers.has(consumer.id)) return
+    this.consumers.set(consumer.id, consumer)
     this.isChanged = true
     this.#assign()
   }
 
-  /** Removes the members with these ids, and returns how many were removed. */
+  /** Removes the consumers with these ids, and returns how many were removed. */
   leave(ids: readonly string[]): number {
-    const gone = ids.filter((id) => this.members.delete(id)).length
+    const gone = ids.filter((id) => this.consumers.delete(id)).length
     if (gone === 0) return 0
     this.isChanged = true
     this.#assign()
@@ -141,17 +140,17 @@ export class GroupState implements GroupView {
     for (const part of parts) {
       if (
         part.partition >= this.owners.length ||
-        /* @fault acknowledgement-of-another-member */ this.owners[part.partition] !== memberId(instance, part.number)
+        /* @fault acknowledgement-of-another-consumer */ this.owners[part.partition] !== consumerId(instance, part.number)
       ) {
         refused.push(part.partition)
         continue
       }
       const state = this.#writable(part.partition)
-      const { setAside } = state
-      const others = this.setAside - setAside
-      const hasRoom = (): boolean => others + state.setAside < parkedMax
+      const { parkedOrReplayed } = state
+      const others = this.parkedOrReplayed - parkedOrReplayed
+      const hasRoom = (): boolean => others + state.parkedOrReplayed < parkedMax
       if (!state.settle(part, { generation: this.generation, attemptsMax, hasRoom })) refused.push(part.partition)
-      this.setAside += state.setAside - setAside
+      this.parkedOrReplayed += state.parkedOrReplayed - parkedOrReplayed
     }
     return refused
   }
@@ -166,7 +165,7 @@ export class GroupState implements GroupView {
     for (const [partition, state] of this.partitions()) {
       const found = [...state.parked.keys()].filter(isWanted)
       if (found.length === 0) continue
-      for (const position of found) state.reopen(position, this.generation + 1)
+      for (const position of found) state.replay(position, this.generation + 1)
       state.order()
       this.#changed.add(partition)
       replayed += found.length
@@ -176,7 +175,7 @@ export class GroupState implements GroupView {
   }
 
   #assign(): void {
-    const owners = assign(this.owners, [...this.members.keys()])
+    const owners = assign(this.owners, [...this.consumers.keys()])
     if (owners.every((owner, partition) => owner === this.owners[partition])) return
     this.owners = owners
     // @fault generation-stays-when-a-partition-moves
@@ -202,11 +201,11 @@ export class GroupState implements GroupView {
 
   /** Encodes everything but the partitions. */
   encode(): Bytes {
-    const places = new Map([...this.members.keys()].map((id, at) => [id, at + 1]))
+    const places = new Map([...this.consumers.keys()].map((id, at) => [id, at + 1]))
     return encodeCell((writer) => {
       definitionShape.write(writer, this.#parts)
       writer.u53(this.start).u53(this.generation)
-      membersShape.write(writer, [...this.members.values()])
+      consumersShape.write(writer, [...this.consumers.values()])
       for (const owner of this.owners) writer.u16(owner === undefined ? 0 : places.get(owner)!)
     })
   }
@@ -216,9 +215,9 @@ export class GroupState implements GroupView {
     return decodeCell(`group/${name}`, bytes, (reader) => {
       const state = new GroupState(name, definitionShape.read(reader), reader.u53())
       state.generation = reader.u53()
-      const members = membersShape.read(reader).map((member) => ({ ...member, id: memberId(member.instance, member.number) }))
-      for (const member of members) state.members.set(member.id, member)
-      state.owners = state.owners.map(() => members[reader.u16() - 1]?.id)
+      const consumers = consumersShape.read(reader).map((consumer) => ({ ...consumer, id: consumerId(consumer.instance, consumer.number) }))
+      for (const consumer of consumers) state.consumers.set(consumer.id, consumer)
+      state.owners = state.owners.map(() => consumers[reader.u16() - 1]?.id)
       state.isChanged = false
       return state
     })
@@ -227,12 +226,12 @@ export class GroupState implements GroupView {
   /** Restores the saved state of a partition. Called when the node starts. */
   loadPartition(partition: number, state: PartitionState): void {
     this.#partitions[partition] = state
-    this.setAside += state.setAside
+    this.parkedOrReplayed += state.parkedOrReplayed
   }
 
   loadParked(partition: number, position: number, parked: Parked): void {
     const state = (this.#partitions[partition] ??= new PartitionState(this.start))
     state.parked.set(position, parked)
-    this.setAside++
+    this.parkedOrReplayed++
   }
 }

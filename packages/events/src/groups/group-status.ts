@@ -30,13 +30,13 @@ export function groupStatus(view: GroupView, local: Pick<GroupDispatcher, 'local
   const counts = new Map<string, number>()
   for (const owner of view.owners) if (owner !== undefined) counts.set(owner, (counts.get(owner) ?? 0) + 1)
   const settled = Math.min(...partitions.map((partition) => partition.settled))
-  const why = view.members.size === 0 && settled < at.head ? noConsumer : slowest(partitions)?.why
+  const why = view.consumers.size === 0 && settled < at.head ? noConsumer : slowest(partitions)?.why
   return {
     group: view.name,
     definition: view.definition,
     generation: view.generation,
-    consumers: [...view.members.values()].map(({ id, consumer, instance }) => ({
-      consumer,
+    consumers: [...view.consumers.values()].map(({ id, name, instance }) => ({
+      consumer: name,
       node: at.instances.get(instance)?.node ?? '',
       partitions: counts.get(id) ?? 0,
     })),
@@ -58,18 +58,18 @@ function partitionStatus(
   local: Pick<GroupDispatcher, 'localPartition'> | undefined,
   at: StatusAt,
 ): PartitionStatus {
-  const { settled, parked, reopened, attempts } = view.partition(partition)
+  const { settled, parked, replayed, attempts } = view.partition(partition)
   const owner = view.owners[partition]
-  const consumer = owner === undefined ? undefined : view.members.get(owner)?.consumer
+  const consumer = owner === undefined ? undefined : view.consumers.get(owner)?.name
   const known = local?.localPartition(partition)
   const held = known?.feed.oldest
   // If another node delivers this partition's events, this node only knows about the events that were replayed or that
   // have failed before.
-  const position = held?.event.position ?? lowest(reopened.keys()) ?? lowest(attempts.keys())
+  const position = held?.event.position ?? lowest(replayed.keys()) ?? lowest(attempts.keys())
   const why = whyStuck(view, partition, known, at)
   return {
     partition,
-    settled: reopened.size === 0 ? settled : Math.min(settled, lowest(reopened.keys())! - 1),
+    settled: replayed.size === 0 ? settled : Math.min(settled, lowest(replayed.keys())! - 1),
     ...(consumer !== undefined && { consumer }),
     inFlight: known?.inFlight ?? 0,
     parked: at.hidden.size === 0 ? parked.size : [...parked.keys()].filter((position) => !at.hidden.has(position)).length,
@@ -88,7 +88,7 @@ function whyStuck(
   const { stoppedAt } = state
   if (stoppedAt > 0) {
     const { parkedMax } = view.definition
-    return `position ${stoppedAt} has to be parked, but parkedMax is reached (${view.setAside} of ${parkedMax}): replay parked events, or raise parkedMax`
+    return `position ${stoppedAt} has to be parked, but parkedMax is reached (${view.parkedOrReplayed} of ${parkedMax}): replay parked events, or raise parkedMax`
   }
   if (isCaughtUp(state, at.head)) return undefined
   if (view.owners[partition] === undefined) return noConsumer
@@ -111,13 +111,13 @@ function whyStuckAtConsumer(position: number, { at, begunAt }: DeliveredEvent, n
 function whyStuckElsewhere(view: GroupView, partition: number, { progress, now, instances }: StatusAt): string | undefined {
   const since = progress.since(view.name, partition, view.partition(partition).settled)
   if (since === undefined || now - since < stuckAfterMs) return undefined
-  const member = view.members.get(view.owners[partition] ?? '')
-  const node = instances.get(member?.instance ?? '')?.node ?? ''
+  const consumer = view.consumers.get(view.owners[partition] ?? '')
+  const node = instances.get(consumer?.instance ?? '')?.node ?? ''
   return `no progress for ${Math.round((now - since) / 1000)} s: its consumer is on node ${node}, so ask that node for the reason`
 }
 
-function isCaughtUp({ settled, reopened }: PartitionView, head: number): boolean {
-  return settled >= head && reopened.size === 0
+function isCaughtUp({ settled, replayed }: PartitionView, head: number): boolean {
+  return settled >= head && replayed.size === 0
 }
 
 function slowest(partitions: readonly PartitionStatus[]): PartitionStatus | undefined {

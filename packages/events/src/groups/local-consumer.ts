@@ -34,10 +34,11 @@ interface EventSource {
 export class LocalConsumer {
   readonly name: string
   /**
-   * The consumer's member number, or 0 until its join is proposed. It changes if the consumer has to join again.
+   * The consumer's number within its instance, or 0 until its join is proposed. It changes if the consumer has to join
+   * again.
    */
   number = 0
-  state: 'joining' | 'member' | 'leaving' = 'joining'
+  state: 'joining' | 'joined' | 'leaving' = 'joining'
   /** The generation of the last `assigned` notice. */
   assignedGeneration: number | undefined
   /** True until the consumer gets its first notice. */
@@ -90,14 +91,14 @@ export class LocalConsumer {
   }
 
   /**
-   * Updates the consumer's state according to its membership in the replicated state. If the member was removed because
-   * this node was presumed dead, the consumer has to join again as a new member.
+   * Updates the consumer's state according to whether the replicated state lists it. If the consumer was removed
+   * because this node was presumed dead, it has to join again with a new number.
    */
-  follow(isMember: boolean): void {
-    if (this.state === 'joining' && isMember) {
-      this.state = 'member'
+  follow(isListed: boolean): void {
+    if (this.state === 'joining' && isListed) {
+      this.state = 'joined'
       this.joinBy = Infinity
-    } else if (this.state === 'member' && !isMember) {
+    } else if (this.state === 'joined' && !isListed) {
       this.state = 'joining'
       this.number = 0
       this.assignedGeneration = undefined

@@ -4,7 +4,7 @@
  */
 import type { GroupEvent } from './consumer-groups.ts'
 import type { GroupPages } from './group-pages.ts'
-import { memberId, type GroupView } from './group-state.ts'
+import { consumerId, type GroupView } from './group-state.ts'
 import type { DeliveredEvent, LocalConsumer } from './local-consumer.ts'
 import { PartitionFeed, type FeedShare } from './partition-feed.ts'
 
@@ -30,7 +30,7 @@ const groupHeldEventsMax = 4096
  */
 const groupHeldBytesMax = 64 * 1024 * 1024
 
-interface LocalMember {
+interface JoinedConsumer {
   readonly consumer: LocalConsumer
   readonly feeds: PartitionFeed[]
 }
@@ -40,8 +40,8 @@ export class LocalGroup {
   readonly definition: GroupView['definition']
   readonly generation: number
   readonly feeds = new Map<number, PartitionFeed>()
-  /** The members on this node, by number. */
-  readonly #members = new Map<number, LocalMember>()
+  /** The consumers on this node that have joined, by number. */
+  readonly #joined = new Map<number, JoinedConsumer>()
   readonly #groupCount: () => number
   #turn = 0
 
@@ -54,18 +54,18 @@ export class LocalGroup {
     this.definition = view.definition
     this.generation = view.generation
     this.#groupCount = groupCount
-    const byId = new Map<string | undefined, LocalMember>()
+    const byId = new Map<string | undefined, JoinedConsumer>()
     for (const consumer of consumers) {
-      if (consumer.state !== 'member') continue
-      const member = { consumer, feeds: [] }
-      this.#members.set(consumer.number, member)
-      byId.set(memberId(instance, consumer.number), member)
+      if (consumer.state !== 'joined') continue
+      const joined = { consumer, feeds: [] }
+      this.#joined.set(consumer.number, joined)
+      byId.set(consumerId(instance, consumer.number), joined)
     }
     for (const [partition, owner] of view.owners.entries()) {
-      const member = byId.get(owner)
-      if (member === undefined) continue
-      const feed = new PartitionFeed({ partition, number: member.consumer.number, group: view })
-      member.feeds.push(feed)
+      const joined = byId.get(owner)
+      if (joined === undefined) continue
+      const feed = new PartitionFeed({ partition, number: joined.consumer.number, group: view })
+      joined.feeds.push(feed)
       this.feeds.set(partition, feed)
     }
   }
@@ -76,7 +76,7 @@ export class LocalGroup {
   }
 
   feedsOf({ number }: LocalConsumer): readonly PartitionFeed[] {
-    return this.#members.get(number)?.feeds ?? []
+    return this.#joined.get(number)?.feeds ?? []
   }
 
   /** Tells the consumer of a partition whether its answers for these positions were settled or are stale. */
@@ -88,10 +88,10 @@ export class LocalGroup {
     if (feed.hasReady) this.#consumerOf(feed)?.wake()
   }
 
-  /** Tells a member which partitions it has in this generation, unless it already knows. */
+  /** Tells a consumer which partitions it has in this generation, unless it already knows. */
   notifyAssigned(consumer: LocalConsumer): void {
     const { generation } = this
-    if (consumer.state !== 'member' || consumer.assignedGeneration === generation) return
+    if (consumer.state !== 'joined' || consumer.assignedGeneration === generation) return
     consumer.notify({ kind: 'assigned', generation, partitions: this.feedsOf(consumer).map(({ partition }) => partition) })
   }
 
@@ -104,7 +104,7 @@ export class LocalGroup {
    */
   resumeStopped(): void {
     // @fault raised-bound-starts-nothing
-    const hasRoom = this.view.setAside < this.view.definition.parkedMax
+    const hasRoom = this.view.parkedOrReplayed < this.view.definition.parkedMax
     for (const feed of this.feeds.values()) {
       if (!feed.isStopped || (!hasRoom && feed.view.stoppedAt > 0)) continue
       feed.resume()
@@ -160,6 +160,6 @@ export class LocalGroup {
   }
 
   #consumerOf({ number }: PartitionFeed): LocalConsumer | undefined {
-    return this.#members.get(number)?.consumer
+    return this.#joined.get(number)?.consumer
   }
 }

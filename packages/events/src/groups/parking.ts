@@ -16,7 +16,7 @@ interface OpenEvent {
   readonly event: { readonly position: number }
   readonly key: string
   /** If the event was replayed, the generation that the replay started. Otherwise undefined. */
-  readonly reopened: number | undefined
+  readonly replayedIn: number | undefined
 }
 
 /**
@@ -33,25 +33,25 @@ export class Parking {
   /** The parked events of each key, with their positions. */
   #parked = new Map<string, (readonly [number, Parked])[]>()
   /**
-   * The positions in `#parked` that `forget` was called for. They are only removed from the end of their key's list.
+   * The positions in `#parked` that `remove` was called for. They are only removed from the end of their key's list.
    */
-  readonly #forgotten = new Set<number>()
+  readonly #removed = new Set<number>()
 
   /** Loads the parked events from the replicated state, except for those that are about to be settled. */
   read(parked: ReadonlyMap<number, Parked>, acknowledged: ReadonlySet<number>): void {
     const remaining = [...parked].filter(([position]) => !acknowledged.has(position))
     this.#parked = Map.groupBy(remaining, ([, { key }]) => key)
-    this.#forgotten.clear()
+    this.#removed.clear()
   }
 
   /**
    * Called when a parked event is about to be settled. Later events with its key no longer have to be parked because of
    * it.
    */
-  forget(position: number, key: string): void {
+  remove(position: number, key: string): void {
     const events = this.#parked.get(key) ?? []
-    this.#forgotten.add(position)
-    while (events.length > 0 && this.#forgotten.has(events.at(-1)![0])) events.pop()
+    this.#removed.add(position)
+    while (events.length > 0 && this.#removed.has(events.at(-1)![0])) events.pop()
   }
 
   hasKey(key: string): boolean {
@@ -63,15 +63,15 @@ export class Parking {
    * event, only events that were parked after the replay count. Events that were parked before the replay do not,
    * because the operator chose to replay this event without them.
    */
-  follows({ event, key, reopened }: OpenEvent): boolean {
-    if (reopened === undefined) return /* @fault parked-key-lets-later-pass */ this.hasKey(key)
+  follows({ event, key, replayedIn }: OpenEvent): boolean {
+    if (replayedIn === undefined) return /* @fault parked-key-lets-later-pass */ this.hasKey(key)
     return (this.#parked.get(key) ?? []).some(
-      ([position, { generation }]) => position < event.position && generation >= reopened && !this.#forgotten.has(position),
+      ([position, { generation }]) => position < event.position && generation >= replayedIn && !this.#removed.has(position),
     )
   }
 
-  mayDeliver({ reopened }: OpenEvent): boolean {
-    return this.waiting.size === 0 || reopened !== undefined
+  mayDeliver({ replayedIn }: OpenEvent): boolean {
+    return this.waiting.size === 0 || replayedIn !== undefined
   }
 
   /**
@@ -80,8 +80,8 @@ export class Parking {
    * event can be at `attemptsMax` without having been parked, but only if that limit was lowered after the failure was
    * applied.
    */
-  waitIfRefused({ reopened }: OpenEvent, failure: Failure, attemptsMax: number): boolean {
-    const isRefused = reopened === undefined && (failure.parks || failure.attempt >= attemptsMax)
+  waitIfRefused({ replayedIn }: OpenEvent, failure: Failure, attemptsMax: number): boolean {
+    const isRefused = replayedIn === undefined && (failure.parks || failure.attempt >= attemptsMax)
     if (isRefused) this.waiting.set(failure.position, failure)
     return isRefused
   }

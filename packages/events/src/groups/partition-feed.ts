@@ -28,7 +28,7 @@ interface HeldEvent {
   /** The name of the event's key (partition-key.ts). */
   readonly key: string
   /** If the event was replayed, the generation that the replay started. Otherwise undefined. */
-  readonly reopened: number | undefined
+  readonly replayedIn: number | undefined
   stage: 'waiting' | 'atConsumer' | 'failing'
   /** How many deliveries have failed. */
   attempts: number
@@ -54,7 +54,7 @@ const empty = (): Pending => ({ acknowledged: new Set(), failures: new Map() })
 
 interface PartitionFeedOptions {
   readonly partition: number
-  /** The member number of the partition's owner. */
+  /** The number of the consumer that owns the partition. */
   readonly number: number
   readonly group: Pick<GroupView, 'partition' | 'definition'>
 }
@@ -78,10 +78,10 @@ export class PartitionFeed {
   readonly #ready: HeldEvent[] = []
   /**
    * `#replayed` has the positions of the replayed events that were still unsettled when the generation began.
-   * `#reopened` lists those of them that have not been read yet.
+   * `#unreadReplayed` lists those of them that have not been read yet.
    */
   readonly #replayed: ReadonlySet<number>
-  readonly #reopened: number[]
+  readonly #unreadReplayed: number[]
   #pending = empty()
   #inFlight = empty()
   /**
@@ -100,8 +100,8 @@ export class PartitionFeed {
     // report parked them. Otherwise, the feed could be blocked forever: it reads nothing while `above` is full
     // (`hasRoom`), but `above` only shrinks when the feed reports that it has got past these events.
     while (this.view.above.has(this.next)) this.next++
-    this.#reopened = [...this.view.reopened.keys()]
-    this.#replayed = new Set(this.#reopened)
+    this.#unreadReplayed = [...this.view.replayed.keys()]
+    this.#replayed = new Set(this.#unreadReplayed)
     this.#parking.read(this.view.parked, this.#pending.acknowledged)
   }
 
@@ -128,14 +128,14 @@ export class PartitionFeed {
   }
 
   /** The position of the next replayed event that has not been read yet. Replayed events are read before all others. */
-  get nextReopened(): number | undefined {
-    return this.#reopened[0]
+  get nextReplayed(): number | undefined {
+    return this.#unreadReplayed[0]
   }
 
   /** Every event of the partition up to this position is settled, acknowledged or replayed. */
   get through(): number {
-    for (const [position, { reopened }] of /* @fault settled-skips-an-open-one */ this.#held)
-      if (reopened === undefined) return position - 1
+    for (const [position, { replayedIn }] of /* @fault settled-skips-an-open-one */ this.#held)
+      if (replayedIn === undefined) return position - 1
     return this.next - 1
   }
 
@@ -186,11 +186,11 @@ export class PartitionFeed {
   }
 
   /**
-   * Adds the replayed event at `nextReopened` to the feed. `event` is undefined if retention has hidden the event. In
+   * Adds the replayed event at `nextReplayed` to the feed. `event` is undefined if retention has hidden the event. In
    * that case, the event is settled instead.
    */
-  takeReopened(event: RecordedEvent | undefined, key: string): void {
-    const position = this.#reopened.shift()
+  takeReplayed(event: RecordedEvent | undefined, key: string): void {
+    const position = this.#unreadReplayed.shift()
     if (event !== undefined) this.#take(event, key)
     else if (position !== undefined) this.#pending.acknowledged.add(position)
   }
@@ -222,7 +222,7 @@ export class PartitionFeed {
     const held = this.#held.get(position)
     const parked = this.view.parked.get(position)
     if (held !== undefined) this.#drop(held)
-    else if (parked !== undefined) this.#parking.forget(position, parked.key)
+    else if (parked !== undefined) this.#parking.remove(position, parked.key)
     else return false
     this.#pending.acknowledged.add(position)
     return true
@@ -250,8 +250,8 @@ export class PartitionFeed {
     // The report already covers all positions up to `through`, so `settled` normally lists only later positions. But
     // the replicated state has separate entries for replayed, failed and parked events. To remove such an entry, the
     // report must list its position, even if it is before `through`.
-    const { reopened, attempts, parked, stoppedAt } = this.view
-    const known = [reopened, attempts, parked, this.#uncertain]
+    const { replayed, attempts, parked, stoppedAt } = this.view
+    const known = [replayed, attempts, parked, this.#uncertain]
     const settled = [...acknowledged].filter(
       (position) => position > through || position === stoppedAt || known.some((positions) => positions.has(position)),
     )
@@ -325,7 +325,7 @@ export class PartitionFeed {
   #take(event: RecordedEvent, key: string): void {
     const { position } = event
     const attempts = this.view.attempts.get(position) ?? 0
-    const held: HeldEvent = { event, key, reopened: this.view.reopened.get(position), stage: 'waiting', attempts, isRejected: false }
+    const held: HeldEvent = { event, key, replayedIn: this.view.replayed.get(position), stage: 'waiting', attempts, isRejected: false }
     this.#held.set(position, held)
     this.#bytes += event.record.length
     if (this.#keys.has(key)) this.#keys.get(key)!.push(held)

@@ -44,7 +44,7 @@ interface SettleRules {
 
 /** A read-only view of a partition's state. */
 export interface PartitionView {
-  /** Every event up to this position is settled, except for those in `reopened`. */
+  /** Every event up to this position is settled, except for those in `replayed`. */
   readonly settled: number
   /** The positions after `settled` whose events have been settled individually. */
   readonly above: ReadonlySet<number>
@@ -54,7 +54,7 @@ export interface PartitionView {
    * The replayed events that are still open, sorted by position. Each replay starts a new generation, and each position
    * maps to the generation of its replay.
    */
-  readonly reopened: ReadonlyMap<number, number>
+  readonly replayed: ReadonlyMap<number, number>
   /** The parked events by position, in no particular order. */
   readonly parked: ReadonlyMap<number, Parked>
   /** The event at which the partition has stopped, because the group had no room to park it. 0 if there is none. */
@@ -67,7 +67,7 @@ export class PartitionState implements PartitionView {
   stoppedAt = 0
   readonly above = new Set<number>()
   readonly attempts = new Map<number, number>()
-  reopened = new Map<number, number>()
+  replayed = new Map<number, number>()
   readonly parked = new Map<number, Parked>()
   /** The positions at which a parked event was added or removed since the partition was last written. */
   readonly changed = new Set<number>()
@@ -80,12 +80,12 @@ export class PartitionState implements PartitionView {
    * How many events count towards the group's `parkedMax`. A replayed event still counts until it is settled. This
    * reserves room in case it has to be parked again.
    */
-  get setAside(): number {
-    return this.parked.size + this.reopened.size
+  get parkedOrReplayed(): number {
+    return this.parked.size + this.replayed.size
   }
 
   isOpen(position: number): boolean {
-    return this.reopened.has(position) || (position > this.settled && !this.above.has(position))
+    return this.replayed.has(position) || (position > this.settled && !this.above.has(position))
   }
 
   /**
@@ -101,7 +101,7 @@ export class PartitionState implements PartitionView {
     if (this.above.size + added + failed.length > room) return false
     // Every replayed event may have an entry in `attempts` too, so the limit is raised by the number of replayed
     // events. That number is at most `parkedMax`.
-    if (this.attempts.size + firstFailures > 2 * room + this.reopened.size) return false
+    if (this.attempts.size + firstFailures > 2 * room + this.replayed.size) return false
     for (const position of settled) this.#settle(position)
     for (const failure of failures) this.#fail(failure, rules)
     this.#raise(through)
@@ -109,16 +109,16 @@ export class PartitionState implements PartitionView {
     return true
   }
 
-  /** Reopens a parked event. It is delivered before the other events with the same key. */
-  reopen(position: number, generation: number): void {
+  /** Replays a parked event. It is delivered before the other events with the same key. */
+  replay(position: number, generation: number): void {
     this.parked.delete(position)
     this.changed.add(position)
-    this.reopened.set(position, generation)
+    this.replayed.set(position, generation)
   }
 
-  /** Restores the order of `reopened`. Must be called after one or more calls of `reopen`. */
+  /** Restores the order of `replayed`. Must be called after one or more calls of `replay`. */
   order(): void {
-    this.reopened = new Map([...this.reopened].toSorted(([a], [b]) => a - b))
+    this.replayed = new Map([...this.replayed].toSorted(([a], [b]) => a - b))
   }
 
   /** Encodes everything but the parked events. */
@@ -127,7 +127,7 @@ export class PartitionState implements PartitionView {
       writer.u53(this.settled).u53(this.stoppedAt)
       positionsShape.write(writer, [...this.above])
       entriesShape.write(writer, [...this.attempts])
-      entriesShape.write(writer, [...this.reopened])
+      entriesShape.write(writer, [...this.replayed])
     })
   }
 
@@ -138,7 +138,7 @@ export class PartitionState implements PartitionView {
       state.stoppedAt = reader.u53()
       for (const position of positionsShape.read(reader)) state.above.add(position)
       for (const [position, attempts] of entriesShape.read(reader)) state.attempts.set(position, attempts)
-      for (const [position, generation] of entriesShape.read(reader)) state.reopened.set(position, generation)
+      for (const [position, generation] of entriesShape.read(reader)) state.replayed.set(position, generation)
       return state
     })
   }
@@ -149,7 +149,7 @@ export class PartitionState implements PartitionView {
     if (this.parked.delete(position)) this.changed.add(position)
     if (!this.isOpen(position)) return
     this.attempts.delete(position)
-    if (!this.reopened.delete(position)) this.above.add(position)
+    if (!this.replayed.delete(position)) this.above.add(position)
   }
 
   #fail({ position, attempt, key, stream, revision, parks, reason }: Failure, { generation, attemptsMax, hasRoom }: SettleRules): void {
@@ -160,7 +160,7 @@ export class PartitionState implements PartitionView {
       if (attempts > 0) this.attempts.set(position, attempts)
       return
     }
-    if (!this.reopened.has(position) && !hasRoom()) {
+    if (!this.replayed.has(position) && !hasRoom()) {
       if (attempts > 0) this.attempts.set(position, attempts)
       if (this.stoppedAt === 0 || position < this.stoppedAt) this.stoppedAt = position
       return
@@ -174,7 +174,7 @@ export class PartitionState implements PartitionView {
   #raise(through: number): void {
     let to = through
     for (const position of this.attempts.keys())
-      if (position > this.settled && position <= to && !this.reopened.has(position)) to = position - 1
+      if (position > this.settled && position <= to && !this.replayed.has(position)) to = position - 1
     if (this.stoppedAt > 0 && this.stoppedAt <= to && this.isOpen(this.stoppedAt)) to = this.stoppedAt - 1
     if (to <= this.settled) return
     this.settled = to

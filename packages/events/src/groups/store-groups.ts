@@ -280,17 +280,17 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   /**
-   * Removes group members that belong to this instance but have no consumer here. They would keep their partitions and
-   * never answer. Such a member can appear when a join is retried because its outcome was unknown: the first proposal
-   * may still be decided after the consumer has left.
+   * Removes consumers that the replicated state lists for this instance, but that do not exist here. They would keep
+   * their partitions and never answer. Such a consumer can appear when a join is retried because its outcome was
+   * unknown: the first proposal may still be decided after the consumer has left.
    */
   #removeStrays(): void {
     const { instance } = this.#options
-    for (const { name: group, members } of this.#index.groups.all()) {
+    for (const { name: group, consumers } of this.#index.groups.all()) {
       const dispatcher = this.#dispatchers.get(group)
-      const own = [...members.values()].filter((member) => member.instance === instance)
+      const own = [...consumers.values()].filter((consumer) => consumer.instance === instance)
       const numbers = own.map(({ number }) => number).filter((number) => dispatcher?.hasConsumer(number) !== true)
-      // Errors are ignored: if the members were not removed, the next check finds them and tries again.
+      // Errors are ignored: if the consumers were not removed, the next check finds them and tries again.
       // @fault late-join-stays
       if (numbers.length > 0) void this.#propose({ kind: 'leave', group, instance, numbers }).catch(() => {})
     }

@@ -74,7 +74,7 @@ export interface EventLimits {
    * it dead.
    */
   readonly groupHeartbeatMs: number
-  readonly groupMemberSilenceMs: number
+  readonly groupNodeSilenceMs: number
   /** How often a partition reports its progress when it has no events to settle. */
   readonly groupProgressMs: number
 }
@@ -106,7 +106,7 @@ export const eventLimits: EventLimits = {
   checkpointEventsMax: 10_000,
   groupWindowMax: 256,
   groupHeartbeatMs: 3000,
-  groupMemberSilenceMs: 15_000,
+  groupNodeSilenceMs: 15_000,
   groupProgressMs: 2000,
 }
 

@@ -9,7 +9,7 @@ export interface EventMachineLimits {
    * only if the event's position is above `head - idWindow`. Each id takes about 46 bytes of memory.
    */
   readonly idWindow: number
-  /** The maximum number of idempotency keys that are remembered. The oldest, in log order, is forgotten first. */
+  /** The maximum number of idempotency keys that are remembered. The oldest, in log order, is dropped first. */
   readonly keysMax: number
   /**
    * How many of the newest events are kept in memory for checking an append's condition when the append is applied. If

@@ -26,7 +26,7 @@ import { ReadSideError, rebuildHint, type ReadSide, type ReadSideMark } from '..
 import { RetentionClock, type RetentionProgress } from '../retention/retention-clock.ts'
 import { RetentionJudge, type RetentionNeeds } from '../retention/retention-judge.ts'
 import { SlotBuilder } from './slot-builder.ts'
-import { decodeSlotIndex, loadMarks } from '../read-side/slot-index.ts'
+import { decodeSlotIndex, loadShortHashes } from '../read-side/slot-index.ts'
 import { StreamTable } from './stream-table.ts'
 import type { KeyStore } from '../subjects/key-store.ts'
 import { NodeKeys } from '../subjects/node-keys.ts'
@@ -69,7 +69,7 @@ export interface EventIndex {
   readonly visibility: Visibility
   readonly groups: GroupsView
   readonly limits: Pick<LimitsPart, 'effective'>
-  readonly subjects: Pick<SubjectsPart, 'hasKeys' | 'generationOf'>
+  readonly subjects: Pick<SubjectsPart, 'hasKeys' | 'keyVersionOf'>
   readonly keys: Pick<NodeKeys, 'key' | 'offer' | 'draw'>
   readonly readSide: ReadSide
   readonly scheduler: Scheduler
@@ -268,11 +268,11 @@ class Machine implements EventMachine {
       this.#flusher.onApplied(slot, hash)
       return
     }
-    const { record } = ended
-    if (record.offsets.length > 0) this.index.tail.push(record)
+    const { events } = ended
+    if (events.offsets.length > 0) this.index.tail.push(events)
     const [streams, terms] = [this.index.streams.takeCreated(), this.index.postings.takeListed()]
-    this.#flusher.onApplied(slot, hash, { ...ended, hash, streams, terms, keysForgotten: this.#keys.forgotten })
-    if (record.offsets.length > 0) this.index.wakeups.onApplied(record)
+    this.#flusher.onApplied(slot, hash, { ...ended, hash, streams, terms, keysDropped: this.#keys.dropped })
+    if (events.offsets.length > 0) this.index.wakeups.onApplied(events)
   }
 
   flush(): Promise<void> {
@@ -355,7 +355,7 @@ class Machine implements EventMachine {
         const { ids, bytes, streamNumbers, revisions } = index
         for (let event = Math.max(next, firstId) - row.firstPosition; event < row.count; event++)
           this.#ids.add(bytes, ids[event] ?? 0, streamNumbers[event] ?? 0, revisions[event] ?? 0)
-        loadMarks(index, firstTerms - row.firstPosition, this.#window)
+        loadShortHashes(index, firstTerms - row.firstPosition, this.#window)
         next = row.firstPosition + row.count
       }
     }

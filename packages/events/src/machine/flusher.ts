@@ -13,7 +13,7 @@ import { encodeCell, readCell } from '../read-side/cells.ts'
 import type { EventMachineLimits } from './event-machine-limits.ts'
 import type { Cell, Postings, ReadSide, ReadSideMark, SlotToFlush, StreamName } from '../read-side/read-side.ts'
 import type { EndedSlot } from './slot-builder.ts'
-import { recordBytes, type Tail } from './tail.ts'
+import { slotBytes, type Tail } from './tail.ts'
 
 /**
  * If the applied slots contain nothing to flush, a flush still runs after this many slots, just to advance the read
@@ -40,10 +40,10 @@ interface AppliedSlot extends EndedSlot {
    */
   readonly terms: number
   /**
-   * Idempotency keys up to this sequence number had been forgotten by the end of the slot. The read side must not
+   * Idempotency keys up to this sequence number had been dropped by the end of the slot. The read side must not
    * delete any later keys, or commands would get different verdicts when they are applied again after a restart.
    */
-  readonly keysForgotten: number
+  readonly keysDropped: number
 }
 
 /**
@@ -130,7 +130,7 @@ export class Flusher {
       this.#waiting.push(applied)
       this.#rows += rowsOf(applied)
       this.#rowsWaiting += rowsOf(applied)
-      this.#bytes += recordBytes(applied.record)
+      this.#bytes += slotBytes(applied.events)
     }
     if (this.#running !== undefined) return
     if (this.#rowsWaiting >= this.#options.limits.flushEventsMax || slot - this.#mark.slot >= idleSlots) this.#start()
@@ -185,20 +185,20 @@ export class Flusher {
     const streams = batch.flatMap((applied) => applied.streams)
     const from = this.#mark
     // @fault flush-claims-what-waits
-    const { slot, hash } = this.#waiting.length === 0 || last === undefined ? this.#applied : { slot: last.record.slot, hash: last.hash }
+    const { slot, hash } = this.#waiting.length === 0 || last === undefined ? this.#applied : { slot: last.events.slot, hash: last.hash }
     const to: ReadSideMark = {
       slot,
-      position: batch.reduce((position, { record }) => position + record.offsets.length, from.position),
+      position: batch.reduce((position, { events }) => position + events.offsets.length, from.position),
       streams: from.streams + streams.length,
     }
     await readSide.flush({
       from,
       to,
       streams,
-      slots: batch.filter(({ record }) => record.offsets.length > 0).map(slotToFlush),
+      slots: batch.filter(({ events }) => events.offsets.length > 0).map(slotToFlush),
       // @fault key-table-not-flushed
       keys: batch.flatMap((applied) => applied.keys),
-      keysForgotten: last?.keysForgotten ?? 0,
+      keysDropped: last?.keysDropped ?? 0,
       postings: postings(from.position + 1, to.position),
       cells: [...lastCells(batch), { key: hashCell, value: encodeCell((writer) => writer.bytes(hash)) }],
     })
@@ -206,7 +206,7 @@ export class Flusher {
     this.#hash = hash
     for (const applied of batch) {
       this.#rows -= rowsOf(applied)
-      this.#bytes -= recordBytes(applied.record)
+      this.#bytes -= slotBytes(applied.events)
     }
     this.#flushes++
     this.#rowsFlushed += to.position - from.position
@@ -244,9 +244,9 @@ export class Flusher {
  * terms add rows only beyond an allowance of two per event. For example, 10 events with 25 new terms count as 15 rows:
  * 10 for the events, and 5 for the terms.
  */
-function rowsOf({ record, terms, keys, cells }: AppliedSlot): number {
-  const events = record.offsets.length
-  return Math.max(events, terms - events) + keys.length + cells.size
+function rowsOf({ events, terms, keys, cells }: AppliedSlot): number {
+  const count = events.offsets.length
+  return Math.max(count, terms - count) + keys.length + cells.size
 }
 
 /** Returns the last value of each cell. */
@@ -256,8 +256,8 @@ function lastCells(batch: readonly AppliedSlot[]): readonly Cell[] {
   return [...last.values()]
 }
 
-function slotToFlush({ record, index }: AppliedSlot): SlotToFlush {
-  const { slot, firstPosition, streams, revisions, offsets, lengths } = record
+function slotToFlush({ events, index }: AppliedSlot): SlotToFlush {
+  const { slot, firstPosition, streams, revisions, offsets, lengths } = events
   const count = offsets.length
   const streamNumbers = new Uint32Array(count)
   for (let event = 0; event < count; event++) streamNumbers[event] = streams[event]!.number

@@ -10,7 +10,7 @@ export class IdempotencyKeys {
   readonly #max: number
   readonly #rows = new Map<string, KeyRow>()
   /**
-   * Yields the next key to forget. This one iterator is reused, because a new iterator would first have to skip all the
+   * Yields the next key to drop. This one iterator is reused, because a new iterator would first have to skip all the
    * Map's deleted entries, which is slow.
    */
   readonly #oldest = this.#rows.keys()
@@ -29,8 +29,8 @@ export class IdempotencyKeys {
     return Math.min(this.#sequence, this.#max) - this.#rows.size
   }
 
-  /** Keys up to this sequence number are forgotten. */
-  get forgotten(): number {
+  /** Keys up to this sequence number are dropped. */
+  get dropped(): number {
     return this.#sequence - this.#rows.size
   }
 

@@ -73,12 +73,12 @@ export class RecentKeys {
 
   /**
    * Adds a key with the number `head + 1`. The stream must not have this key yet. If the window is full, the oldest key
-   * is forgotten.
+   * is dropped.
    */
   add(bytes: Bytes, offset: number, streamNumber: number, revision: number): void {
     const position = this.#head + 1
     // @fault id-window-one-too-long
-    if (position - this.#first >= this.#window) this.#forget(this.#first++)
+    if (position - this.#first >= this.#window) this.#drop(this.#first++)
     if (position - this.#first >= this.#capacity) this.#grow()
     this.#put(position, bytes, offset, streamNumber, revision)
     this.#head = position
@@ -134,7 +134,7 @@ export class RecentKeys {
    * Removes a key from the hash table. Uses backward-shift deletion, which leaves no markers for deleted keys, so probe
    * sequences stay short.
    */
-  #forget(position: number): void {
+  #drop(position: number): void {
     const index = this.#index
     const mask = index.length - 1
     const place = position % this.#capacity

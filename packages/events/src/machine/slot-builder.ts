@@ -13,7 +13,7 @@ const noCells: Map<string, Cell> = new Map()
  * The events of one applied slot, in memory. They are stored in parallel arrays, with one element per event, to avoid
  * allocating an object for each event.
  */
-export interface SlotRecord {
+export interface SlotEvents {
   readonly slot: Slot
   readonly firstPosition: number
   readonly entry: Bytes
@@ -24,7 +24,7 @@ export interface SlotRecord {
 }
 
 export interface EndedSlot {
-  readonly record: SlotRecord
+  readonly events: SlotEvents
   /**
    * The content of the slot's row in the read side (slot-index.ts). Empty if the slot has no events, because such a
    * slot gets no row.
@@ -75,7 +75,7 @@ export class SlotBuilder {
     this.#revisions[at] = revision
     this.#offsets[at] = offset
     this.#lengths[at] = blob.length
-    this.#index.marksOfNewest(this.#window)
+    this.#index.shortHashesOfNewest(this.#window)
   }
 
   key(row: KeyRow): void {
@@ -98,7 +98,7 @@ export class SlotBuilder {
       this.#entry = nothing
       return undefined
     }
-    const record: SlotRecord = {
+    const events: SlotEvents = {
       slot,
       firstPosition: this.#firstPosition,
       entry: compact(this.#entry),
@@ -107,7 +107,7 @@ export class SlotBuilder {
       offsets: this.#offsets.slice(0, count),
       lengths: this.#lengths.slice(0, count),
     }
-    const ended = { record, index: count === 0 ? nothing : this.#index.finish(record), keys: this.#keys, cells: this.#cells }
+    const ended = { events, index: count === 0 ? nothing : this.#index.finish(events), keys: this.#keys, cells: this.#cells }
     this.#streams = []
     this.#keys = []
     this.#cells = noCells

@@ -6,7 +6,7 @@
 import { firstWhere, type Bytes } from '@synod/codec'
 import type { EventPlace } from '@synod/event-record'
 import type { Slot } from '@synod/log'
-import type { SlotRecord } from './slot-builder.ts'
+import type { SlotEvents } from './slot-builder.ts'
 import type { StreamTable } from './stream-table.ts'
 
 const eventBytes = 40
@@ -26,7 +26,7 @@ export class Tail {
    * The slots in the tail, in ascending order. Slots without events are left out. The slots begin at the array index
    * `#start`. Earlier elements are cleared, so that evicted slots do not stay in memory.
    */
-  #records: (SlotRecord | undefined)[] = []
+  #slots: (SlotEvents | undefined)[] = []
   #start = 0
   #bytes = 0
   #flushedPosition = 0
@@ -44,7 +44,7 @@ export class Tail {
 
   /** The first position in memory; head + 1 if there is none. */
   get first(): number {
-    return this.#records[this.#start]?.firstPosition ?? this.#head + 1
+    return this.#slots[this.#start]?.firstPosition ?? this.#head + 1
   }
 
   get bytes(): number {
@@ -56,14 +56,14 @@ export class Tail {
     this.#flushedPosition = head
   }
 
-  push(record: SlotRecord): void {
-    record.streams.forEach((state, at) => {
+  push(events: SlotEvents): void {
+    events.streams.forEach((state, at) => {
       this.#streams.markHot(state)
-      state.pushRecent(record.firstPosition + at)
+      state.pushRecent(events.firstPosition + at)
     })
-    this.#records.push(record)
-    this.#head = record.firstPosition + record.offsets.length - 1
-    this.#bytes += recordBytes(record)
+    this.#slots.push(events)
+    this.#head = events.firstPosition + events.offsets.length - 1
+    this.#bytes += slotBytes(events)
     this.#evict()
   }
 
@@ -73,48 +73,48 @@ export class Tail {
   }
 
   /** Returns the slot that holds a position. The position must be in memory. */
-  holding(position: number): SlotRecord {
-    const above = firstWhere(this.#start + 1, this.#records.length, (at) => this.#records[at]!.firstPosition > position)
-    const record = this.#records[above - 1]
-    if (record === undefined || position < record.firstPosition || position > this.#head)
+  holding(position: number): SlotEvents {
+    const above = firstWhere(this.#start + 1, this.#slots.length, (at) => this.#slots[at]!.firstPosition > position)
+    const events = this.#slots[above - 1]
+    if (events === undefined || position < events.firstPosition || position > this.#head)
       throw new RangeError(`position ${position} is not in the tail, which begins at ${this.first} and ends at ${this.#head}`)
-    return record
+    return events
   }
 
   /** Returns the event at a position, with its record. The position must be in memory. */
   event(position: number): RecentEvent {
-    const record = this.holding(position)
-    return eventOf(record, position - record.firstPosition)
+    const events = this.holding(position)
+    return eventOf(events, position - events.firstPosition)
   }
 
   /** Returns the slots in memory, ascending. The caller may use them even after they have left the tail. */
-  slots(): readonly SlotRecord[] {
-    return this.#records.slice(this.#start).filter((record) => record !== undefined)
+  slots(): readonly SlotEvents[] {
+    return this.#slots.slice(this.#start).filter((events) => events !== undefined)
   }
 
   #evict(): void {
     while (this.#bytes > this.#bytesMax) {
-      const record = this.#records[this.#start]
+      const events = this.#slots[this.#start]
       if (
-        record === undefined ||
-        /* @fault tail-drops-what-is-not-flushed */ record.firstPosition + record.offsets.length - 1 > this.#flushedPosition
+        events === undefined ||
+        /* @fault tail-drops-what-is-not-flushed */ events.firstPosition + events.offsets.length - 1 > this.#flushedPosition
       )
         break
-      for (const state of record.streams) {
+      for (const state of events.streams) {
         state.dropRecent()
         if (state.recentCount === 0) this.#streams.markCold(state)
       }
-      this.#bytes -= recordBytes(record)
-      this.#records[this.#start++] = undefined
+      this.#bytes -= slotBytes(events)
+      this.#slots[this.#start++] = undefined
     }
-    if (this.#start < 256 || this.#start * 2 < this.#records.length) return
-    this.#records = this.#records.slice(this.#start)
+    if (this.#start < 256 || this.#start * 2 < this.#slots.length) return
+    this.#slots = this.#slots.slice(this.#start)
     this.#start = 0
   }
 }
 
 /** Returns an event of the slot. `event` is its index among the events of the slot. */
-export function eventOf({ slot, firstPosition, entry, streams, revisions, offsets, lengths }: SlotRecord, event: number): RecentEvent {
+export function eventOf({ slot, firstPosition, entry, streams, revisions, offsets, lengths }: SlotEvents, event: number): RecentEvent {
   const [offset = 0, length = 0] = [offsets[event], lengths[event]]
   const record = entry.subarray(offset, offset + length)
   return {
@@ -128,6 +128,6 @@ export function eventOf({ slot, firstPosition, entry, streams, revisions, offset
   }
 }
 
-export function recordBytes(record: SlotRecord): number {
-  return record.entry.length + record.offsets.length * eventBytes
+export function slotBytes(events: SlotEvents): number {
+  return events.entry.length + events.offsets.length * eventBytes
 }

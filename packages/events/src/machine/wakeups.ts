@@ -20,7 +20,7 @@ import { categoryOf, contentMatches, decodeRecordBody, streamMatches, type Event
 import type { Scheduler } from '@synod/scheduler'
 import { unlessMalformed, type Bytes } from '@synod/codec'
 import { termCount } from '../read/event-filter.ts'
-import type { SlotRecord } from './slot-builder.ts'
+import type { SlotEvents } from './slot-builder.ts'
 import { TurnBudget } from '../turn-budget.ts'
 
 /** The events that a reader waits for. If no field is set, the reader waits for any event. */
@@ -115,14 +115,14 @@ export class Wakeups {
     return waiter
   }
 
-  onApplied(record: SlotRecord): void {
+  onApplied(events: SlotEvents): void {
     if (this.#all.size > 0) {
-      for (const waiter of this.#all) waiter.position = record.firstPosition
+      for (const waiter of this.#all) waiter.position = events.firstPosition
       this.#fire(this.#all)
       this.#all = new Set()
     }
-    if (this.#streams.size > 0) this.#fireStreams(record)
-    if (this.#keyed.size > 0) this.#fireKeyed(record)
+    if (this.#streams.size > 0) this.#fireStreams(events)
+    if (this.#keyed.size > 0) this.#fireKeyed(events)
   }
 
   /**
@@ -134,7 +134,7 @@ export class Wakeups {
     if (group !== undefined) this.#fire([...group])
   }
 
-  #fireStreams({ streams, firstPosition }: SlotRecord): void {
+  #fireStreams({ streams, firstPosition }: SlotEvents): void {
     for (const [event, { name }] of streams.entries()) {
       const group = this.#streams.get(name)
       if (group === undefined) continue
@@ -144,7 +144,7 @@ export class Wakeups {
     }
   }
 
-  #fireKeyed({ entry, streams, offsets, lengths, firstPosition }: SlotRecord): void {
+  #fireKeyed({ entry, streams, offsets, lengths, firstPosition }: SlotEvents): void {
     const fired: Waiter[] = []
     let streamKeys = noKeys
     let movedTerms = 0

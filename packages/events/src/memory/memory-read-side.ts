@@ -110,7 +110,7 @@ class MemoryReadSide implements ReadSide {
     }
     for (const slot of batch.slots) this.#addSlot(slot)
     storage.keys.push(...batch.keys)
-    storage.keys = storage.keys.filter(({ sequence }) => sequence > batch.keysForgotten)
+    storage.keys = storage.keys.filter(({ sequence }) => sequence > batch.keysDropped)
     for (const { term, positions } of batch.postings) {
       const known = storage.postings.get(term)
       if (known === undefined) storage.postings.set(term, [...positions])

@@ -10,7 +10,7 @@
  */
 import { firstWhere, fnv1a, u32At, type Bytes } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'
-import { markOf, type ConditionWindow } from '../append/condition-window.ts'
+import { shortHashOf, type ConditionWindow } from '../append/condition-window.ts'
 import type { Postings, PostingsQuestion, ReadSide } from './read-side.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { termOf, termOfBytes, type Term, type TermKind } from './terms.ts'
@@ -41,7 +41,7 @@ interface Asked {
  */
 export class RecentTerm {
   readonly term: Term
-  readonly mark: number
+  readonly shortHash: number
   /** Ascending. */
   positions: number[] = []
   /** True while this term is listed in the PostingsIndex. A term is listed while it has unflushed positions. */
@@ -49,7 +49,7 @@ export class RecentTerm {
 
   constructor(term: Term) {
     this.term = term
-    this.mark = markOf(term)
+    this.shortHash = shortHashOf(term)
   }
 }
 
@@ -107,11 +107,11 @@ export class PostingsIndex {
    * valid, and `tagsAt` must be what `recordTagsAt` returned for it.
    */
   addEvent(position: number, stream: StreamState, record: Bytes, tagsAt: number): void {
-    this.#pushMarked(this.#terms.get('type', record, recordTypeAt + 4, u32At(record, recordTypeAt)), position)
+    this.#pushAndAddToWindow(this.#terms.get('type', record, recordTypeAt + 4, u32At(record, recordTypeAt)), position)
     stream.category = this.#push(stream.category ?? this.#termOf('category', categoryOf(stream.name)), position)
     for (let at = tagsAt + 4; at < record.length;) {
       const length = u32At(record, at)
-      this.#pushMarked(this.#terms.get('tag', record, at + 4, length), position)
+      this.#pushAndAddToWindow(this.#terms.get('tag', record, at + 4, length), position)
       at += 4 + length
     }
     this.#window.endEvent()
@@ -202,8 +202,8 @@ export class PostingsIndex {
     void this.#callReadSide()
   }
 
-  #pushMarked(given: RecentTerm, position: number): void {
-    this.#window.add(given.mark)
+  #pushAndAddToWindow(given: RecentTerm, position: number): void {
+    this.#window.add(given.shortHash)
     this.#push(given, position)
   }
 

@@ -1,8 +1,11 @@
 /**
  * The interface of a read side, which is a node's index of applied events. It is updated after the events have been
- * acknowledged. It contains no payloads, only the slot, the offset and the length of each record in the log. Since the
- * read side can be rebuilt from the log, a flush need not be durable when it resolves. But flushes must take effect in
- * order, and each must update the data and the mark (ReadSideMark) atomically.
+ * acknowledged. It contains no payloads, only the slot, the offset and the length of each record in the log. A flush
+ * need not be durable when it resolves, because a node repeats lost flushes from its log. But flushes must take effect
+ * in order, and each must update the data and the mark (ReadSideMark) atomically.
+ *
+ * The whole read side can be rebuilt from the log only as long as nothing has been reclaimed (docs/reclaiming.md). So
+ * before a piece of the log is reclaimed, the flushes that cover it are made durable (`sync`).
  *
  * Only the mark and the cells are ever updated in place. For example, a stream has no field for its last revision,
  * which would have to be updated. That revision is read from the stream's last event instead.
@@ -124,8 +127,8 @@ export interface Flush {
   readonly slots: readonly SlotToFlush[]
   /** The new idempotency keys, in ascending order of their sequence numbers. */
   readonly keys: readonly KeyRow[]
-  /** Idempotency keys up to this sequence number are forgotten; 0 forgets none. */
-  readonly keysForgotten: number
+  /** Idempotency keys up to this sequence number are dropped; 0 drops none. */
+  readonly keysDropped: number
   /** The postings for the positions from `from.position + 1` to `to.position`. Each term appears once. */
   readonly postings: readonly Postings[]
   /** The cells to write. Each key may appear only once. */
@@ -245,7 +248,7 @@ export class ReadSideError extends Error {
   readonly code:
     | 'fenced'
     /** The storage has lost flushes that it had not synced. The node repeats them when it next starts. */
-    | 'set_back'
+    | 'flushes_lost'
     | 'damaged'
     /** A snapshot is being restored here, and the restoration is not finished. */
     | 'incomplete'

@@ -1,20 +1,20 @@
 /**
  * The content of a slot's row in the read side. For each event, it holds the stream, the revision, the location in the
- * slot's entry, the id, and the marks of the event's type and tags. A mark is a 32-bit hash of a term
- * (condition-window.ts). When a node starts, it loads ids and marks from these rows. Reads across all streams use the
- * rows to locate events. A row takes about 25 bytes per event, and 4 more for each tag.
+ * slot's entry, the id, and the short hashes of the event's type and tags. A short hash is the first 32 bits of a term
+ * (condition-window.ts). When a node starts, it loads ids and short hashes from these rows. Reads across all streams
+ * use the rows to locate events. A row takes about 25 bytes per event, and 4 more for each tag.
  *
- *   index = version u8 (1) · run… · marks of each event, in order · crc32 u32
- *   run   = stream varint · first revision varint · events varint · event…
- *   event = distance from the end of the previous event varint · length varint · id 16 bytes
- *   marks = count varint · mark u32…
+ *   index  = version u8 (1) · run… · hashes of each event, in order · crc32 u32
+ *   run    = stream varint · first revision varint · events varint · event…
+ *   event  = distance from the end of the previous event varint · length varint · id 16 bytes
+ *   hashes = count varint · short hash u32…
  *
  * A run is a sequence of consecutive events of the same stream.
  */
 import { crc32 } from 'node:zlib'
 import { putU32, VarintReader, writeVarint, type Bytes, u32At } from '@synod/codec'
 import { recordIdOffset } from '@synod/event-record'
-import type { SlotRecord } from '../machine/slot-builder.ts'
+import type { SlotEvents } from '../machine/slot-builder.ts'
 import { rebuildHint, ReadSideError, type SlotRow } from './read-side.ts'
 import type { ConditionWindow } from '../append/condition-window.ts'
 
@@ -22,7 +22,7 @@ const version = 1
 /** The size of the largest buffer that is reused for the next slot. It is enough for about 10,000 events. */
 const keptBytesMax = 256 * 1024
 
-/** The decoded index of a slot. The arrays have one element per event, as in a SlotRecord. */
+/** The decoded index of a slot. The arrays have one element per event, as in SlotEvents. */
 export interface SlotIndex {
   readonly streamNumbers: Uint32Array
   readonly revisions: Float64Array
@@ -31,28 +31,28 @@ export interface SlotIndex {
   /** The offset of each id in `bytes`. */
   readonly ids: Uint32Array
   readonly bytes: Bytes
-  /** The marks of all events, encoded. `loadMarks` reads them. */
-  readonly marks: Bytes
+  /** The short hashes of all events, encoded. `loadShortHashes` reads them. */
+  readonly shortHashes: Bytes
 }
 
 /** Writes the indexes of slots, one after another. */
 export class SlotIndexWriter {
   readonly #body = new IndexBuffer(4096)
-  readonly #marks = new IndexBuffer(1024)
+  readonly #shortHashes = new IndexBuffer(1024)
 
-  /** Adds the marks of the next event, which is the newest one in the window. */
-  marksOfNewest(window: ConditionWindow): void {
-    const count = window.newestMarks
-    this.#marks.room(9 + count * 4)
-    this.#marks.varint(count)
-    for (let at = 0; at < count; at++) this.#marks.u32(window.newestMark(at))
+  /** Adds the short hashes of the next event, which is the newest one in the window. */
+  shortHashesOfNewest(window: ConditionWindow): void {
+    const count = window.newestShortHashes
+    this.#shortHashes.room(9 + count * 4)
+    this.#shortHashes.varint(count)
+    for (let at = 0; at < count; at++) this.#shortHashes.u32(window.newestShortHash(at))
   }
 
   /**
-   * Finishes the current slot and returns its encoded SlotIndex as a new array. The index includes the marks that were
-   * added for the slot. The writer is then ready for the next slot.
+   * Finishes the current slot and returns its encoded SlotIndex as a new array. The index includes the short hashes
+   * that were added for the slot. The writer is then ready for the next slot.
    */
-  finish({ entry, streams, revisions, offsets, lengths }: SlotRecord): Bytes {
+  finish({ entry, streams, revisions, offsets, lengths }: SlotEvents): Bytes {
     const body = this.#body
     body.raw(version)
     let end = 0
@@ -73,9 +73,9 @@ export class SlotIndexWriter {
         end = offset + length
       }
     }
-    const index = withChecksum(body.written(), this.#marks.written())
+    const index = withChecksum(body.written(), this.#shortHashes.written())
     body.clear()
-    this.#marks.clear()
+    this.#shortHashes.clear()
     return index
   }
 }
@@ -100,7 +100,7 @@ export function decodeSlotIndex(row: SlotRow): SlotIndex {
     lengths: new Uint32Array(count),
     ids: new Uint32Array(count),
     bytes: body,
-    marks: body,
+    shortHashes: body,
   }
   const reader = new VarintReader(body, 1)
   let [event, end] = [0, 0]
@@ -119,24 +119,24 @@ export function decodeSlotIndex(row: SlotRow): SlotIndex {
       end = offset + length
     }
   }
-  index.marks = body.subarray(reader.at)
+  index.shortHashes = body.subarray(reader.at)
   return index
 }
 
-/** Adds the marks of the slot's events to the window, starting with the event at index `first`. */
-export function loadMarks({ marks, revisions: { length } }: SlotIndex, first: number, window: ConditionWindow): void {
-  const reader = new VarintReader(marks, 0)
+/** Adds the short hashes of the slot's events to the window, starting with the event at index `first`. */
+export function loadShortHashes({ shortHashes, revisions: { length } }: SlotIndex, first: number, window: ConditionWindow): void {
+  const reader = new VarintReader(shortHashes, 0)
   for (let event = 0; event < length; event++) {
-    for (let left = reader.next(); left > 0; left--, reader.at += 4) if (event >= first) window.add(u32At(marks, reader.at))
+    for (let left = reader.next(); left > 0; left--, reader.at += 4) if (event >= first) window.add(u32At(shortHashes, reader.at))
     if (event >= first) window.endEvent()
   }
 }
 
-/** Returns a new array that contains `events`, `marks`, and a checksum of both. */
-function withChecksum(events: Bytes, marks: Bytes): Bytes {
-  const bytes = new Uint8Array(events.length + marks.length + 4)
+/** Returns a new array that contains `events`, `shortHashes`, and a checksum of both. */
+function withChecksum(events: Bytes, shortHashes: Bytes): Bytes {
+  const bytes = new Uint8Array(events.length + shortHashes.length + 4)
   bytes.set(events)
-  bytes.set(marks, events.length)
+  bytes.set(shortHashes, events.length)
   const end = bytes.length - 4
   putU32(bytes, end, crc32(bytes.subarray(0, end)))
   return bytes

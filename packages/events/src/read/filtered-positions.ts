@@ -1,15 +1,16 @@
 /**
- * Finds the positions of the events that match a filter's types, tags and categories, in order. In this file, a *key*
- * is a position or, in a backward scan, the negated position. So keys always ascend.
+ * Finds the positions of the events that match a filter's types, tags and categories, in order. In this file, a *rank*
+ * is a position or, in a backward scan, the negated position. So ranks always ascend.
  *
- * Each type, tag and category has a list of postings. To *seek* a key in a list is to find the first key in the list at
- * or after it. Unions and intersections of lists support seeking too. The lists of an intersection skip ahead to each
- * other's keys, so the work depends on the rarest term, and only the necessary parts of the other lists are loaded.
+ * Each type, tag and category has a list of postings. To *seek* a rank in a list is to find the first rank in the list
+ * at or after it. Unions and intersections of lists support seeking too. The lists of an intersection skip ahead to
+ * each other's ranks, so the work depends on the rarest term, and only the necessary parts of the other lists are
+ * loaded.
  *
  * A seek is synchronous. If the postings that it needs are not in memory, the answer is `missing`. Then all missing
  * postings are fetched together, and the seek is repeated. The end of a scan is fixed, and the events up to it never
  * change. So concurrent flushes and appends do not affect the scan. Usually a list fetches a run of consecutive
- * postings. But if it is intersected with a list that has few keys, it looks up only those keys.
+ * postings. But if it is intersected with a list that has few ranks, it looks up only those ranks.
  *
  * The work is counted in steps: a step is one seek in one list. The number of steps is limited, and the scan regularly
  * yields to other work. The caller learns how far the scan got, whether or not it found anything.
@@ -26,12 +27,12 @@ const fetchSteps = 32
 const turnSteps = 2048
 /** How many postings to fetch at a time: few at first, and more each time the scan has consumed the previous batch. */
 const [firstFetch, lastFetch] = [64, 1024]
-/** The maximum number of individual keys to look up at once. */
+/** The maximum number of individual ranks to look up at once. */
 const pointsMax = 64
 /**
  * Decides how a list fetches missing postings. Suppose that its last run of postings covered 1,000 positions. If the
- * keys that will be sought next are spread over more than `pointsSpreadFactor` × 1,000 positions, the list looks up
- * just those keys. Otherwise it fetches another run of consecutive postings.
+ * ranks that will be sought next are spread over more than `pointsSpreadFactor` × 1,000 positions, the list looks up
+ * just those ranks. Otherwise it fetches another run of consecutive postings.
  */
 const pointsSpreadFactor = 4
 /** The maximum number of postings lookups (`PostingsQuestion`) in one call to the read side. */
@@ -40,8 +41,8 @@ const questionsMax = 1024
 const missing = 'missing'
 
 /**
- * The result of seeking a key. The seek has moved from the requested key to `at`, and all the keys that it skipped fail
- * the filter. If `isHit` is true, `at` passes the filter. Otherwise, `at` is the next key to seek.
+ * The result of seeking a rank. The seek has moved from the requested rank to `at`, and all the ranks that it skipped
+ * fail the filter. If `isHit` is true, `at` passes the filter. Otherwise, `at` is the next rank to seek.
  */
 interface SeekResult {
   readonly at: number
@@ -50,13 +51,13 @@ interface SeekResult {
 
 const nowhere: SeekResult = { at: Infinity, isHit: false }
 
-/** Returns the keys that the caller will seek next, beginning with the current one. The list may be incomplete. */
-type UpcomingKeys = () => readonly number[]
+/** Returns the ranks that the caller will seek next, beginning with the current one. The list may be incomplete. */
+type UpcomingRanks = () => readonly number[]
 
 interface Seek {
-  /** Seeks the first match at or after `key`. `key` must not decrease from one call to the next. */
-  seek(key: number, upcoming?: UpcomingKeys): SeekResult | typeof missing
-  /** Returns this list's next keys, as far as they are known. Some of them may turn out not to pass the filter. */
+  /** Seeks the first match at or after `rank`. `rank` must not decrease from one call to the next. */
+  seek(rank: number, upcoming?: UpcomingRanks): SeekResult | typeof missing
+  /** Returns this list's next ranks, as far as they are known. Some of them may turn out not to pass the filter. */
   upcoming(): readonly number[]
   /** The number of posting lists that a seek has to consult. It serves as a measure of the seek's cost. */
   readonly lists: number
@@ -90,8 +91,8 @@ export class FilteredPositions {
   readonly #last: number
   readonly #stepsMax: number
   readonly #start: number
-  /** The next key to look at. */
-  #key: number
+  /** The next rank to look at. */
+  #rank: number
   #steps = 0
   #turnAt = turnSteps
 
@@ -101,15 +102,15 @@ export class FilteredPositions {
     this.#lists = new TermLists(postings, range)
     this.#seek = seekOf(filter, this.#lists)
     this.#sign = backward ? -1 : 1
-    this.#key = backward ? -to : from
-    this.#start = this.#key
+    this.#rank = backward ? -to : from
+    this.#start = this.#rank
     this.#last = backward ? -from : to
     this.#stepsMax = stepsMax
   }
 
   /** True if the whole range was scanned. */
   get isEnd(): boolean {
-    return this.#key > this.#last
+    return this.#rank > this.#last
   }
 
   /**
@@ -117,12 +118,12 @@ export class FilteredPositions {
    * has advanced by at least one position.
    */
   get isOver(): boolean {
-    return this.isEnd || (this.#steps >= this.#stepsMax && this.#key > this.#start)
+    return this.isEnd || (this.#steps >= this.#stepsMax && this.#rank > this.#start)
   }
 
   /** The first position that has not been scanned yet, in the direction of the scan. */
   get next(): number {
-    return this.#key * this.#sign
+    return this.#rank * this.#sign
   }
 
   /** Returns the next `count` positions that pass the filter, or fewer if the scan ends first (see `isOver`). */
@@ -131,10 +132,10 @@ export class FilteredPositions {
     while (found.length < count && !this.isOver) {
       const result = this.#seekNext()
       if (result === missing) this.#steps += fetchSteps * (await this.#lists.fetch())
-      else if (result.at > this.#last) this.#key = this.#last + 1
+      else if (result.at > this.#last) this.#rank = this.#last + 1
       else {
-        this.#key = result.at
-        if (result.isHit) found.push(this.#key++ * this.#sign)
+        this.#rank = result.at
+        if (result.isHit) found.push(this.#rank++ * this.#sign)
       }
       if (this.#steps >= this.#turnAt) await this.#turn()
     }
@@ -144,10 +145,10 @@ export class FilteredPositions {
   #seekNext(): SeekResult | typeof missing {
     if (this.#seek === undefined) {
       this.#steps++
-      return { at: this.#key, isHit: true }
+      return { at: this.#rank, isHit: true }
     }
     this.#steps += this.#seek.lists
-    return this.#seek.seek(this.#key)
+    return this.#seek.seek(this.#rank)
   }
 
   #turn(): Promise<void> {
@@ -219,19 +220,19 @@ class TermLists {
 
 /**
  * The postings of one term. The list keeps in memory either a run of consecutive postings, or the results of looking up
- * individual keys.
+ * individual ranks.
  */
 class TermList implements Seek {
   readonly lists = 1
   readonly #range: ScanRange
   readonly #term: Term
   readonly #onLacking: () => void
-  /** The keys of all events that have the term, in the range from `#first` to `#last` (inclusive). */
-  #keys: readonly number[] = []
+  /** The ranks of all events that have the term, in the range from `#first` to `#last` (inclusive). */
+  #ranks: readonly number[] = []
   #at = 0
   #first = Infinity
   #last = -Infinity
-  /** The results of looking up individual keys: true if the event at that key has the term. */
+  /** The results of looking up individual ranks: true if the event at that rank has the term. */
   #points: ReadonlyMap<number, boolean> = new Map()
   #wanted: readonly number[] = []
   #limit = firstFetch
@@ -242,54 +243,54 @@ class TermList implements Seek {
     this.#onLacking = onLacking
   }
 
-  seek(key: number, upcoming?: UpcomingKeys): SeekResult | typeof missing {
-    if (key < this.#first || key > this.#last) {
-      const point = this.#points.get(key)
-      if (point === undefined) return this.#lack(key, upcoming)
-      return point ? { at: key, isHit: true } : { at: key + 1, isHit: false }
+  seek(rank: number, upcoming?: UpcomingRanks): SeekResult | typeof missing {
+    if (rank < this.#first || rank > this.#last) {
+      const point = this.#points.get(rank)
+      if (point === undefined) return this.#lack(rank, upcoming)
+      return point ? { at: rank, isHit: true } : { at: rank + 1, isHit: false }
     }
-    this.#at = gallop(this.#keys, this.#at, key)
-    const at = this.#keys[this.#at]
-    // `#last` is normally the run's last key, so a key is found. If none is found, `#last` is Infinity: the run extends
-    // to the end of the scan, and the list has no more keys.
+    this.#at = gallop(this.#ranks, this.#at, rank)
+    const at = this.#ranks[this.#at]
+    // `#last` is normally the run's last rank, so a rank is found. If none is found, `#last` is Infinity: the run
+    // extends to the end of the scan, and the list has no more ranks.
     return at === undefined ? nowhere : { at, isHit: true }
   }
 
   upcoming(): readonly number[] {
-    return this.#keys.slice(this.#at, this.#at + pointsMax)
+    return this.#ranks.slice(this.#at, this.#at + pointsMax)
   }
 
   questions(): readonly PostingsQuestion[] {
     const { from, to, backward } = this.#range
     const term = this.#term
     if (this.#wanted.length > 1)
-      return this.#wanted.map((key) => ({ term, from: Math.abs(key), to: Math.abs(key), backward: false, limit: 1 }))
-    const [key = 0] = this.#wanted
-    return [{ term, ...(backward ? { from, to: -key } : { from: key, to }), backward, limit: this.#limit }]
+      return this.#wanted.map((rank) => ({ term, from: Math.abs(rank), to: Math.abs(rank), backward: false, limit: 1 }))
+    const [rank = 0] = this.#wanted
+    return [{ term, ...(backward ? { from, to: -rank } : { from: rank, to }), backward, limit: this.#limit }]
   }
 
   answered(answers: readonly (readonly number[])[]): void {
     if (this.#wanted.length > 1) {
-      this.#points = new Map(this.#wanted.map((key, at) => [key, answers[at]!.length > 0]))
+      this.#points = new Map(this.#wanted.map((rank, at) => [rank, answers[at]!.length > 0]))
       return
     }
     const [found = []] = answers
-    const [key = 0] = this.#wanted
-    this.#keys = this.#range.backward ? found.map((position) => -position) : found
+    const [rank = 0] = this.#wanted
+    this.#ranks = this.#range.backward ? found.map((position) => -position) : found
     this.#at = 0
-    this.#first = key
-    this.#last = found.length < this.#limit ? Infinity : this.#keys.at(-1)!
+    this.#first = rank
+    this.#last = found.length < this.#limit ? Infinity : this.#ranks.at(-1)!
   }
 
-  #lack(key: number, upcoming: UpcomingKeys | undefined): typeof missing {
+  #lack(rank: number, upcoming: UpcomingRanks | undefined): typeof missing {
     const length = this.#last - this.#first
     // If the scan continues near the end of the last run of postings, fetch a longer run. If it has jumped far ahead,
     // fetch a short one.
-    this.#limit = key - this.#last <= length ? Math.min(lastFetch, this.#limit * 4) : firstFetch
-    this.#wanted = [key]
+    this.#limit = rank - this.#last <= length ? Math.min(lastFetch, this.#limit * 4) : firstFetch
+    this.#wanted = [rank]
     if (length > 0 && upcoming !== undefined) {
-      const points = upcoming().filter((point) => point >= key)
-      if (points[0] === key && points.at(-1)! - key > pointsSpreadFactor * length) this.#wanted = points
+      const points = upcoming().filter((point) => point >= rank)
+      if (points[0] === rank && points.at(-1)! - rank > pointsSpreadFactor * length) this.#wanted = points
     }
     this.#onLacking()
     return missing
@@ -300,10 +301,10 @@ function union(parts: readonly Seek[]): Seek {
   if (parts.length === 1) return parts[0]!
   return {
     lists: sum(parts),
-    seek(key, upcoming) {
+    seek(rank, upcoming) {
       let [at, isHit, lacks] = [Infinity, false, false]
       for (const part of parts) {
-        const result = part.seek(key, upcoming)
+        const result = part.seek(rank, upcoming)
         if (result === missing) lacks = true
         else if (result.at < at) ({ at, isHit } = result)
         else if (result.at === at) isHit ||= result.isHit
@@ -320,25 +321,25 @@ function intersection(given: readonly Seek[]): Seek {
   const parts = [...given]
   return {
     lists: sum(parts),
-    seek(key, upcoming) {
+    seek(rank, upcoming) {
       let lacks = false
       for (const [place, part] of parts.entries()) {
-        const result = part.seek(key, place === 0 || lacks ? upcoming : () => parts[0]!.upcoming())
+        const result = part.seek(rank, place === 0 || lacks ? upcoming : () => parts[0]!.upcoming())
         // If postings are missing, still seek in the remaining parts, so that all missing postings are fetched
         // together.
         if (result === missing) lacks = true
-        else if (result.at > key) {
+        else if (result.at > rank) {
           if (place > 0 && result.isHit) parts.unshift(...parts.splice(place, 1))
           return { at: result.at, isHit: false }
         }
       }
-      return lacks ? missing : { at: key, isHit: true }
+      return lacks ? missing : { at: rank, isHit: true }
     },
     upcoming: () => parts[0]!.upcoming(),
   }
 }
 
-/** Merges the lists in ascending order, removes duplicates, and returns at most the first `pointsMax` keys. */
+/** Merges the lists in ascending order, removes duplicates, and returns at most the first `pointsMax` ranks. */
 function merged(lists: readonly (readonly number[])[]): readonly number[] {
   return [...new Set(lists.flat())].toSorted((a, b) => a - b).slice(0, pointsMax)
 }
@@ -348,14 +349,14 @@ function sum(parts: readonly Seek[]): number {
 }
 
 /**
- * Returns the index of the first element that is at or above `key`, searching from index `start`. A nearby element is
+ * Returns the index of the first element that is at or above `rank`, searching from index `start`. A nearby element is
  * found immediately. To reach a distant one, the search keeps doubling its step size.
  */
-function gallop(keys: readonly number[], start: number, key: number): number {
+function gallop(ranks: readonly number[], start: number, rank: number): number {
   let [low, step] = [start, 1]
-  while (low + step < keys.length && keys[low + step]! < key) {
+  while (low + step < ranks.length && ranks[low + step]! < rank) {
     low += step
     step *= 2
   }
-  return firstWhere(low, Math.min(keys.length, low + step), (at) => keys[at]! >= key)
+  return firstWhere(low, Math.min(ranks.length, low + step), (at) => ranks[at]! >= rank)
 }

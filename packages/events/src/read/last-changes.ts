@@ -9,7 +9,7 @@
  * because every walk starts by going through the events in memory.
  */
 import type { EventIndex } from '../machine/event-machine.ts'
-import type { SlotRecord } from '../machine/slot-builder.ts'
+import type { SlotEvents } from '../machine/slot-builder.ts'
 import { eventOf } from '../machine/tail.ts'
 import type { SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex } from '../read-side/slot-index.ts'
@@ -76,7 +76,7 @@ export async function* lastChanges(
  * Walks backward over the events in memory, and yields the last event of each stream. If that event is above `through`,
  * it is not yielded, but its stream is still added to `seen`.
  */
-function* recentChanges(slots: readonly SlotRecord[], head: number, through: number, seen: Set<number>): Generator<LastChanges> {
+function* recentChanges(slots: readonly SlotEvents[], head: number, through: number, seen: Set<number>): Generator<LastChanges> {
   let events: LocatedEvent[] = []
   for (const slot of slots.toReversed()) {
     for (let event = slot.offsets.length - 1; event >= 0; event--) {

@@ -23,7 +23,7 @@ interface ReclaimingOptions {
   /** The time between two passes over all pieces. Defaults to a minute. */
   readonly passMs?: number
   /** A piece is reclaimed only if at least this fraction of its event bytes is hidden. From 0 to 1. Defaults to 0.5. */
-  readonly reclaimDeadShareMin?: number
+  readonly reclaimHiddenShareMin?: number
   /** The share of the time that is spent working, above 0 and up to 1. Defaults to a tenth. */
   readonly workShareMax?: number
   readonly scheduler?: Scheduler
@@ -56,7 +56,7 @@ const fatal: readonly string[] = ['fenced', 'closed']
 /** The result of the last check of a piece. */
 interface LastCheck {
   readonly to: Slot
-  readonly deadShare: number
+  readonly hiddenShare: number
   /** `rest` is how many passes to skip before checking this piece again. `left` is how many of those passes remain. */
   readonly rest: number
   left: number
@@ -87,7 +87,7 @@ class Reclaimer implements Reclaiming {
   constructor(options: ReclaimingOptions) {
     this.#options = {
       passMs: 60_000,
-      reclaimDeadShareMin: 0.5,
+      reclaimHiddenShareMin: 0.5,
       workShareMax: 0.1,
       scheduler: systemScheduler,
       warn: () => {},
@@ -165,20 +165,20 @@ class Reclaimer implements Reclaiming {
   }
 
   async #checkPiece(piece: Piece): Promise<void> {
-    const { log, reclaimDeadShareMin } = this.#options
+    const { log, reclaimHiddenShareMin } = this.#options
     let [visible, hidden] = [0, 0]
     for await (const step of this.#steps(piece)) {
       this.#counters.reclaimEventsLookedAt += step.events
       visible += step.visibleBytes
       hidden += step.hiddenBytes
     }
-    const deadShare = shareOf(piece, visible, hidden)
+    const hiddenShare = shareOf(piece, visible, hidden)
     const before = this.#lastChecks.get(piece.from)
-    if (deadShare < reclaimDeadShareMin) {
-      const isSame = before?.to === piece.to && Math.abs(before.deadShare - deadShare) < changedShare
+    if (hiddenShare < reclaimHiddenShareMin) {
+      const isSame = before?.to === piece.to && Math.abs(before.hiddenShare - hiddenShare) < changedShare
       const rest = isSame ? Math.min(restPassesMax, before.rest * 2 + 1) : 0
       if (this.#lastChecks.size >= rememberedMax) this.#lastChecks.clear()
-      this.#lastChecks.set(piece.from, { to: piece.to, deadShare: isSame ? before.deadShare : deadShare, rest, left: rest })
+      this.#lastChecks.set(piece.from, { to: piece.to, hiddenShare: isSame ? before.hiddenShare : hiddenShare, rest, left: rest })
       return
     }
     this.#lastChecks.delete(piece.from)

@@ -228,7 +228,7 @@ async function endDifferently(folder: BackupFolder, one: Manifest, other: Manife
 
 /** Whether one backup's log can be a prefix of the other's, judging by their chains of epochs. */
 function isOneHistory(one: Manifest, other: Manifest): boolean {
-  if (one.cluster !== other.cluster) return false
+  if (one.logIdentity !== other.logIdentity) return false
   const [left, right] = [chainOf(one), chainOf(other)]
   return left.isOnSameBranchAs(right) && !left.discards(right, other.slot) && !right.discards(left, one.slot)
 }

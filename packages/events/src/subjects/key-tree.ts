@@ -156,11 +156,11 @@ class ChangedPart implements SavedKeys {
 }
 
 /**
- * Returns the leaf that holds the subject's key. `generation` is the number of times that the subject has been
+ * Returns the leaf that holds the subject's key. `keyVersion` is the number of times that the subject has been
  * forgotten.
  */
-export function leafOf(subject: string, generation: number): bigint {
-  return hash('sha256', `${generation} ${subject}`, 'buffer').readBigUInt64BE()
+export function leafOf(subject: string, keyVersion: number): bigint {
+  return hash('sha256', `${keyVersion} ${subject}`, 'buffer').readBigUInt64BE()
 }
 
 function partOf(leaf: bigint): number {

@@ -48,7 +48,7 @@ export class NodeKeys {
   /** The trees that this node has, by id. There can be several until the log decides on one. */
   readonly #trees = new Map<string, KeyTree>()
   readonly #fetching = new Map<string, Promise<void>>()
-  readonly #cached = new Map<string, { readonly generation: number; readonly key: Bytes }>()
+  readonly #cached = new Map<string, { readonly keyVersion: number; readonly key: Bytes }>()
   /** The parts of the current tree that have changed since they were last saved. */
   readonly #unsaved = new Set<number>()
   #saving: Promise<void> | undefined
@@ -112,16 +112,16 @@ export class NodeKeys {
   }
 
   /**
-   * Returns the subject's key for this generation, or undefined if that key has been forgotten. Throws an
-   * EventStoreError if this node has no keys.
+   * Returns this version of the subject's key, or undefined if that key has been forgotten. Throws an EventStoreError
+   * if this node has no keys.
    */
-  key(subject: string, generation: number): Bytes | undefined {
+  key(subject: string, keyVersion: number): Bytes | undefined {
     const cached = this.#cached.get(subject)
-    if (cached?.generation === generation) return cached.key
-    const key = this.#usedTree().key(leafOf(subject, generation))
+    if (cached?.keyVersion === keyVersion) return cached.key
+    const key = this.#usedTree().key(leafOf(subject, keyVersion))
     if (key === undefined) return undefined
     if (this.#cached.size >= cachedMax) this.#cached.clear()
-    this.#cached.set(subject, { generation, key })
+    this.#cached.set(subject, { keyVersion, key })
     return key
   }
 
@@ -177,7 +177,7 @@ export class NodeKeys {
     this.#cached.clear()
     const leaves: bigint[] = []
     for (const [subject, { count }] of this.#options.forgotten)
-      for (let generation = 0; generation < count; generation++) leaves.push(leafOf(subject, generation))
+      for (let keyVersion = 0; keyVersion < count; keyVersion++) leaves.push(leafOf(subject, keyVersion))
     this.#onChanged(this.#trees.get(id)?.forgetAll(leaves))
   }
 
@@ -185,10 +185,10 @@ export class NodeKeys {
    * Destroys a key, first in memory and soon after that on disk. If the node crashes in between, `open` destroys the
    * key on disk.
    */
-  forget(subject: string, generation: number): void {
+  forget(subject: string, keyVersion: number): void {
     // @fault forgotten-key-stays-in-memory
     this.#cached.delete(subject)
-    this.#onChanged(this.#trees.get(this.#used ?? '')?.forget(leafOf(subject, generation)))
+    this.#onChanged(this.#trees.get(this.#used ?? '')?.forget(leafOf(subject, keyVersion)))
   }
 
   #onChanged(parts: readonly number[] = []): void {

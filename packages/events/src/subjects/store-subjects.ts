@@ -141,18 +141,18 @@ export class StoreSubjects implements Subjects {
   async #encrypt(record: Bytes, options: ChangeOptions): Promise<Bytes> {
     const { subjects, keys } = this.#parts.machine.index
     const subject = subjectOf(record, recordTagsAt(record))
-    const generation = subjects.generationOf(subject)
-    const key = keys.key(subject, generation)
-    if (key !== undefined) return withEncryptedData(record, generation, (data) => encrypt(key, data, idOf(record), keys.draw(nonceBytes)))
+    const keyVersion = subjects.keyVersionOf(subject)
+    const key = keys.key(subject, keyVersion)
+    if (key !== undefined) return withEncryptedData(record, keyVersion, (data) => encrypt(key, data, idOf(record), keys.draw(nonceBytes)))
     // The key is gone, but this node does not know that the subject was forgotten. This happens if the node got its
     // keys from a backup, or from another node that had already forgotten the subject.
-    await this.#change({ op: 'renew', subject, generation }, options)
+    await this.#change({ op: 'renew', subject, keyVersion }, options)
     return this.#encrypt(record, options)
   }
 
   #decrypt(record: Bytes): Bytes {
-    const { subject, generation, ciphertext } = encryptedData(record, recordTagsAt(record))
-    const key = this.#parts.machine.index.keys.key(subject, generation)
+    const { subject, keyVersion, ciphertext } = encryptedData(record, recordTagsAt(record))
+    const key = this.#parts.machine.index.keys.key(subject, keyVersion)
     return withDecryptedData(record, key && decrypt(key, ciphertext, idOf(record)))
   }
 

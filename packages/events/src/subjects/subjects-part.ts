@@ -3,7 +3,7 @@
  * times each subject was forgotten. The keys themselves (node-keys.ts) are not part of the state, and no verdict
  * depends on them.
  *
- *   command = op u8 · tree 16 bytes (op 1), subject string (op 2), or subject string · generation u32 (op 3)
+ *   command = op u8 · tree 16 bytes (op 1), subject string (op 2), or subject string · key version u32 (op 3)
  */
 import { bool, hex, MalformedError, record, u32, type ByteReader, type Bytes } from '@synod/codec'
 import type { EncryptedData } from '@synod/event-record'
@@ -21,8 +21,8 @@ export type SubjectCommand =
   /** Sets the key tree (key-tree.ts) that the cluster uses. Does nothing if the cluster already has one. */
   | { readonly op: 'use'; readonly tree: string }
   | { readonly op: 'forget'; readonly subject: string }
-  /** Gives the subject a new key, but only if `generation` is still the generation of its current key. */
-  | { readonly op: 'renew'; readonly subject: string; readonly generation: number }
+  /** Gives the subject a new key, but only if `keyVersion` is still the version of its current key. */
+  | { readonly op: 'renew'; readonly subject: string; readonly keyVersion: number }
 
 /** The state machine keeps this record for each subject that was forgotten at least once. */
 export interface SubjectState {
@@ -49,7 +49,7 @@ export function encodeSubjectCommand(command: SubjectCommand): Bytes {
   const writer = kindWriter('subject').u8(ops[command.op])
   if (command.op === 'use') treeId.write(writer, command.tree)
   else writer.string(command.subject)
-  if (command.op === 'renew') writer.u32(command.generation)
+  if (command.op === 'renew') writer.u32(command.keyVersion)
   return writer.finish()
 }
 
@@ -86,7 +86,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
   }
 
   /** How many times the subject was forgotten. */
-  generationOf(subject: string): number {
+  keyVersionOf(subject: string): number {
     return this.#forgotten.get(subject)?.count ?? 0
   }
 
@@ -114,13 +114,13 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     if (command.op === 'use') this.#use(command.tree)
     else if (this.forgottenCount >= forgottenSubjectsMax && !this.#forgotten.has(command.subject)) return { kind: 'tooManySubjects' }
     else if (command.op === 'forget') this.#forget(command.subject)
-    else if (command.generation === this.generationOf(command.subject)) this.#renew(command.subject, command.generation)
+    else if (command.keyVersion === this.keyVersionOf(command.subject)) this.#renew(command.subject, command.keyVersion)
     return { kind: 'subjects', position: this.#head() }
   }
 
   /** Whether the data was encrypted with the subject's current key. */
-  isCurrent({ subject, generation }: EncryptedData): boolean {
-    return generation === this.generationOf(subject)
+  isCurrent({ subject, keyVersion }: EncryptedData): boolean {
+    return keyVersion === this.keyVersionOf(subject)
   }
 
   /** Called for every event with a subject. If the subject has been forgotten, records that it has events again. */
@@ -144,9 +144,9 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     if (known === undefined || known.hasEvents) this.#renew(subject, known?.count ?? 0)
   }
 
-  #renew(subject: string, generation: number): void {
-    this.#set(subject, { count: generation + 1, hasEvents: false })
-    this.#keys.forget(subject, generation)
+  #renew(subject: string, keyVersion: number): void {
+    this.#set(subject, { count: keyVersion + 1, hasEvents: false })
+    this.#keys.forget(subject, keyVersion)
   }
 
   #remember(subject: string, state: SubjectState): void {
@@ -168,5 +168,5 @@ export function readSubjectCommand(reader: ByteReader): SubjectCommand {
   if (op === ops.use) return { op: 'use', tree: treeId.read(reader) }
   if (op !== ops.forget && op !== ops.renew) throw new MalformedError(`an unknown change of subjects: ${op}`)
   const subject = reader.string(formatLimits.subjectBytesMax)
-  return op === ops.forget ? { op: 'forget', subject } : { op: 'renew', subject, generation: reader.u32() }
+  return op === ops.forget ? { op: 'forget', subject } : { op: 'renew', subject, keyVersion: reader.u32() }
 }

@@ -2,12 +2,12 @@
  * Restores a backup as a new cluster. Every founding member installs the same snapshot. This works as it does for a
  * node that has lost its store, except that the snapshot comes from a folder instead of a peer. After the last slot of
  * the snapshot, a seal is added, which starts an epoch with the new members. As a result, the new cluster begins with
- * the events of the old one, but has its own identity. The two clusters cannot be mixed up, even if the old one is
- * still running.
+ * the events of the old one, but its log has its own identity. The two clusters cannot be mixed up, even if the old one
+ * is still running.
  */
 import { bytesEqual, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import { chainKey, installingKey, logValue } from '../store/log-values.ts'
-import { clusterIdentity, type Genesis } from '../members/configuration.ts'
+import { logIdentity, type Genesis } from '../members/configuration.ts'
 import { encodeEntry } from '../entries/entry-codec.ts'
 import { StoreError, type LogStore } from '../log-store.ts'
 import { encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
@@ -42,7 +42,7 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
   const { node, configuration } = genesis
   // The identity must change. Clients use it to detect checkpoints from another log, and nodes use it to detect peers
   // from another log.
-  if (point.manifest.cluster === bytesToHex(clusterIdentity(configuration)))
+  if (point.manifest.logIdentity === bytesToHex(logIdentity(configuration)))
     throw new SnapshotError(
       'wrong_cluster',
       `${node} has the ids of the cluster that the backup was taken from, but a restored cluster needs new ones: restore the first node with --new, and copy its ids to the others (docs/backups.md)`,
@@ -62,7 +62,7 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
       `the store of ${node} has a part of another restore: continue that one with the same --backup and position, or use an empty store`,
     )
   await installSnapshot({
-    cluster: bytesToHex(clusterIdentity(configuration)),
+    logIdentity: bytesToHex(logIdentity(configuration)),
     store,
     recovered,
     machine,
@@ -111,7 +111,7 @@ class RestoredSnapshot {
     const last = manifest.epochs.find((each) => each.epoch === epoch) ?? { epoch, through: 0, wholeFrom: 1 }
     this.#manifest = {
       ...manifest,
-      cluster: bytesToHex(clusterIdentity(configuration)),
+      logIdentity: bytesToHex(logIdentity(configuration)),
       meta: new Map([...manifest.meta, [chainKey, chain.encode()]]),
       epochs: [...others, { ...last, through: index }],
       logPages: [...manifest.logPages, { epoch, from: index, to: index, ...digestOf(sealPage) }],

@@ -56,9 +56,9 @@ export class ReclaimedError extends Error {
  * Returns an empty backup, which represents the state before the first slot. `header` must come from a machine without
  * any state.
  */
-export function emptyBackup({ cluster, meta }: Manifest, header: Bytes): Manifest {
+export function emptyBackup({ logIdentity, meta }: Manifest, header: Bytes): Manifest {
   const chain = new Map([...meta].filter(([key]) => key === chainKey))
-  return { cluster, slot: 0, saved: { slot: 0, hash: chainStart }, meta: chain, epochs: [], header, logPages: [], machinePages: [] }
+  return { logIdentity, slot: 0, saved: { slot: 0, hash: chainStart }, meta: chain, epochs: [], header, logPages: [], machinePages: [] }
 }
 
 /** Returns the chain of epochs in a backup. Throws a SnapshotError `damaged` if there is none. */

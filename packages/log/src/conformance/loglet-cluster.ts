@@ -7,7 +7,7 @@ import type { NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { memoryNetwork, type MemoryNetwork } from '@synod/transport/memory'
-import { clusterIdentity, type Configuration } from '../members/configuration.ts'
+import { logIdentity, type Configuration } from '../members/configuration.ts'
 import type { LogStore, StoredSlot } from '../log-store.ts'
 import type { DecidedEntry, Loglet, LogletFactory } from '../loglet.ts'
 import { MemoryDisk } from '../memory/memory-disk.ts'
@@ -82,7 +82,7 @@ export class LogletCluster {
       incarnation: voter.incarnation,
       boot: recovered.boot,
       nonce,
-      identity: clusterIdentity(this.#configuration),
+      identity: logIdentity(this.#configuration),
       configuration: this.#configuration,
     })
     const loglet = this.#factory.open({

@@ -38,11 +38,11 @@ interface ApplierOptions<O> {
 }
 
 /**
- * The result of comparing the machine's state with the log. `foreign` means that the state was built from different
+ * The result of comparing the machine's state with the log. `otherLog` means that the state was built from different
  * entries. `setBack` means that the store is an older copy: the machine has applied a seal that is missing from the
  * store's chain of epochs.
  */
-type Replayed = 'matching' | 'foreign' | 'setBack'
+type Replayed = 'matching' | 'otherLog' | 'setBack'
 
 /** After working for about this long, the applier pauses, so that frames and timers can be handled. */
 const turnMs = 10
@@ -108,7 +108,7 @@ export class Applier<O> {
     }
     const { hash } = this.#state
     // @fault state-of-another-log-accepted
-    if (!bytesEqual(this.#machine.flushedHash?.() ?? hash, hash)) return 'foreign'
+    if (!bytesEqual(this.#machine.flushedHash?.() ?? hash, hash)) return 'otherLog'
     onAdvance(flushed)
     return 'matching'
   }

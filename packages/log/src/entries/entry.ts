@@ -21,8 +21,8 @@ export interface Envelope {
   readonly blobs: readonly Bytes[]
 }
 
-/** The process that proposes an entry. */
-export interface Proposer {
+/** The process that made a batch of commands. */
+export interface EntryOrigin {
   readonly node: NodeId
   /** The number of times that the node's storage has been opened, including by this process. */
   readonly boot: number
@@ -34,8 +34,8 @@ export interface Proposer {
 }
 
 /** The identity of a batch of commands. It stays the same however often the batch is offered and decided. */
-export interface EntryId extends Proposer {
-  /** The batch's sequence number within the proposing process, counted from 1. */
+export interface EntryId extends EntryOrigin {
+  /** The batch's sequence number within its origin, counted from 1. */
   readonly number: number
 }
 

@@ -1,11 +1,11 @@
 /**
- * The table of executed entries, which is the same on every node. A protocol may decide an entry twice, and a proposer
- * offers an entry again if the outcome of the earlier offer is unknown. With this table, every node executes an entry
- * at most once.
+ * The table of executed entries, which is the same on every node. A protocol may decide an entry twice, and the process
+ * that made an entry (its origin) offers it again if the outcome of the earlier offer is unknown. With this table,
+ * every node executes an entry at most once.
  *
  * The table has one row for each node that has proposed an entry in the current epoch, and is emptied when the next
- * epoch begins. Emptying the table is safe, because a proposer enters an epoch only after it has applied all earlier
- * epochs. By then, the proposer knows which of its entries were executed, and does not offer those again.
+ * epoch begins. Emptying the table is safe, because an origin enters an epoch only after it has applied all earlier
+ * epochs. By then, the origin knows which of its entries were executed, and does not offer those again.
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
 import type { EntryId } from './entry.ts'
@@ -24,7 +24,7 @@ interface Row {
 
 /**
  * The maximum length of a node's `missing` list. Beyond this limit, the oldest numbers are dropped, and their entries
- * are never executed. A proposer normally has far fewer entries in flight. Every node must use the same limit, because
+ * are never executed. An origin normally has far fewer entries in flight. Every node must use the same limit, because
  * it affects which entries are executed.
  */
 const missingMax = 64

@@ -6,7 +6,7 @@
 import type { Bytes } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { encodeEntry, envelopeBytes } from './entry-codec.ts'
-import type { EntryId, Envelope, Proposer } from './entry.ts'
+import type { EntryId, EntryOrigin, Envelope } from './entry.ts'
 import type { Outcome } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 import { batchBlobsMax, type VirtualLogLimits, type VirtualLogOptions } from '../virtual-log-options.ts'
@@ -37,7 +37,7 @@ interface Batch<O> {
 }
 
 export class Proposals<O> {
-  readonly #proposer: Proposer
+  readonly #origin: EntryOrigin
   readonly #limits: VirtualLogLimits
   readonly #scheduler: Scheduler
   readonly #offer: (entry: Bytes) => Promise<'offered' | 'refused' | 'abandoned'>
@@ -58,20 +58,20 @@ export class Proposals<O> {
    * is put into `#again`.
    */
   #offers = 0
-  /** Incremented when a new loglet takes over. The outcomes of offers from earlier generations are ignored. */
-  #generation = 0
+  /** How often a new loglet has taken over. The outcomes of offers to earlier loglets are ignored. */
+  #takeovers = 0
   #turnScheduled = false
   #closed = false
   readonly #counters = { proposed: 0, batches: 0, offeredAgain: 0, busy: 0 }
 
   constructor(
-    proposer: Proposer,
+    origin: EntryOrigin,
     limits: VirtualLogLimits,
     scheduler: Scheduler,
     offer: (entry: Bytes) => Promise<'offered' | 'refused' | 'abandoned'>,
     onBatch: VirtualLogOptions<O>['onBatch'] = () => {},
   ) {
-    this.#proposer = proposer
+    this.#origin = origin
     this.#limits = limits
     this.#scheduler = scheduler
     this.#offer = offer
@@ -106,9 +106,9 @@ export class Proposals<O> {
    * `outputs` is undefined if the entry was not executed.
    */
   onApplied({ node, boot, nonce, number }: EntryId, slot: Slot, outputs: readonly O[] | undefined): void {
-    const proposer = this.#proposer
+    const origin = this.#origin
     // @fault answer-of-another-node
-    if (nonce !== proposer.nonce || node !== proposer.node || boot !== proposer.boot) return
+    if (nonce !== origin.nonce || node !== origin.node || boot !== origin.boot) return
     const batch = this.#batches.get(number)
     if (batch === undefined) return
     this.#batches.delete(number)
@@ -121,7 +121,7 @@ export class Proposals<O> {
 
   /** Called when a new loglet takes over. Every batch that has not been applied yet is offered to this loglet. */
   onEpoch(): void {
-    this.#generation++
+    this.#takeovers++
     this.#offers = 0
     // @fault void-command-not-offered-again
     this.#again = [...this.#batches.values()]
@@ -194,17 +194,17 @@ export class Proposals<O> {
     // @fault offered-again-as-another-entry
     const { number, proposals } = batch
     const isFirst = batch.entry === undefined
-    batch.entry ??= encodeEntry({ kind: 'commands', id: { ...this.#proposer, number }, commands: proposals.map(({ command }) => command) })
+    batch.entry ??= encodeEntry({ kind: 'commands', id: { ...this.#origin, number }, commands: proposals.map(({ command }) => command) })
     this.#offers++
     this.#counters.batches++
     this.#onBatch({ commands: proposals.length, bytes: batch.entry.length })
-    const generation = this.#generation
+    const takeovers = this.#takeovers
     const onSettled = (as: 'offered' | 'refused' | 'abandoned'): void => {
-      if (generation !== this.#generation) return
+      if (takeovers !== this.#takeovers) return
       if (as === 'offered') return this.#endOffer()
       if (as === 'refused' && isFirst) batch.entry = undefined
       this.#scheduler.at(this.#scheduler.now() + retryMs, () => {
-        if (generation !== this.#generation) return
+        if (takeovers !== this.#takeovers) return
         this.#again.push(batch)
         this.#endOffer()
       })

@@ -4,7 +4,7 @@
  */
 import { bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, type Codec, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { branchBytes, rootBranch, type EpochChain } from './epoch-chain.ts'
+import { epochHashBytes, firstEpochHash, type EpochChain } from './epoch-chain.ts'
 import { isReclaimed, type LogStore } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { answerMs } from '../peers/log-exchange.ts'
@@ -35,14 +35,14 @@ const chunkMsMax = answerMs / 4
 export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
 
 /**
- * Identifies the epoch whose entries a node asks for. `nextBranch` is the branch of the next epoch, if the asking node
+ * Identifies the epoch whose entries a node asks for. `nextEpochHash` is the hash of the next epoch, if the asking node
  * knows it. An epoch that was ended by force may have continued on some nodes with different entries. Those nodes know
- * a different next branch, or none. So a node sends its entries only if it knows the same `nextBranch`.
+ * a different next epoch, or none. So a node sends its entries only if it knows the same `nextEpochHash`.
  */
 export interface RequestedEpoch {
   readonly epoch: Epoch
-  readonly branch: Bytes
-  readonly nextBranch?: Bytes
+  readonly epochHash: Bytes
+  readonly nextEpochHash?: Bytes
 }
 
 /** A range of entries of one epoch. Both ends are inclusive. */
@@ -55,8 +55,8 @@ export const indexRangeShape = record<IndexRange>({ from: u53, to: u53 })
 
 const questionShape = record<RequestedEpoch & IndexRange>({
   epoch: u53,
-  branch: fixed(branchBytes),
-  nextBranch: optional(fixed(branchBytes)),
+  epochHash: fixed(epochHashBytes),
+  nextEpochHash: optional(fixed(epochHashBytes)),
   from: u53,
   to: u53,
 })
@@ -97,10 +97,10 @@ export async function answerEntries(
   question: Bytes,
   scheduler: Scheduler,
 ): Promise<Bytes> {
-  const { epoch, branch, nextBranch, from, to } = decode(questionShape, question)
-  const isSameBranch = bytesEqual(chain.of(epoch)?.branch ?? branch, branch)
-  const isSameNextBranch = nextBranch === undefined || bytesEqual(chain.of(epoch + 1)?.branch ?? rootBranch, nextBranch)
-  const record = isSameBranch && isSameNextBranch ? chain.of(epoch) : undefined
+  const { epoch, epochHash, nextEpochHash, from, to } = decode(questionShape, question)
+  const isSameEpoch = bytesEqual(chain.of(epoch)?.hash ?? epochHash, epochHash)
+  const isSameNextEpoch = nextEpochHash === undefined || bytesEqual(chain.of(epoch + 1)?.hash ?? firstEpochHash, nextEpochHash)
+  const record = isSameEpoch && isSameNextEpoch ? chain.of(epoch) : undefined
   if (record === undefined) return entriesAnswerCodec.encode([])
   const end = chain.endOf(epoch)
   if (end !== undefined && from > end - record.base) return entriesAnswerCodec.encode('ended')

@@ -30,9 +30,10 @@ export interface EpochRecord {
   readonly base: Slot
   /**
    * A hash of all seals that led to this epoch. If an operator ends an epoch by force while a quorum is still serving
-   * it, that quorum carries on separately. There can then be two epochs with the same number but different branches.
+   * it, that quorum carries on separately. There can then be two epochs with the same number but different hashes, one
+   * in each branch of the log.
    */
-  readonly branch: Bytes
+  readonly hash: Bytes
   /**
    * The votes that were taken into account when the previous epoch was ended by force. Absent if that epoch ended
    * normally.
@@ -40,14 +41,14 @@ export interface EpochRecord {
   readonly taken?: TakenVotes
 }
 
-export const branchBytes = 8
+export const epochHashBytes = 8
 
-/** The branch of the first epoch. */
-export const rootBranch: Bytes = new Uint8Array(branchBytes)
+/** The hash of the first epoch. */
+export const firstEpochHash: Bytes = new Uint8Array(epochHashBytes)
 
 export const epochRecordShape = record<EpochRecord>({
   base: u53,
-  branch: fixed(branchBytes),
+  hash: fixed(epochHashBytes),
   configuration: configurationShape,
   taken: optional(takenVotesShape),
 })
@@ -62,7 +63,7 @@ export class EpochChain {
   }
 
   static begin(configuration: Configuration): EpochChain {
-    return new EpochChain([{ configuration, base: 0, branch: rootBranch }])
+    return new EpochChain([{ configuration, base: 0, hash: firstEpochHash }])
   }
 
   /** Throws a MalformedError if the bytes are invalid. */
@@ -114,7 +115,7 @@ export class EpochChain {
   /** Whether one of the two chains is a prefix of the other. */
   isOnSameBranchAs(other: EpochChain): boolean {
     const last = Math.min(this.current.configuration.epoch, other.current.configuration.epoch)
-    return bytesEqual(this.of(last)?.branch ?? rootBranch, other.of(last)?.branch ?? rootBranch)
+    return bytesEqual(this.of(last)?.hash ?? firstEpochHash, other.of(last)?.hash ?? firstEpochHash)
   }
 
   /**
@@ -141,9 +142,9 @@ export class EpochChain {
 
   /** Returns the chain after a seal at this slot. */
   sealed(slot: Slot, next: Configuration, taken?: TakenVotes): EpochChain {
-    const begun = { configuration: next, base: slot, branch: this.current.branch, ...(taken !== undefined && { taken }) }
-    const branch = new Uint8Array(hash('sha256', encode(epochRecordShape, begun), 'buffer').subarray(0, branchBytes))
-    return new EpochChain([...this.#records, { ...begun, branch }])
+    const begun = { configuration: next, base: slot, hash: this.current.hash, ...(taken !== undefined && { taken }) }
+    const epochHash = new Uint8Array(hash('sha256', encode(epochRecordShape, begun), 'buffer').subarray(0, epochHashBytes))
+    return new EpochChain([...this.#records, { ...begun, hash: epochHash }])
   }
 
   /**
@@ -165,12 +166,12 @@ export class EpochChain {
   }
 
   /**
-   * Returns the last slot of the epoch that has this `branch`. If a node is still in that epoch but has applied a later
+   * Returns the last slot of the epoch that has this hash. If a node is still in that epoch but has applied a later
    * slot, its history differs. Returns Infinity for the current epoch. Returns undefined if this chain has no such
    * epoch, or if the epoch was ended by force, which may have discarded slots.
    */
-  endOfBranch(branch: Bytes): Slot | undefined {
-    const at = this.#records.findLastIndex((each) => bytesEqual(each.branch, branch))
+  endOfEpochWith(epochHash: Bytes): Slot | undefined {
+    const at = this.#records.findLastIndex((each) => bytesEqual(each.hash, epochHash))
     const next = this.#records[at + 1]
     return at < 0 || next?.taken !== undefined ? undefined : (next?.base ?? Infinity)
   }

@@ -9,7 +9,7 @@
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { clusterIdentity, hasVote, type Configuration } from '../members/configuration.ts'
+import { logIdentity, hasVote, type Configuration } from '../members/configuration.ts'
 import { decodeEntry, encodeEntry, isSeal } from '../entries/entry-codec.ts'
 import type { Entry } from '../entries/entry.ts'
 import type { EpochChain, EpochRecord } from './epoch-chain.ts'
@@ -380,14 +380,14 @@ export class Epochs {
     // @fault removed-node-counts-quorum
     const { configuration } = record
     const network = new PeerNetwork({
-      transport: router.open(configuration.epoch, record.branch),
+      transport: router.open(configuration.epoch, record.hash),
       self,
       incarnation,
       boot,
       nonce,
-      identity: clusterIdentity(this.#chain.first.configuration),
+      identity: logIdentity(this.#chain.first.configuration),
       configuration,
-      branch: record.branch,
+      epochHash: record.hash,
       accepts,
       warn,
     })
@@ -420,8 +420,8 @@ export class Epochs {
     const next = this.#provenEnd?.seal.next
     const loglet = new FollowedLoglet({
       epoch,
-      branch: record.branch,
-      ...(next?.configuration.epoch === epoch + 1 && { nextBranch: next.branch }),
+      epochHash: record.hash,
+      ...(next?.configuration.epoch === epoch + 1 && { nextEpochHash: next.hash }),
       onDiscarded,
       store,
       exchange,

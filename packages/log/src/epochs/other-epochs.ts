@@ -12,7 +12,7 @@
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { branchBytes, epochRecordShape, type EpochChain, type EpochRecord } from './epoch-chain.ts'
+import { epochHashBytes, epochRecordShape, type EpochChain, type EpochRecord } from './epoch-chain.ts'
 import type { FrameRouter } from '../peers/frame-router.ts'
 import type { LogExchange } from '../peers/log-exchange.ts'
 import { StoreError } from '../log-store.ts'
@@ -86,7 +86,7 @@ const sealMs = 500
 const splitAskMs = 1000
 const splitSilentMs = 5000
 
-const questionShape = record<{ readonly epoch: Epoch; readonly branch: Bytes }>({ epoch: u53, branch: fixed(branchBytes) })
+const questionShape = record<{ readonly epoch: Epoch; readonly epochHash: Bytes }>({ epoch: u53, epochHash: fixed(epochHashBytes) })
 const answerShape = record<Answer>({
   isOnOtherBranch: bool,
   isAvailable: bool,
@@ -116,8 +116,8 @@ export class OtherEpochs {
       if (epoch !== undefined) this.#onOtherEpoch(from, epoch)
     }
     options.exchange.answer('seal', (from, body) => {
-      const { epoch, branch } = decode(questionShape, body)
-      return encode(answerShape, this.#answer(from, epoch, branch))
+      const { epoch, epochHash } = decode(questionShape, body)
+      return encode(answerShape, this.#answer(from, epoch, epochHash))
     })
   }
 
@@ -152,7 +152,7 @@ export class OtherEpochs {
     const { exchange, chain, accepts, isTakenOver, onOver } = this.#options
     const { current } = chain()
     const { epoch } = current.configuration
-    const question = encode(questionShape, { epoch, branch: current.branch })
+    const question = encode(questionShape, { epoch, epochHash: current.hash })
     this.#asked.add(peer)
     const body = await exchange.ask(peer, 'seal', question, sealMs).catch(() => undefined)
     const answer = body && unlessMalformed(() => decode(answerShape, body))
@@ -186,13 +186,13 @@ export class OtherEpochs {
   /**
    * Answers a request for a seal. The request may be forged, so this node never ends an epoch because of it. The
    * request has only two possible side effects. This node may ask the sender for a seal in return. And if the request
-   * names this node's epoch and branch, the sender is removed from `#onOtherBranch`.
+   * has the number and hash of this node's epoch, the sender is removed from `#onOtherBranch`.
    */
-  #answer(from: NodeId, epoch: Epoch, branch: Bytes): Answer {
+  #answer(from: NodeId, epoch: Epoch, epochHash: Bytes): Answer {
     const { chain: chainNow, part, scheduler } = this.#options
     const chain = chainNow()
     const [asked, next, current] = [chain.of(epoch), chain.of(epoch + 1), chain.current.configuration.epoch]
-    const isOther = asked !== undefined && !bytesEqual(asked.branch, branch)
+    const isOther = asked !== undefined && !bytesEqual(asked.hash, epochHash)
     if (epoch > current) this.#onOtherEpoch(from, epoch)
     // If the asking node is now in the same epoch and branch as this node, remove it from the peers that are known to
     // be in another branch.

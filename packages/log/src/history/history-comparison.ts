@@ -18,7 +18,7 @@ import { bool, bytesEqual, bytesToHex, optional, record, u53, unlessMalformed, t
 import type { Scheduler } from '@synod/scheduler'
 import { chainStart, nextHash, type RecentHashes } from './chain-hash.ts'
 import { markDiverged } from './divergence.ts'
-import { branchBytes } from '../epochs/epoch-chain.ts'
+import { epochHashBytes } from '../epochs/epoch-chain.ts'
 import type { Epochs } from '../epochs/epochs.ts'
 import { storedEpoch } from '../epochs/recover-epoch.ts'
 import { answerMs } from '../peers/log-exchange.ts'
@@ -59,8 +59,8 @@ interface HistoryComparisonOptions {
 }
 
 interface Claim {
-  /** The branch that the reporting node's current epoch belongs to. */
-  readonly branch: Bytes
+  /** The hash of the reporting node's current epoch. */
+  readonly epochHash: Bytes
   readonly slot: Slot
   readonly hash: Bytes
 }
@@ -115,7 +115,7 @@ const tailSlots = 8
  */
 const unflushedSlotsMax = 16_384
 
-const claimFields = { branch: fixed(branchBytes), slot: u53, hash: fixed(chainStart.length) }
+const claimFields = { epochHash: fixed(epochHashBytes), slot: u53, hash: fixed(chainStart.length) }
 const questionShape = record<Question>({ ...claimFields, tail: fixed(chainStart.length) })
 const nodeStartShape = record<NodeStart>({ incarnation: fixed(16), boot: u53, nonce: u53 })
 const answerShape = record<Answer>({ ...claimFields, seen: nodeStartShape, isSame: optional(bool) })
@@ -280,12 +280,12 @@ export class HistoryComparison {
   /** The last slot of this node, and its hash. */
   #claim(): Claim {
     const { epochs, state } = this.#options
-    return { branch: epochs.chain.current.branch, slot: state.slot, hash: state.hash }
+    return { epochHash: epochs.chain.current.hash, slot: state.slot, hash: state.hash }
   }
 
   #onClaim(member: Member, claim: Claim): void {
     const { epochs, hashes } = this.#options
-    const own = epochs.chain.endOfBranch(claim.branch) === undefined ? undefined : hashes.at(claim.slot)
+    const own = epochs.chain.endOfEpochWith(claim.epochHash) === undefined ? undefined : hashes.at(claim.slot)
     if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash), claim.slot)
     // If the member is ahead, save its slot and hash for a later comparison. If the member is far behind, this node may
     // no longer have a hash for the member's slot. Then the member makes the comparison itself, once it reaches the
@@ -309,9 +309,9 @@ export class HistoryComparison {
    * Returns whether a member's history matches this node's, up to the member's last slot. Returns undefined if this
    * node cannot tell.
    */
-  async #judge({ branch, slot, hash, tail }: Question): Promise<boolean | undefined> {
+  async #judge({ epochHash, slot, hash, tail }: Question): Promise<boolean | undefined> {
     if (slot === 0) return true
-    const end = this.#options.epochs.chain.endOfBranch(branch)
+    const end = this.#options.epochs.chain.endOfEpochWith(epochHash)
     if (end === undefined) return undefined
     if (slot > end) return false
     const own = this.#options.hashes.at(slot)

@@ -71,14 +71,15 @@ export const configurationShape: Shape<Configuration> = checked(
       : undefined,
 )
 
-/** The length of a cluster's identity in bytes. */
+/** The length of a log's identity in bytes. */
 export const identityBytes = 16
 
 /**
- * Returns the identity of a cluster: 128 bits of the hash of its first configuration. This configuration contains the
- * incarnations of the founders, so two clusters that were founded with the same id have different identities.
+ * Returns the identity of a log: 128 bits of the hash of its cluster's first configuration. This configuration contains
+ * the incarnations of the founders, so the logs of two clusters that were founded with the same id have different
+ * identities.
  */
-export function clusterIdentity(founding: Configuration): Bytes {
+export function logIdentity(founding: Configuration): Bytes {
   return new Uint8Array(hash('sha256', encode(configurationShape, founding), 'buffer').subarray(0, identityBytes))
 }
 

@@ -97,7 +97,7 @@ export class Reconfiguration {
       const { configuration } = epochs.running.record
       if (
         (change.kind === 'add' || change.kind === 'replace') &&
-        !configuration.voters.some((voter) => /* @fault vote-of-a-life-that-is-over-admitted */ isSame(voter, admitted))
+        !configuration.voters.some((voter) => /* @fault vote-of-an-earlier-incarnation-admitted */ isSame(voter, admitted))
       ) {
         this.#admitting.push(change.node)
         try {
@@ -115,7 +115,7 @@ export class Reconfiguration {
         }
         // In the meantime, another node may have changed the configuration, and may even have made a later incarnation
         // of the new member a voter. If so, start over with the current configuration.
-        // @fault vote-of-a-life-that-is-over-changed
+        // @fault vote-of-an-earlier-incarnation-changed
         if (epochs.running.record.configuration !== configuration) continue
       }
       const next = change.kind === 'raiseFormats' ? await this.#withCommonFormats(configuration) : wanted(configuration, change, admitted)
@@ -289,8 +289,8 @@ export class Reconfiguration {
         // entries: only a node that has opened its log answers that request. Without this check, an empty node would
         // count as caught up if the log has at most `nearSlots` slots. It would become a voter, even though it may
         // never come back from its restart.
-        const { branch } = epochs.chain.first
-        if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
+        const epochHash = epochs.chain.first.hash
+        if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, epochHash }, 1), answerMs)
         if (!(await this.#hasPassedForcedEnd(node))) {
           said = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
           continue
@@ -317,7 +317,7 @@ export class Reconfiguration {
     if (ended === undefined || next === undefined) return true
     // Ask for the entry after the seal. Only a node that has stored the same seal answers that the epoch has ended.
     const from = next.base - ended.base + 1
-    const question = encodeEntriesQuestion({ epoch, branch: ended.branch, nextBranch: next.branch }, from)
+    const question = encodeEntriesQuestion({ epoch, epochHash: ended.hash, nextEpochHash: next.hash }, from)
     // Return false if there is no answer, instead of reporting that the node is down. A node that has diverged answers
     // `join`, but not this question.
     const answer = await exchange.ask(node, 'entries', question, answerMs).catch(() => undefined)

@@ -7,14 +7,14 @@ import { type Bytes, hasAt, type NodeId, u32At } from '@synod/codec'
 import { type Transport, TransportError } from '@synod/transport'
 import type { Scheduler } from '@synod/scheduler'
 import { identityBytes } from '../members/configuration.ts'
-import { branchBytes, rootBranch } from '../epochs/epoch-chain.ts'
+import { epochHashBytes, firstEpochHash } from '../epochs/epoch-chain.ts'
 import type { Epoch } from '../slot.ts'
 
 /** The part of a transport that a PeerNetwork needs. */
 export type FramePort = Pick<Transport, 'frameBytesMax' | 'send' | 'onFrame'>
 
 interface Listener {
-  readonly branch: Bytes
+  readonly epochHash: Bytes
   readonly receive: (from: NodeId, frame: Bytes) => void
 }
 
@@ -24,10 +24,10 @@ interface EarlyFrame {
   readonly frame: Bytes
 }
 
-/** The offset of the cluster's identity in a frame. It follows the `version` and `group` fields (peer-network.ts). */
+/** The offset of the log's identity in a frame. It follows the `version` and `group` fields (peer-network.ts). */
 export const identityAt = 3
 const epochAt = identityAt + identityBytes
-const branchAt = epochAt + 4
+const epochHashAt = epochAt + 4
 const earlyFramesMax = 64
 const earlyBytesMax = 4 * 1024 * 1024
 
@@ -40,7 +40,7 @@ export class FrameRouter {
   /** Frames from epochs later than the current one. */
   #early: EarlyFrame[] = []
   #earlyBytes = 0
-  /** Called with the sender of each frame that belongs to another epoch, or to another branch of the current one. */
+  /** Called with the sender of each frame that belongs to another epoch, even if that epoch has the same number. */
   onOtherEpoch: (from: NodeId, epoch: Epoch) => void = () => {}
   readonly #unknown = new Set<NodeId>()
   /** Called once for each voter whose address the transport does not know. */
@@ -50,7 +50,7 @@ export class FrameRouter {
   onForeign: (from: NodeId) => void = () => {}
 
   /**
-   * `identity` is the identity of the cluster. It is undefined if the node has no genesis record. Such a node accepts
+   * `identity` is the identity of the log. It is undefined if the node has no genesis record. Such a node accepts
    * frames from any cluster.
    */
   constructor(transport: FramePort, scheduler: Scheduler, identity: Bytes | undefined) {
@@ -63,9 +63,9 @@ export class FrameRouter {
   /**
    * Returns a port for the frames of an epoch. Setting the port's listener makes that epoch the current one. The
    * current epoch's listener also gets frames from other clusters, and frames from earlier, closed epochs, so that it
-   * can count them as dropped. For `branch`, see `EpochRecord`.
+   * can count them as dropped. For `epochHash`, see `EpochRecord`.
    */
-  open(epoch: Epoch, branch = rootBranch): FramePort {
+  open(epoch: Epoch, epochHash = firstEpochHash): FramePort {
     const transport = this.#transport
     return {
       get frameBytesMax() {
@@ -73,7 +73,7 @@ export class FrameRouter {
       },
       send: (to, frame) => this.#send(to, frame),
       onFrame: (receive) => {
-        this.#listeners.set(epoch, { branch, receive })
+        this.#listeners.set(epoch, { epochHash, receive })
         this.#current = epoch
         // Deliver the frames that arrived early, but not until the next turn, because the listener is still being
         // constructed.
@@ -102,14 +102,15 @@ export class FrameRouter {
   }
 
   #onFrame(from: NodeId, frame: Bytes): void {
-    const isOurs = frame.length >= branchAt + branchBytes && (this.#identity === undefined || hasAt(frame, identityAt, this.#identity))
+    const isOurs =
+      frame.length >= epochHashAt + epochHashBytes && (this.#identity === undefined || hasAt(frame, identityAt, this.#identity))
     if (!isOurs && !this.#foreign.has(from)) {
       this.#foreign.add(from)
       this.onForeign(from)
     }
     const epoch = isOurs ? u32At(frame, epochAt) : this.#current
     const listener = this.#listeners.get(epoch)
-    const isSameBranch = !isOurs || listener === undefined || /* @fault branches-mix */ hasAt(frame, branchAt, listener.branch)
+    const isSameBranch = !isOurs || listener === undefined || /* @fault branches-mix */ hasAt(frame, epochHashAt, listener.epochHash)
     if (listener !== undefined && isSameBranch) return listener.receive(from, frame)
     if (epoch > this.#current) this.#keepEarly({ epoch, from, frame })
     else if (isSameBranch) this.#listeners.get(this.#current)?.receive(from, frame)

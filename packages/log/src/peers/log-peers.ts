@@ -18,7 +18,7 @@ export interface LogPeers {
 
 /**
  * Sets up messaging with the peers in the config. Each epoch's voters are added as peers when that epoch is opened.
- * `identity` is the identity of the cluster, or undefined if this node does not belong to a cluster yet.
+ * `identity` is the identity of the log, or undefined if this node does not belong to a cluster yet.
  */
 export function openLogPeers(
   options: Omit<CompleteOptions<unknown>, 'machine'>,

@@ -1,19 +1,20 @@
 /**
  * Exchanges frames between nodes, and decides which frames to accept. A frame's header gives the format version,
- * cluster identity, epoch, sender and receiver. It also identifies the sender's process by incarnation, boot and nonce.
+ * log identity, epoch, sender and receiver. It also identifies the sender's process by incarnation, boot and nonce.
  * Frames with an unexpected header are dropped and counted, so that a wrong address can neither merge two clusters nor
  * let a node with a wiped store act as a member. Messages that do not fit into one frame of the transport are split,
  * and joined again here.
  *
- *   frame = version u8 · group u16 · identity 16 · epoch u32 · branch 8 · from string · to string · incarnation 16 · boot u53
- *         · nonce u53 · mac bytes (empty, reserved) · channel u8 · [message u53 · part u32 · parts u32] · body
+ *   frame = version u8 · group u16 · identity 16 · epoch u32 · epochHash 8 · from string · to string · incarnation 16
+ *         · boot u53 · nonce u53 · mac bytes (empty, reserved) · channel u8
+ *         · [message u53 · part u32 · parts u32] · body
  *
  * The fields in brackets exist if the highest bit of the channel is set, which means that the frame contains one part
  * of a message.
  */
 import { ByteReader, type Bytes, bytesEqual, ByteWriter, hexToBytes, MalformedError, type NodeId, nodeIdBytesMax } from '@synod/codec'
 import { identityBytes, type Configuration } from '../members/configuration.ts'
-import { branchBytes, rootBranch } from '../epochs/epoch-chain.ts'
+import { epochHashBytes, firstEpochHash } from '../epochs/epoch-chain.ts'
 import { identityAt, type FramePort } from './frame-router.ts'
 import { LogError } from '../ordered-log.ts'
 
@@ -24,16 +25,16 @@ export interface PeerNetworkOptions {
   readonly boot: number
   readonly nonce: number
   /**
-   * The identity of the cluster. Undefined in a node without a genesis record. Such a node accepts frames from any
-   * cluster, and answers with the identity that the sender has used.
+   * The identity of the log. Undefined in a node without a genesis record. Such a node accepts frames from any cluster,
+   * and answers with the identity that the sender has used.
    */
   readonly identity: Bytes | undefined
   readonly configuration: Pick<Configuration, 'epoch' | 'voters'>
   /**
-   * The branch of the epoch (`EpochRecord`), by default the root branch. The frame router drops frames of other
-   * branches.
+   * The hash of the epoch (`EpochRecord`), by default that of the first epoch. The frame router drops frames that have
+   * another hash.
    */
-  readonly branch?: Bytes
+  readonly epochHash?: Bytes
   /**
    * The maximum number of bytes that a peer's incomplete messages may take up. If there are more, the oldest message is
    * dropped. Default 128 MiB.
@@ -180,9 +181,9 @@ export class PeerNetwork {
   }
 
   #add(node: NodeId, incarnation: Bytes | undefined): void {
-    const { self, boot, nonce, identity = noIdentity, branch = rootBranch, configuration } = this.#options
+    const { self, boot, nonce, identity = noIdentity, epochHash = firstEpochHash, configuration } = this.#options
     if (node === self) return
-    const header = new ByteWriter().u8(version).u16(group).raw(identity).u32(configuration.epoch).raw(branch).string(self).string(node)
+    const header = new ByteWriter().u8(version).u16(group).raw(identity).u32(configuration.epoch).raw(epochHash).string(self).string(node)
     header.raw(hexToBytes(this.#options.incarnation)).u53(boot).u53(nonce).bytes(noMac)
     const peer = {
       incarnation,
@@ -245,7 +246,7 @@ export class PeerNetwork {
     if (!bytesEqual(identity, this.#options.identity ?? identity)) return 'cluster'
     // @fault epoch-unchecked
     if (reader.u32() !== this.#options.configuration.epoch) return 'epoch'
-    reader.skip(branchBytes)
+    reader.skip(epochHashBytes)
     const from = reader.name(nodeIdBytesMax)
     if (reader.name(nodeIdBytesMax) !== this.#options.self) return 'misaddressed'
     const incarnation = reader.raw(16)

@@ -4,7 +4,7 @@
  */
 import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { encodeEntriesQuestion, entriesAnswerCodec, type EntriesAnswer } from '../epochs/decided-entries.ts'
-import { branchBytes, type EpochChain } from '../epochs/epoch-chain.ts'
+import { epochHashBytes, type EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, type KeptSlot, type Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
@@ -30,9 +30,9 @@ const searchMsMax = 30_000
  */
 const cooldownMs = 1_000
 
-const keptShape = record<{ readonly epoch: Epoch; readonly branch: Bytes; readonly from: Index; readonly to: Index }>({
+const keptShape = record<{ readonly epoch: Epoch; readonly epochHash: Bytes; readonly from: Index; readonly to: Index }>({
   epoch: u53,
-  branch: fixed(branchBytes),
+  epochHash: fixed(epochHashBytes),
   from: u53,
   to: u53,
 })
@@ -59,8 +59,8 @@ export class SlotSource {
   ): Promise<FetchedSlots | 'reclaimed' | undefined> {
     const asked = chain.of(epoch)
     if (asked === undefined) return undefined
-    const nextBranch = chain.of(epoch + 1)?.branch
-    const question = encodeEntriesQuestion({ epoch, branch: asked.branch, ...(nextBranch !== undefined && { nextBranch }) }, from)
+    const nextEpochHash = chain.of(epoch + 1)?.hash
+    const question = encodeEntriesQuestion({ epoch, epochHash: asked.hash, ...(nextEpochHash !== undefined && { nextEpochHash }) }, from)
     const decode = (answer: Bytes): EntriesAnswer | undefined => {
       const slots = entriesAnswerCodec.decode(answer)
       return typeof slots !== 'string' && slots[0]?.index !== from ? undefined : slots
@@ -75,9 +75,9 @@ export class SlotSource {
    * a LogError `unavailable` if no peer sends them within half a minute.
    */
   async *kept(chain: EpochChain, epoch: Epoch, { from, to }: Piece): AsyncIterable<readonly KeptSlot[]> {
-    const { branch } = chain.of(epoch)!
+    const epochHash = chain.of(epoch)!.hash
     for (let next = from; next <= to;) {
-      const question = encode(keptShape, { epoch, branch, from: next, to })
+      const question = encode(keptShape, { epoch, epochHash, from: next, to })
       const decode = (answer: Bytes): LogPage | undefined => {
         const page = decodeLogPage(answer)
         return page.epoch === epoch && page.from === next && page.to >= next && page.to <= to ? page : undefined
@@ -103,9 +103,9 @@ export class SlotSource {
 
 /** Answers with a page of the log that begins at `from`. Throws a LogError if this node does not have these slots. */
 export async function answerKept(store: ReadableStore, chain: EpochChain, applied: Slot, question: Bytes): Promise<Bytes> {
-  const { epoch, branch, from, to } = decode(keptShape, question)
+  const { epoch, epochHash, from, to } = decode(keptShape, question)
   const asked = chain.of(epoch)
-  if (asked !== undefined && bytesEqual(asked.branch, branch)) {
+  if (asked !== undefined && bytesEqual(asked.hash, epochHash)) {
     const last = Math.min(to, Math.min(chain.endOf(epoch) ?? applied, applied) - asked.base)
     const page = await intactPage(store, epoch, Math.max(1, from), last)
     if (page !== undefined) return encodeLogPage(page)

@@ -1,5 +1,5 @@
 import { bytesToHex, type Bytes } from '@synod/codec'
-import { clusterIdentity, hasVote, type Genesis } from '../members/configuration.ts'
+import { logIdentity, hasVote, type Genesis } from '../members/configuration.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
 import type { Recovered } from '../log-store.ts'
@@ -26,7 +26,7 @@ export async function fetchSnapshot<O>(
   if (machine.snapshots === undefined || !(isNeeded || isNew)) return recovered
   let turn = 0
   return installSnapshot({
-    cluster: bytesToHex(clusterIdentity(genesis.configuration)),
+    logIdentity: bytesToHex(logIdentity(genesis.configuration)),
     store,
     recovered,
     machine: machine.snapshots,

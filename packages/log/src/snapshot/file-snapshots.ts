@@ -24,7 +24,7 @@ export interface FileSnapshotsOptions {
   readonly copy: (to: string) => Promise<Slot>
   /**
    * Called before a restored file replaces the current one, while the machine is closed. Must remove everything else
-   * that belongs to the current file, such as the journal of a database.
+   * that belongs to the current file, such as the write-ahead log of a database.
    */
   readonly discard?: () => Promise<void>
   /** The size of a page. Default 1 MiB. */

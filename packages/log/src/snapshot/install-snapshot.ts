@@ -33,8 +33,8 @@ export interface InstallProgress {
 }
 
 export interface InstallSnapshotOptions {
-  /** The identity of the cluster: 32 hexadecimal digits. */
-  readonly cluster: string
+  /** The identity of the log: 32 hexadecimal digits. */
+  readonly logIdentity: string
   /** The store to install into. It must be open, and no other code may use it during the installation. */
   readonly store: LogStore
   /** The result of opening the store. */
@@ -154,11 +154,11 @@ class Installation {
     return this.#epochs.get(epoch) ?? { epoch, meta: new Map(), decidedThrough: 0, window: [] }
   }
 
-  #check({ cluster, epochs, slot, meta }: Manifest): void {
-    if (cluster !== this.#options.cluster)
+  #check({ logIdentity, epochs, slot, meta }: Manifest): void {
+    if (logIdentity !== this.#options.logIdentity)
       throw new SnapshotError(
         'wrong_cluster',
-        `a peer sent a snapshot of cluster ${cluster}, but this node belongs to ${this.#options.cluster}: correct the addresses`,
+        `a peer sent a snapshot of cluster ${logIdentity}, but this node belongs to ${this.#options.logIdentity}: correct the addresses`,
       )
     const [own, given] = this.#chains(meta)
     if (own !== undefined && given !== undefined && (!own.isOnSameBranchAs(given) || own.discards(given, slot)))

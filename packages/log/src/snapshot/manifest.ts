@@ -42,8 +42,8 @@ export interface LogPageDigest extends PageDigest {
 }
 
 export interface Manifest {
-  /** The identity of the cluster: 32 hexadecimal digits. */
-  readonly cluster: string
+  /** The identity of the log: 32 hexadecimal digits. */
+  readonly logIdentity: string
   /** The slot at which the machine's state was copied. */
   readonly slot: Slot
   /**
@@ -73,7 +73,7 @@ export function nameOf(manifest: Bytes): string {
 const digestFields = { size: u53, sha256: fixed(hashBytes) }
 
 const manifestShape = record<Manifest>({
-  cluster: hex(16),
+  logIdentity: hex(16),
   slot: u53,
   saved: record<Manifest['saved']>({ slot: u53, hash: fixed(hashBytes) }),
   meta: map(text, bytes, 8),

@@ -51,15 +51,15 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     last = applied
     if (!isStuck) return checkMs
     const { epoch, index } = chain().place(applied + 1)
-    const { branch } = chain().of(epoch)!
+    const epochHash = chain().of(epoch)!.hash
     const askedAt = scheduler.now()
     const answers = await Promise.all(
       peers().map(async (peer) => {
         // The peer's last answer may still be in transit on a slow link, and further copies of the entry would saturate
         // that link. So a silent peer has to answer a probe first. The probe asks for an empty range, as in
         // catch-up.ts.
-        if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch, branch }, 1, 0))) === undefined) return undefined
-        const answer = await ask(peer, encodeEntriesQuestion({ epoch, branch }, index, index))
+        if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch, epochHash }, 1, 0))) === undefined) return undefined
+        const answer = await ask(peer, encodeEntriesQuestion({ epoch, epochHash }, index, index))
         return answer && unlessMalformed(() => entriesAnswerCodec.decode(answer))
       }),
     )

@@ -37,8 +37,8 @@ const stalledMs = 60_000
 const backupStalledMs = 600_000
 
 interface SnapshotSourceOptions {
-  /** The identity of the cluster: 32 hexadecimal digits. */
-  readonly cluster: string
+  /** The identity of the log: 32 hexadecimal digits. */
+  readonly logIdentity: string
   readonly store: ReadableStore & Pick<LogStore, 'meta'>
   readonly machine: MachineSnapshots
   /** The current chain of epochs. */
@@ -234,7 +234,7 @@ export class SnapshotSource {
     this.#progressAt = this.#options.scheduler.now()
     await this.#releasing
     try {
-      const { store, cluster, scheduler } = this.#options
+      const { store, logIdentity, scheduler } = this.#options
       const pace = this.#pace(shareMax)
       // Read the log's saved state before copying the state machine. The machine has already flushed at least up to the
       // saved state's slot, so the copy is usually at least as recent as the saved state.
@@ -256,7 +256,7 @@ export class SnapshotSource {
       for (const { epoch, through } of epochs) pages.push(await this.#hashes.of(epoch, through, pace))
       if (this.#isPieceReplaced) throw new StoreError('unavailable', 'a piece of the log was repaired in the meantime')
       const manifest: Manifest = {
-        cluster,
+        logIdentity,
         slot: machine.slot,
         saved: { slot: saved?.slot ?? 0, hash: saved?.hash ?? chainStart },
         meta: new Map([

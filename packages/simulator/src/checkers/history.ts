@@ -69,7 +69,7 @@ export interface AppendOperation extends Operation {
     | { readonly kind: 'unknown' }
   /**
    * True if one attempt of the append may be refused while another takes effect. This can happen if the cluster does
-   * not remember the refusal: either the append has no idempotency key, or the cluster has forgotten the key.
+   * not remember the refusal: either the append has no idempotency key, or the cluster has dropped the key.
    */
   readonly mayFollowRefusal?: boolean
 }

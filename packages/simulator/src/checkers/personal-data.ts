@@ -26,12 +26,12 @@ export function checkPersonalData(node: string, events: readonly RecordedEvent[]
 
 /**
  * Looks for a key that should have been destroyed, but is still in a node's files. Returns that key's subject and
- * generation.
+ * key version.
  */
 export function findForgottenKey(files: ReadonlyMap<string, Bytes>, { tree: used, forgotten }: SubjectModel): EventSubject | undefined {
   // A node that lacks part 0 of the key tree (the trunk) does not have the tree at all.
   if (!files.has(`${used}-0`)) return undefined
   const parts = [...files].map(([name, nodes]) => [...name.split('-'), nodes] as const)
   const tree = new KeyTree(parts.flatMap(([id, part, nodes]) => (id === used ? [[Number(part), nodes as Bytes]] : [])))
-  return forgotten.find(({ subject, generation }) => tree.key(leafOf(subject, generation)) !== undefined)
+  return forgotten.find(({ subject, keyVersion }) => tree.key(leafOf(subject, keyVersion)) !== undefined)
 }

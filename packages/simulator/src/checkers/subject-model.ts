@@ -3,7 +3,7 @@ import type { EncryptedData } from '@synod/event-record'
 import type { SubjectCommand } from '@synod/events'
 
 /** The person that an event is about, and how many times that person had been forgotten before the event. */
-export type EventSubject = Pick<EncryptedData, 'subject' | 'generation'>
+export type EventSubject = Pick<EncryptedData, 'subject' | 'keyVersion'>
 
 export class SubjectModel {
   readonly #counts = new Map<string, number>()
@@ -14,7 +14,7 @@ export class SubjectModel {
 
   /** All keys that must have been destroyed, because their subjects were forgotten. */
   get forgotten(): readonly EventSubject[] {
-    return [...this.#counts].flatMap(([subject, count]) => Array.from({ length: count }, (_, generation) => ({ subject, generation })))
+    return [...this.#counts].flatMap(([subject, count]) => Array.from({ length: count }, (_, keyVersion) => ({ subject, keyVersion })))
   }
 
   change(command: SubjectCommand): void {
@@ -24,13 +24,13 @@ export class SubjectModel {
     }
     const { subject } = command
     const count = this.#countOf(subject)
-    if (command.op === 'renew' ? command.generation !== count : count > 0 && !this.#present.has(subject)) return
+    if (command.op === 'renew' ? command.keyVersion !== count : count > 0 && !this.#present.has(subject)) return
     this.#counts.set(subject, count + 1)
     this.#present.delete(subject)
   }
 
-  isCurrent({ subject, generation }: EventSubject): boolean {
-    return generation === this.#countOf(subject)
+  isCurrent({ subject, keyVersion }: EventSubject): boolean {
+    return keyVersion === this.#countOf(subject)
   }
 
   add({ subject }: EventSubject): void {

@@ -57,7 +57,7 @@ const faults = {
   syncsFailed: 'failed syncs',
   flushesFailed: 'failed flushes',
   writesDropped: 'writes dropped by crashes',
-  readSidesSetBack: 'read sides set back',
+  readSidesLostFlushes: 'read sides that lost flushes',
   wipe: 'wiped disks',
   setBack: 'disks set back',
   damage: 'damaged disks',

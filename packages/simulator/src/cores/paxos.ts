@@ -10,7 +10,7 @@ const noTimeouts = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeout
  * The parts of a digest that are ignored when node states are compared. Fetches are ignored because the explorer lets
  * any node learn any decision at any time. Pre-votes are ignored because the explorer always grants them.
  */
-const fetchesAndPreVotes = /\b(?:fetchedTo|fruitless|target|seenThrough|nonce):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
+const fetchesAndPreVotes = /\b(?:fetchedTo|fruitless|target|seenThrough|attempt):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
 
 /**
  * Loads `paxos-steps.ts` lazily. That module imports the core's package, which must not be loaded before faults are
@@ -41,8 +41,8 @@ const explored: Record<'basic' | 'multi', ExploredCore<PaxosMessage>> = {
     greetings: () => [],
     classify(message, slots) {
       if (message.kind === 'preVote') {
-        const { boot, nonce } = message
-        return [{ kind: 'preVoteReply', boot, nonce, granted: true, promised: { round: 0, node: '', boot: 0 }, decidedThrough: 0 }]
+        const { boot, attempt } = message
+        return [{ kind: 'preVoteReply', boot, attempt, granted: true, promised: { round: 0, node: '', boot: 0 }, decidedThrough: 0 }]
       }
       // Do not continue from a step in which a leader or candidate acts on a slot beyond the explored range. Simply
       // dropping the message would be wrong, because the step can affect the explored slots too. For example, the

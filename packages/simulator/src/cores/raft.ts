@@ -16,8 +16,8 @@ const explored: ExploredCore<RaftMessage> = {
   classify(message, slots) {
     switch (message.kind) {
       case 'requestVote': {
-        const { boot, nonce, isPreVote } = message
-        return isPreVote ? [{ kind: 'vote', term: 0, boot, nonce, granted: true, decidedThrough: 0 }] : 'sent'
+        const { boot, attempt, isPreVote } = message
+        return isPreVote ? [{ kind: 'vote', term: 0, boot, attempt, granted: true, decidedThrough: 0 }] : 'sent'
       }
       case 'vote':
       case 'conflict':

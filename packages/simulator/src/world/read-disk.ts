@@ -14,11 +14,11 @@ export interface ReadDiskRates {
   readonly flushMsMean: number
   readonly readMsMean: number
   /**
-   * `setBackRate` is the share of crashes that lose flushes. `setBackWholeRate` is the share of those crashes that lose
+   * `flushLossRate` is the share of crashes that lose flushes. `wholeLossRate` is the share of those crashes that lose
    * all unsynced flushes.
    */
-  readonly setBackRate: number
-  readonly setBackWholeRate: number
+  readonly flushLossRate: number
+  readonly wholeLossRate: number
 }
 
 const healthyFlushMsMean = 2
@@ -63,10 +63,10 @@ export class ReadDisk {
   }
 
   crash(): void {
-    const { setBackRate, setBackWholeRate } = this.#rates
-    if (this.#flushes.length === 0 || !this.#dice.chance(setBackRate)) return
-    this.#tally.add('readSidesSetBack')
-    const kept = this.#dice.chance(setBackWholeRate) ? 0 : Math.max(0, this.#flushes.length - this.#dice.whole(1, 8))
+    const { flushLossRate, wholeLossRate } = this.#rates
+    if (this.#flushes.length === 0 || !this.#dice.chance(flushLossRate)) return
+    this.#tally.add('readSidesLostFlushes')
+    const kept = this.#dice.chance(wholeLossRate) ? 0 : Math.max(0, this.#flushes.length - this.#dice.whole(1, 8))
     this.#kept = Math.max(kept, this.#synced)
   }
 

@@ -26,7 +26,7 @@ export interface RetentionJobsOptions {
 export function startRetentionJobs({ plan, onViolation }: NodeEnvironment, options: RetentionJobsOptions): RetentionJobs {
   if (plan.workload.retentionClients === 0) return {}
   const { self, nonce, simProcess, log, machine, wall } = options
-  const { reclaimPassMs, reclaimDeadShareMin } = plan.retention
+  const { reclaimPassMs, reclaimHiddenShareMin } = plan.retention
   const warn = (message: string): void => onViolation({ kind: 'node', message: `${simProcess.name} warned: ${message}` })
   return {
     ticking: startTicking({
@@ -38,7 +38,7 @@ export function startRetentionJobs({ plan, onViolation }: NodeEnvironment, optio
       now: wall,
       scheduler: simProcess,
     }),
-    reclaiming: startReclaiming({ log, machine, passMs: reclaimPassMs, reclaimDeadShareMin, workShareMax, scheduler: simProcess, warn }),
+    reclaiming: startReclaiming({ log, machine, passMs: reclaimPassMs, reclaimHiddenShareMin, workShareMax, scheduler: simProcess, warn }),
   }
 }
 

@@ -103,7 +103,7 @@ interface RetentionRates {
   /** The size of the pieces in which a disk is reclaimed. */
   readonly pieceBytes: number
   readonly reclaimPassMs: number
-  readonly reclaimDeadShareMin: number
+  readonly reclaimHiddenShareMin: number
 }
 
 export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
@@ -150,8 +150,8 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
     readDisk: {
       flushMsMean: dice.scaled(0.1, 50),
       readMsMean: dice.chance(0.4) ? dice.scaled(0.05, 10) : 0,
-      setBackRate: dice.chance(0.7) ? dice.between(0.1, 0.9) : 0,
-      setBackWholeRate: dice.between(0, 0.3),
+      flushLossRate: dice.chance(0.7) ? dice.between(0.1, 0.9) : 0,
+      wholeLossRate: dice.between(0, 0.3),
     },
     faults: {
       crash,
@@ -220,7 +220,7 @@ function drawRetention(dice: Dice): RetentionRates {
     redrawsOutlier: dice.chance(0.5),
     pieceBytes: Math.round(dice.scaled(300, 20_000)),
     reclaimPassMs: dice.scaled(100, 5_000),
-    reclaimDeadShareMin: dice.scaled(0.05, 0.8),
+    reclaimHiddenShareMin: dice.scaled(0.05, 0.8),
     jumpMs: dice.chance(0.5) ? dice.scaled(1_000, 1e12) * (dice.chance(0.6) ? 1 : -1) : 0,
     jumpEveryMs: dice.scaled(2_000, 20_000),
   }

@@ -5,13 +5,13 @@ import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
 
 /** Tests that nothing is sent or delivered after `close` has been called. */
-export function closingCases(subject: TransportConformance): void {
+export function closingCases(tested: TransportConformance): void {
   describe('closing', () => {
     let cluster: Cluster
     afterEach(() => cluster.close())
 
     test('may be called again, even before it has finished', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       await cluster.connect(n1, 'n2', new Inbox(n2))
       await Promise.all([n1.close(), n1.close()])
@@ -20,7 +20,7 @@ export function closingCases(subject: TransportConformance): void {
     })
 
     test('send does nothing afterwards, not even for invalid arguments', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       const inbox = new Inbox(n2)
       await cluster.connect(n1, 'n2', inbox)
@@ -37,7 +37,7 @@ export function closingCases(subject: TransportConformance): void {
     })
 
     test('the listener gets no frames afterwards, although they keep arriving', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       const inbox = new Inbox(n2)
       await cluster.connect(n1, 'n2', inbox)
@@ -50,7 +50,7 @@ export function closingCases(subject: TransportConformance): void {
     })
 
     test('a listener may close the transport, and gets no more frames', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       let heard = 0
       let closed: Promise<void> | undefined
@@ -72,7 +72,7 @@ export function closingCases(subject: TransportConformance): void {
     })
 
     test('a transport without a connection closes immediately', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const n1 = await cluster.open('n1')
       n1.send('n2', Uint8Array.of(1))
       await n1.close()

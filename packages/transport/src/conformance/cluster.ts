@@ -17,8 +17,8 @@ export class Cluster {
     this.reachedMsMax = reachedMsMax
   }
 
-  static async create(subject: TransportConformance, members: readonly NodeId[]): Promise<Cluster> {
-    return new Cluster(await subject.create(members), subject.reachedMsMax ?? 10_000)
+  static async create(tested: TransportConformance, members: readonly NodeId[]): Promise<Cluster> {
+    return new Cluster(await tested.create(members), tested.reachedMsMax ?? 10_000)
   }
 
   get spareAddress(): string {

@@ -5,14 +5,14 @@ import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
 
 /** Tests that frames arrive unchanged and with the right sender, and that no frame is invented. */
-export function deliveryCases(subject: TransportConformance): void {
+export function deliveryCases(tested: TransportConformance): void {
   describe('delivery', () => {
     let cluster: Cluster
     afterEach(() => cluster.close())
 
     test('every node reaches every other one, and the listener gets the id of the sender', async () => {
       const members = ['n1', 'n2', 'n3']
-      cluster = await Cluster.create(subject, members)
+      cluster = await Cluster.create(tested, members)
       const nodes = await Promise.all(members.map((self) => cluster.open(self)))
       const inboxes = nodes.map((node) => new Inbox(node))
       for (const [at, node] of nodes.entries()) {
@@ -30,7 +30,7 @@ export function deliveryCases(subject: TransportConformance): void {
     })
 
     test('frames of 0 bytes, 1 byte, every byte, and frameBytesMax arrive byte for byte', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       const inbox = new Inbox(n2)
       await cluster.connect(n1, 'n2', inbox)
@@ -57,14 +57,14 @@ export function deliveryCases(subject: TransportConformance): void {
     })
 
     test('at least nine out of ten frames arrive on a healthy link, unchanged, and no others', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2', 'n3'])
+      cluster = await Cluster.create(tested, ['n1', 'n2', 'n3'])
       const [n1, n2, n3] = [await cluster.open('n1'), await cluster.open('n2'), await cluster.open('n3')]
       const inbox = new Inbox(n2)
       await cluster.connect(n1, 'n2', inbox)
       await cluster.connect(n3, 'n2', inbox)
       inbox.received.length = 0
       const sizes = [4, 5, 100, 1000, 4095, 4096, 4097, 20_000, 65_531, 65_532, 65_536, 70_000]
-      const largest = Math.min(n1.frameBytesMax, Math.floor(subject.queueBytesMax / 20))
+      const largest = Math.min(n1.frameBytesMax, Math.floor(tested.queueBytesMax / 20))
       const lengthOf = (number: number) => Math.min(sizes[number % sizes.length]!, largest)
       const ownerOf = (number: number) => (number % 2 === 0 ? 'n1' : 'n3')
       const count = 2000
@@ -87,14 +87,14 @@ export function deliveryCases(subject: TransportConformance): void {
     })
 
     test('a listener may send frames', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       n2.onFrame((from, frame) => n2.send(from, frame))
       await cluster.connect(n1, 'n2', new Inbox(n1))
     })
 
     test('frames that arrive before there is a listener are dropped and counted', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       await vi.waitFor(
         () => {
@@ -108,7 +108,7 @@ export function deliveryCases(subject: TransportConformance): void {
     })
 
     test('frames sent and received are counted', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       const inbox = new Inbox(n2)
       await cluster.connect(n1, 'n2', inbox)
@@ -120,7 +120,7 @@ export function deliveryCases(subject: TransportConformance): void {
     })
 
     test('the counters of the peers, if the transport has them, add up to its own counters', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2', 'n3'])
+      cluster = await Cluster.create(tested, ['n1', 'n2', 'n3'])
       const [n1, n2, n3] = [await cluster.open('n1'), await cluster.open('n2'), await cluster.open('n3')]
       if (n1.peerCounters === undefined) return
       const [inbox2, inbox3] = [new Inbox(n2), new Inbox(n3)]

@@ -9,13 +9,13 @@ import type { TransportConformance } from './transport-world.ts'
 const unknownPeer = expect.objectContaining({ code: 'unknown_peer' })
 
 /** Tests what happens when peers are added, removed and moved while the transport is open. */
-export function membershipCases(subject: TransportConformance): void {
+export function membershipCases(tested: TransportConformance): void {
   describe('changes of the peers', () => {
     let cluster: Cluster
     afterEach(() => cluster.close())
 
     test('a node is only reachable, in both directions, after it has been connected', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2', 'n3'])
+      cluster = await Cluster.create(tested, ['n1', 'n2', 'n3'])
       const [n1, n2] = [await cluster.openWithPeers('n1', ['n2']), await cluster.openWithPeers('n2', ['n1'])]
       const n3 = await cluster.openWithPeers('n3', [])
       const [inbox1, inbox2, inbox3] = [new Inbox(n1), new Inbox(n2), new Inbox(n3)]
@@ -32,7 +32,7 @@ export function membershipCases(subject: TransportConformance): void {
     })
 
     test('a disconnected node can neither send nor receive, until it is connected again', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2', 'n3'])
+      cluster = await Cluster.create(tested, ['n1', 'n2', 'n3'])
       const [n1, n2, n3] = [await cluster.open('n1'), await cluster.open('n2'), await cluster.open('n3')]
       const [inbox1, inbox2, inbox3] = [new Inbox(n1), new Inbox(n2), new Inbox(n3)]
       for (let time = 0; time < 2; time++) {
@@ -55,7 +55,7 @@ export function membershipCases(subject: TransportConformance): void {
     })
 
     test('a listener may disconnect the sender, and gets no more frames from it', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       let heard = 0
       n2.onFrame((from) => {
@@ -74,7 +74,7 @@ export function membershipCases(subject: TransportConformance): void {
     })
 
     test('a peer that moved is reached at its new address, and no longer at the old one', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, before] = [await cluster.open('n1'), await cluster.open('n2')]
       const after = await cluster.open('n2', { n2: cluster.spareAddress })
       const [inbox1, inboxBefore, inboxAfter] = [new Inbox(n1), new Inbox(before), new Inbox(after)]
@@ -87,7 +87,7 @@ export function membershipCases(subject: TransportConformance): void {
     })
 
     test('connecting a peer again at the same address has no effect', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       await cluster.connect(n1, 'n2', new Inbox(n2))
       const [sent, lost] = [counter(n1, 'framesSent'), dropped(n1)]
@@ -98,7 +98,7 @@ export function membershipCases(subject: TransportConformance): void {
     })
 
     test('a node is never its own peer, and disconnecting an unknown node has no effect', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       for (const address of [cluster.addressOf('n1'), cluster.spareAddress]) n1.connect('n1', [address])
       expect(() => n1.send('n1', numberedFrame(1, 10))).toThrow(unknownPeer)
@@ -108,7 +108,7 @@ export function membershipCases(subject: TransportConformance): void {
     })
 
     test('onLink, if the transport calls it, reports when a peer becomes reachable and unreachable', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2', 'n3'])
+      cluster = await Cluster.create(tested, ['n1', 'n2', 'n3'])
       const told: string[] = []
       const n1 = await cluster.openWithPeers('n1', ['n3'], (peer, state) => told.push(`${peer} ${state}`))
       const n2 = await cluster.open('n2')
@@ -124,7 +124,7 @@ export function membershipCases(subject: TransportConformance): void {
     })
 
     test('connect and disconnect do nothing after closing', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const n1 = await cluster.openWithPeers('n1', [])
       const closed = n1.close()
       n1.connect('n2', [cluster.addressOf('n2')])
@@ -138,10 +138,10 @@ export function membershipCases(subject: TransportConformance): void {
       expect(inbox.received.filter(({ frame }) => frame.length === 10)).toEqual([])
     })
 
-    test.each((subject.invalidAddresses ?? []).map((address) => ({ address })))(
+    test.each((tested.invalidAddresses ?? []).map((address) => ({ address })))(
       'the address $address is invalid_options, and the peer stays where it is',
       async ({ address }) => {
-        cluster = await Cluster.create(subject, ['n1', 'n2'])
+        cluster = await Cluster.create(tested, ['n1', 'n2'])
         const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
         for (const peer of ['n1', 'n2', 'n3'])
           expect(() => n1.connect(peer, [address])).toThrow(expect.objectContaining({ name: 'TransportError', code: 'invalid_options' }))

@@ -4,19 +4,19 @@ import { Cluster } from './cluster.ts'
 import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
 
-export function addressCases(subject: TransportConformance): void {
-  if (subject.exclusiveAddresses) exclusiveAddressCases(subject)
-  else sharedAddressCases(subject)
+export function addressCases(tested: TransportConformance): void {
+  if (tested.exclusiveAddresses) exclusiveAddressCases(tested)
+  else sharedAddressCases(tested)
 }
 
 /** Tests that a transport refuses bad input, with the right error. */
-export function refusalCases(subject: TransportConformance): void {
+export function refusalCases(tested: TransportConformance): void {
   describe('refusals', () => {
     let cluster: Cluster
     afterEach(() => cluster.close())
 
     test('a frame above frameBytesMax is refused with a TransportError, and the link still works', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       const inbox = new Inbox(n2)
       await cluster.connect(n1, 'n2', inbox)
@@ -27,7 +27,7 @@ export function refusalCases(subject: TransportConformance): void {
     })
 
     test('a frame to a node that is not a peer, such as the sender itself, is refused with a TransportError that names it', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const n1 = await cluster.open('n1')
       for (const to of ['n9', '', 'n1', '__proto__']) {
         expect(() => n1.send(to, Uint8Array.of(1))).toThrow(TransportError)
@@ -36,17 +36,17 @@ export function refusalCases(subject: TransportConformance): void {
       expect(() => n1.send('n9', Uint8Array.of(1))).toThrow(/n9/)
     })
 
-    test.each(subject.invalidOptions.map((options) => ({ options })))(
+    test.each(tested.invalidOptions.map((options) => ({ options })))(
       'options $options are invalid_options, and the address stays free',
       async ({ options }) => {
-        cluster = await Cluster.create(subject, ['n1', 'n2'])
+        cluster = await Cluster.create(tested, ['n1', 'n2'])
         expect(await cluster.refusal('n1', {}, options)).toMatchObject({ code: 'invalid_options' })
         await cluster.open('n1')
       },
     )
 
     test('a node without its own address is refused with invalid_options, and the message names it', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const refusal = await cluster.refusal('n9', {})
       expect(refusal).toMatchObject({ code: 'invalid_options' })
       expect(refusal.message).toContain('n9')
@@ -55,13 +55,13 @@ export function refusalCases(subject: TransportConformance): void {
 }
 
 /** The tests for transports that allow only one listener per address. */
-function exclusiveAddressCases(subject: TransportConformance): void {
+function exclusiveAddressCases(tested: TransportConformance): void {
   describe('an address with one listener', () => {
     let cluster: Cluster
     afterEach(() => cluster.close())
 
     test('an address in use is refused with address_in_use, and the message names it', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       const n1 = await cluster.open('n1')
       const refusal = await cluster.refusal('n1', {})
       expect(refusal).toMatchObject({ code: 'address_in_use' })
@@ -71,7 +71,7 @@ function exclusiveAddressCases(subject: TransportConformance): void {
     })
 
     test('a frame is not delivered to another node at the same address', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2', 'n3'])
+      cluster = await Cluster.create(tested, ['n1', 'n2', 'n3'])
       const n1 = await cluster.open('n1', { n2: cluster.addresses.get('n3')! })
       const n3 = await cluster.open('n3')
       const inbox = new Inbox(n3)
@@ -90,13 +90,13 @@ function exclusiveAddressCases(subject: TransportConformance): void {
 }
 
 /** The tests for transports that allow several listeners on the same address. */
-function sharedAddressCases(subject: TransportConformance): void {
+function sharedAddressCases(tested: TransportConformance): void {
   describe('an address that can be shared', () => {
     let cluster: Cluster
     afterEach(() => cluster.close())
 
     test('an address may be used twice', async () => {
-      cluster = await Cluster.create(subject, ['n1', 'n2'])
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
       await cluster.open('n1')
       await cluster.open('n1')
     })

@@ -13,13 +13,13 @@ import { membershipCases } from './membership.ts'
 import { addressCases, refusalCases } from './refusals.ts'
 import type { TransportConformance } from './transport-world.ts'
 
-export function transportConformance(subject: TransportConformance): void {
-  describe(`${subject.name} is a transport`, () => {
-    deliveryCases(subject)
-    absenceCases(subject)
-    membershipCases(subject)
-    refusalCases(subject)
-    addressCases(subject)
-    closingCases(subject)
+export function transportConformance(tested: TransportConformance): void {
+  describe(`${tested.name} is a transport`, () => {
+    deliveryCases(tested)
+    absenceCases(tested)
+    membershipCases(tested)
+    refusalCases(tested)
+    addressCases(tested)
+    closingCases(tested)
   })
 }

@@ -4,7 +4,7 @@ import { styleText } from 'node:util'
 import { exitCodes } from '../../exit-codes.ts'
 import { diagnose } from '../../doctor/diagnose.ts'
 import { findingSeverities, type Finding } from '../../doctor/finding.ts'
-import { hiddenGroupsNote } from '../../doctor/group-findings.ts'
+import { uncheckedGroupsNote } from '../../doctor/group-findings.ts'
 import { observeCluster, type ObservedCluster } from '../../doctor/observe-cluster.ts'
 import { describeCluster } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
@@ -30,7 +30,7 @@ export function doctor(options: DoctorOptions): Promise<number> {
     const { cluster, findings } = await checkUntilStable(options, run)
     const { output } = run
     const described = findings.map((finding) => ({ severity: findingSeverities[finding.name], ...finding }))
-    const note = hiddenGroupsNote(cluster)
+    const note = uncheckedGroupsNote(cluster)
     const paragraphs = findings.length === 0 ? [healthy(cluster)] : findings.map(paragraph)
     if (note !== undefined) paragraphs.push(`note: ${printable(note)}`)
     const json = { at: new Date().toISOString(), cluster: cluster.cluster, findings: described, note }

@@ -72,7 +72,7 @@ export class IdentityProvider {
     this.#given = isFetched ? undefined : keySetShape.parse(JSON.parse(readFileSync(resolve(folder, settings.keys), 'utf8')))
   }
 
-  /** A fingerprint of the settings that determine which tokens are valid. It changes whenever one of them does. */
+  /** The settings that determine which tokens are valid, as text. The text changes whenever one of them does. */
   get text(): string {
     return JSON.stringify([this.#settings, this.#given])
   }

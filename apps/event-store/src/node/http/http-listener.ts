@@ -30,7 +30,7 @@ import type { NodeMetrics } from '../metrics/node-metrics.ts'
 import type { NodeView } from '../node-view.ts'
 import { HttpError, invalidArgument, unavailable } from './http-error.ts'
 import { checkShape } from './json/json-body.ts'
-import { pieceBytes, piecesOf } from './pieces-of.ts'
+import { chunkBytes, chunksOf } from './chunks-of.ts'
 import { limitPipelinedRequests } from './pipelined-requests.ts'
 import { parseQuery } from './query.ts'
 import { toHttpError } from './to-http-error.ts'
@@ -203,12 +203,12 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     // cached. If they counted, an anonymous client could use up the limit, and the node would close other clients'
     // connections.
     answers.add(reply.raw, request.routeOptions.schema?.isOpen === true ? 0 : (payload?.length ?? 0))
-    // Send a large answer as a stream of pieces. Do not use a stream if the client has gone, because fastify would then
+    // Send a large answer as a stream of chunks. Do not use a stream if the client has gone, because fastify would then
     // report a failed request.
-    if (payload === undefined || payload.length <= pieceBytes || reply.raw.destroyed) return done()
+    if (payload === undefined || payload.length <= chunkBytes || reply.raw.destroyed) return done()
     const bytes = typeof payload === 'string' ? Buffer.from(payload) : payload
     reply.header('content-length', bytes.length)
-    done(null, Readable.from(piecesOf(bytes)))
+    done(null, Readable.from(chunksOf(bytes)))
   })
   app.addHook('onResponse', (request, reply, done) => {
     metrics.answered(request.method, request.routeOptions.url ?? 'none', reply.raw.statusCode)

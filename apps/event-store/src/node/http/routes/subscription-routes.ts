@@ -17,7 +17,7 @@ import { invalidArgument, type HttpError } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
 import { subscriptionEnded, type OpenSubscriptions } from '../open-subscriptions.ts'
 import { filterParameters, fromPosition, fromRevision, streamPath, toFilter } from './parameters.ts'
-import { piecesOf } from '../pieces-of.ts'
+import { chunksOf } from '../chunks-of.ts'
 import { requireLog, subscribedStore } from './serving.ts'
 import { toHttpError } from '../to-http-error.ts'
 import { atMost } from '../../at-most.ts'
@@ -154,8 +154,8 @@ async function write(
     for (let result = await first; result.done !== true; result = await messages.next()) {
       if (controller.signal.aborted) return
       comments.refresh()
-      for (const piece of piecesOf(encodeMessage(result.value, log)))
-        if (!response.write(piece)) await drained(response, controller, stallMilliseconds)
+      for (const chunk of chunksOf(encodeMessage(result.value, log)))
+        if (!response.write(chunk)) await drained(response, controller, stallMilliseconds)
     }
   } finally {
     clearInterval(comments)

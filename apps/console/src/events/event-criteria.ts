@@ -2,7 +2,7 @@
 import type { EventFilter } from '@synod/client'
 import { linkTo, type Parameters, type Place } from '../place.ts'
 
-export interface EventQuery {
+export interface EventCriteria {
   /** Shows only the events of this stream. It can be combined only with `text` and `before`. */
   readonly stream?: string
   readonly types: readonly string[]
@@ -21,9 +21,9 @@ export interface EventQuery {
   readonly before?: bigint
 }
 
-export const everything: EventQuery = { types: [], tags: [], prefixes: [], categories: [], text: '' }
+export const everything: EventCriteria = { types: [], tags: [], prefixes: [], categories: [], text: '' }
 
-export function parseEventQuery({ path, parameters }: Place): EventQuery {
+export function parseEventCriteria({ path, parameters }: Place): EventCriteria {
   const before = parsePosition(parameters.get('before'))
   return {
     ...(path[0] === 'streams' && path[1] !== undefined && { stream: path[1] }),
@@ -41,13 +41,13 @@ export function parsePosition(text: string | null): bigint | undefined {
   return text !== null && /^\d{1,15}$/.test(text) ? BigInt(text) : undefined
 }
 
-export function linkToEvents(query: Partial<EventQuery>, more: Parameters = {}): string {
-  const { stream, types, tags, prefixes, categories, text, before } = query
+export function linkToEvents(criteria: Partial<EventCriteria>, more: Parameters = {}): string {
+  const { stream, types, tags, prefixes, categories, text, before } = criteria
   const parameters = { type: types, tag: tags, prefix: prefixes, category: categories, text, before, ...more }
   return linkTo(stream === undefined ? ['events'] : ['streams', stream], parameters)
 }
 
-export function toFilter({ types, tags, prefixes, categories }: EventQuery): EventFilter {
+export function toFilter({ types, tags, prefixes, categories }: EventCriteria): EventFilter {
   return { ...(types.length + tags.length > 0 && { items: [{ types, tags }] }), prefixes, categories }
 }
 

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { everything, formatList, linkToEvents, parseEventQuery, parseList } from '../src/events/event-query.ts'
+import { everything, formatList, linkToEvents, parseEventCriteria, parseList } from '../src/events/event-criteria.ts'
 import { parsePlace } from '../src/place.ts'
 
 const names = fc.uniqueArray(fc.string({ minLength: 1, unit: 'grapheme' }))
 
 test('a link shows the same events again', () => {
-  const queries = fc.record({
+  const anyCriteria = fc.record({
     types: names,
     tags: names,
     prefixes: names,
@@ -15,12 +15,12 @@ test('a link shows the same events again', () => {
     before: fc.bigInt({ min: 0n, max: 10n ** 15n - 1n }),
   })
   fc.assert(
-    fc.property(queries, (query) => {
-      expect(parseEventQuery(parsePlace(linkToEvents(query)))).toEqual(query)
+    fc.property(anyCriteria, (criteria) => {
+      expect(parseEventCriteria(parsePlace(linkToEvents(criteria)))).toEqual(criteria)
     }),
   )
   const stream = 'a/b?c#d %41'
-  expect(parseEventQuery(parsePlace(linkToEvents({ stream })))).toEqual({ ...everything, stream })
+  expect(parseEventCriteria(parsePlace(linkToEvents({ stream })))).toEqual({ ...everything, stream })
 })
 
 test('a list of values can be edited as text', () => {
@@ -35,6 +35,6 @@ test('a list of values can be edited as text', () => {
 })
 
 test('an address that somebody mistyped shows all events', () => {
-  expect(parseEventQuery(parsePlace('#/events?before=soon&position=1'))).toEqual(everything)
+  expect(parseEventCriteria(parsePlace('#/events?before=soon&position=1'))).toEqual(everything)
   expect(parsePlace('#/streams/100%')).toMatchObject({ path: ['streams', '100%'] })
 })
