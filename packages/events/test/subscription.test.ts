@@ -117,7 +117,7 @@ describe('a subscription', () => {
     }
     const following = follow()
     await turns()
-    // A soft delete does not end the subscription.
+    // Deleting the stream without a tombstone does not end the subscription.
     await node.store.retention.delete('a', {})
     await append(node, 'a')
     await turns()

@@ -110,10 +110,10 @@ export class FrameRouter {
     }
     const epoch = isOurs ? u32At(frame, epochAt) : this.#current
     const listener = this.#listeners.get(epoch)
-    const isSameBranch = !isOurs || listener === undefined || /* @fault branches-mix */ hasAt(frame, epochHashAt, listener.epochHash)
-    if (listener !== undefined && isSameBranch) return listener.receive(from, frame)
+    const isSameEpochHash = !isOurs || listener === undefined || /* @fault branches-mix */ hasAt(frame, epochHashAt, listener.epochHash)
+    if (listener !== undefined && isSameEpochHash) return listener.receive(from, frame)
     if (epoch > this.#current) this.#keepEarly({ epoch, from, frame })
-    else if (isSameBranch) this.#listeners.get(this.#current)?.receive(from, frame)
+    else if (isSameEpochHash) this.#listeners.get(this.#current)?.receive(from, frame)
     this.onOtherEpoch(from, epoch)
   }
 

@@ -158,7 +158,7 @@ class Installation {
     if (logIdentity !== this.#options.logIdentity)
       throw new SnapshotError(
         'wrong_cluster',
-        `a peer sent a snapshot of cluster ${logIdentity}, but this node belongs to ${this.#options.logIdentity}: correct the addresses`,
+        `a peer sent a snapshot of another cluster's log (its identity is ${logIdentity}, not ${this.#options.logIdentity}): correct the addresses`,
       )
     const [own, given] = this.#chains(meta)
     if (own !== undefined && given !== undefined && (!own.isOnSameBranchAs(given) || own.discards(given, slot)))
