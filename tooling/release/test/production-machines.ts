@@ -54,7 +54,7 @@ export class ProductionMachines implements AsyncDisposable {
       const [http, operating, transport] = [await freePort(), await freePort(), await freePort()]
       this.#urls.set(id, `https://127.0.0.1:${http}`)
       peers[id] = { address: `127.0.0.1:${transport}`, url: this.url(id) }
-      await this.step(id, 'Copy the service and its configuration')
+      await this.step(id, 'Install the systemd unit and the configuration files')
       mkdirSync(this.#place(id, '/var/lib/synod')) // systemd creates it, because the unit names it as StateDirectory
       await this.#configure(id, { SYNOD_HTTP_PORT: http, SYNOD_OPERATING_PORT: operating })
     }
