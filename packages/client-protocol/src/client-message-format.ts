@@ -42,7 +42,8 @@ const append: Shape<AppendBody> = {
   read: (reader) => ({ writes: writes.read(reader), ...requirements.read(reader) }),
 }
 
-const reading = {
+const selection = { stream: optional(string), filter: optional(filter) }
+const range = {
   from: optional(u53),
   direction: choice('forward', 'backward'),
   limit: u32,
@@ -67,18 +68,16 @@ export const clientMessages = messageFormat<ClientMessage>(
   'client',
   {
     append: [1, append],
-    read: [2, record({ stream: optional(string), ...reading })],
-    subscribe: [3, record({ stream: optional(string), start, creditBytes: u32 })],
+    read: [2, record({ ...selection, ...range })],
+    subscribe: [3, record({ ...selection, start, creditBytes: u32 })],
     credit: [4, record({ bytes: u32 })],
     cancel: [5, record({})],
     ping: [6, record({})],
-    query: [7, record({ filter, ...reading })],
-    subscribeFiltered: [9, record({ filter, start, creditBytes: u32 })],
-    consume: [10, record({ group: string, consumer: optional(string), creditBytes: u32 })],
-    acknowledge: [11, answered],
-    reject: [12, record({ generation: u53, position: u53, rejection: choice('retry', 'park', 'skip'), reason: string })],
-    call: [13, record({ method: string, argument: string })],
-    begin: [14, answered],
+    consume: [7, record({ group: string, consumer: optional(string), creditBytes: u32 })],
+    begin: [8, answered],
+    acknowledge: [9, answered],
+    reject: [10, record({ generation: u53, position: u53, rejection: choice('retry', 'park', 'skip'), reason: string })],
+    call: [11, record({ method: string, argument: string })],
   },
   entriesMax,
 )

@@ -50,16 +50,22 @@ export type Start =
 /** Like the shared `StreamWrite`, except that `expected` is required in a message. */
 export type StreamWrite = Required<SharedStreamWrite>
 
-/** The fields that `read` and `query` share. */
-interface Reading {
-  readonly request: RequestNumber
+/** The events that a read or a subscription applies to. Without a stream or a filter, it applies to all events. */
+export interface Selection {
+  readonly stream?: string | undefined
+  /** Only allowed when no stream is named. */
+  readonly filter?: EventFilter | undefined
+}
+
+/** A request for one page of events. */
+export interface PageParameters extends Selection {
   /**
    * Where the read starts, inclusive. This is a revision if a stream is named, and a position otherwise. If absent, the
    * read starts at the beginning, or at the end when reading backward.
    */
   readonly from?: number | undefined
   readonly direction: Direction
-  /** The maximum number of events to return. For a `query`, only the events that pass the filter count. */
+  /** The maximum number of events to return. Only the events that pass the filter count. */
   readonly limit: number
   readonly consistency: Consistency
   /** The node waits until it has applied this position. */
@@ -80,35 +86,21 @@ export type ClientMessage =
       /** Nothing is written if one of these events has been hidden. */
       readonly visible?: readonly EventPlace[]
     }
-  /**
-   * Reads a stream, or all streams if none is named. Answered by `page`. A page may have fewer events than `limit`, so
-   * only an empty page marks the end.
-   */
-  | ({ readonly kind: 'read'; readonly stream?: string | undefined } & Reading)
-  | {
+  /** Answered by `page`. */
+  | ({ readonly kind: 'read'; readonly request: RequestNumber } & PageParameters)
+  | (Selection & {
       readonly kind: 'subscribe'
       readonly request: RequestNumber
-      readonly stream?: string | undefined
       readonly start: Start
       /**
        * How many bytes of records the node may send before it needs more `credit`. The last event sent may take the
        * total over this limit.
        */
       readonly creditBytes: number
-    }
+    })
   | { readonly kind: 'credit'; readonly request: RequestNumber; readonly bytes: number }
   /** The client no longer wants answers to this request. An append in progress may still be carried out. */
   | { readonly kind: 'cancel'; readonly request: RequestNumber }
-  /** Reads the events that pass the filter, across all streams. Answered by `queryPage`. */
-  | ({ readonly kind: 'query'; readonly filter: EventFilter } & Reading)
-  /** Subscribes to the events that pass the filter, across all streams. Answered like `subscribe`. */
-  | {
-      readonly kind: 'subscribeFiltered'
-      readonly request: RequestNumber
-      readonly filter: EventFilter
-      readonly start: Start
-      readonly creditBytes: number
-    }
   /** Joins a consumer group. `credit` and `cancel` work as for a subscription. */
   | {
       readonly kind: 'consume'
@@ -158,6 +150,17 @@ export interface StoredRecord extends EventPlace {
   readonly record: Bytes
 }
 
+/** The answer to a read. A page may be short or empty although more events follow, so only `isEnd` marks the end. */
+export interface Page {
+  readonly events: readonly StoredRecord[]
+  /**
+   * The last position that the node has searched. The next page begins after it, in the direction of the read. If it is
+   * absent, the next page begins after the last event. Pages of a filtered read always have it.
+   */
+  readonly considered?: number | undefined
+  readonly isEnd: boolean
+}
+
 /** An event as a consumer group delivers it. */
 export interface GroupRecord extends StoredRecord {
   readonly partition: number
@@ -195,21 +198,11 @@ export type NodeMessage =
    * API.
    */
   | { readonly kind: 'refused'; readonly request: RequestNumber; readonly code: string; readonly message: string; readonly details: string }
-  /** The answer to a read. An empty page means that there are no more events. */
-  | { readonly kind: 'page'; readonly request: RequestNumber; readonly events: readonly StoredRecord[] }
+  | ({ readonly kind: 'page'; readonly request: RequestNumber } & Page)
   /** The next events of a subscription. */
   | { readonly kind: 'events'; readonly request: RequestNumber; readonly events: readonly StoredRecord[] }
   | ({ readonly request: RequestNumber } & ((SubscriptionNotice & Fingerprinted) | GroupNotice))
   | { readonly kind: 'pong' }
-  /** The answer to a query. A page may be empty although more events follow; continue after `considered`. */
-  | {
-      readonly kind: 'queryPage'
-      readonly request: RequestNumber
-      readonly events: readonly StoredRecord[]
-      /** The pages so far cover all events up to this position or, when reading backward, down to it. */
-      readonly considered: number
-      readonly isEnd: boolean
-    }
   | { readonly kind: 'groupEvents'; readonly request: RequestNumber; readonly generation: number; readonly events: readonly GroupRecord[] }
   /** The answer to a call, as JSON text. */
   | { readonly kind: 'result'; readonly request: RequestNumber; readonly result: string }

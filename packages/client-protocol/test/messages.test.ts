@@ -75,9 +75,9 @@ const clientMessage: fc.Arbitrary<ClientMessage> = fc.oneof(
     )
     .map(([checks, given, visible, rest]) => ({ ...checks, ...given, ...visible, ...rest })),
   fc
-    .tuple(optional('from', number), optional('atLeast', number), fc.record({ kind: kind('query'), request, filter }), reading)
+    .tuple(optional('from', number), optional('atLeast', number), fc.record({ kind: kind('read'), request, filter }), reading)
     .map(([from, atLeast, head, rest]) => ({ ...from, ...atLeast, ...head, ...rest })),
-  fc.record({ kind: kind('subscribeFiltered'), request, filter, start: starts, creditBytes: u32 }),
+  fc.record({ kind: kind('subscribe'), request, filter, start: starts, creditBytes: u32 }),
   fc
     .tuple(optional('consumer', text), fc.record({ kind: kind('consume'), request, group: text, creditBytes: u32 }))
     .map(([consumer, rest]) => ({ ...consumer, ...rest })),
@@ -115,14 +115,14 @@ const nodeMessage: fc.Arbitrary<NodeMessage> = fc.oneof(
     )
     .map(([leader, rest]) => ({ ...leader, ...rest })),
   fc.record({ kind: kind('refused'), request, code: text, message: text, details: text }),
-  fc.record({ kind: kind('page'), request, events }),
+  fc.record({ kind: kind('page'), request, events, isEnd: fc.boolean() }),
   fc.record({ kind: kind('events'), request, events }),
   fc.record({ kind: kind('caughtUp'), request, position: number }),
   fc.record({ kind: kind('fellBehind'), request, position: number, lag: number, fingerprint: text }),
   fc.record({ kind: kind('checkpoint'), request, position: number, fingerprint: text }),
   fc.record({ kind: kind('pong') }),
   fc.record({ kind: kind('appended'), request, position: number, revisions: numbers }),
-  fc.record({ kind: kind('queryPage'), request, events, considered: number, isEnd: fc.boolean() }),
+  fc.record({ kind: kind('page'), request, events, considered: number, isEnd: fc.boolean() }),
   fc.record({ kind: kind('assigned'), request, generation: number, partitions: fc.array(u32, { maxLength: 5 }) }),
   fc.record({
     kind: kind('groupEvents'),
@@ -176,7 +176,7 @@ describe('a frame', () => {
 
   test('contains the name of each stream only once', () => {
     const event = (stream: string, position: number) => ({ stream, revision: 0, position, record: new Uint8Array(3) })
-    const of = (...streams: string[]): number => nodeFrame([{ kind: 'page', request: 1, events: streams.map(event) }]).length
+    const of = (...streams: string[]): number => nodeFrame([{ kind: 'page', request: 1, events: streams.map(event), isEnd: false }]).length
     expect(of('s', 's') - of('s')).toBe(storedRecordHeadBytes + 3)
     expect(of('s', 't') - of('s', 's')).toBe(5)
   })
@@ -228,7 +228,7 @@ describe('malformed frames', () => {
       condition: { failIfEventsMatch: { items: [{ types: ['T'], tags: ['x', 'y'] }, { tags: ['z'] }] }, after: 3 },
     },
     {
-      kind: 'query',
+      kind: 'read',
       request: 7,
       filter: { items: [{ types: ['T'] }], prefixes: ['order-'], categories: ['course'] },
       from: 4,
@@ -237,7 +237,7 @@ describe('malformed frames', () => {
       consistency: 'linearizable',
       atLeast: 9,
     },
-    { kind: 'subscribeFiltered', request: 8, filter: { prefixes: ['o'] }, start: { kind: 'from', from: 1 }, creditBytes: 1000 },
+    { kind: 'subscribe', request: 8, filter: { prefixes: ['o'] }, start: { kind: 'from', from: 1 }, creditBytes: 1000 },
     { kind: 'consume', request: 9, group: 'g', consumer: 'me', creditBytes: 1000 },
     { kind: 'begin', request: 9, generation: 1, positions: [4, 5] },
     { kind: 'acknowledge', request: 9, generation: 1, positions: [4, 5] },
@@ -249,11 +249,11 @@ describe('malformed frames', () => {
     { kind: 'topology', cluster: 'c', log: '0a', node: 'n1', members: [{ id: 'n1', url: 'u' }], leader: 'n1', isServing: true },
     { kind: 'appended', request: 1, position: 9, revisions: [1, 2] },
     { kind: 'refused', request: 1, code: 'busy', message: 'too much', details: '{}' },
-    { kind: 'page', request: 1, events: [stored('s', 1), stored('t', 2), stored('s', 3)] },
+    { kind: 'page', request: 1, events: [stored('s', 1), stored('t', 2), stored('s', 3)], isEnd: false },
     { kind: 'events', request: 1, events: [stored('s', 1)] },
     { kind: 'fellBehind', request: 1, position: 1, lag: 9 },
     { kind: 'pong' },
-    { kind: 'queryPage', request: 1, events: [stored('s', 1)], considered: 7, isEnd: false },
+    { kind: 'page', request: 1, events: [stored('s', 1)], considered: 7, isEnd: false },
     { kind: 'assigned', request: 1, generation: 3, partitions: [0, 5] },
     { kind: 'groupEvents', request: 1, generation: 3, events: [{ ...stored('s', 1), partition: 5, attempt: 2 }] },
     { kind: 'settled', request: 1, generation: 3, positions: [1, 2] },
@@ -288,7 +288,7 @@ describe('malformed frames', () => {
     ['a node’s message to a node', nodeFrame([{ kind: 'pong' }]), readClientFrame],
     [
       'an event of a stream that is not named',
-      nodeFrame([{ kind: 'page', request: 1, events: [stored('s', 1)] }]).with(9 + 4 + 5 + 4 + 3, 1),
+      nodeFrame([{ kind: 'page', request: 1, events: [stored('s', 1)], isEnd: false }]).with(9 + 4 + 5 + 4 + 3, 1),
       readNodeFrame,
     ],
     ['nothing', new Uint8Array(0), readNodeFrame],
@@ -357,7 +357,7 @@ describe('malformed frames', () => {
     const write = { ...check, records: [empty] }
     const head = { kind: 'append' as const, request: 1 }
     const filtered = (items: object[]): ClientMessage => ({
-      kind: 'subscribeFiltered',
+      kind: 'subscribe',
       request: 1,
       filter: { items },
       start: { kind: 'beginning' },
@@ -380,7 +380,7 @@ describe('malformed frames', () => {
 
   test('a frame of the largest size with a wrong count uses no memory', () => {
     const frame = new Uint8Array(frameBytesMax)
-    frame.set(nodeFrame([{ kind: 'page', request: 1, events: [] }]))
+    frame.set(nodeFrame([{ kind: 'page', request: 1, events: [], isEnd: true }]))
     const view = new DataView(frame.buffer)
     view.setUint32(5, frame.length - 9)
     view.setUint32(9, 0xffff_ffff)

@@ -1,4 +1,5 @@
 /** Checks the arguments of reads, and fetches the events page by page. */
+import type { PageParameters } from '@synod/client-protocol'
 import { toFilter, toPlace, toLimit, toQuery, toStream, toChoice } from './arguments.ts'
 import type { QueryOptions, QueryResult, ReadAllOptions } from './client.ts'
 import { InvalidArgumentError } from './client-error.ts'
@@ -6,7 +7,7 @@ import type { EventCodec } from './event-codec.ts'
 import type { EventFilter, EventQuery } from './vocabulary.ts'
 import { EventReading, type ReadRange } from './event-reading.ts'
 import type { RecordedEvent } from './event-types.ts'
-import type { PageParameters, PageRequest } from './page-request.ts'
+import type { PageRequest } from './page-request.ts'
 
 /** The maximum number of events that one query returns. The limit exists because the whole result is held in memory. */
 const queryEventsMax = 65_536

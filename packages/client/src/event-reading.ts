@@ -4,12 +4,12 @@
  * the previous one, or, for a filtered read, after the last position that the node scanned. Events or pages that are
  * out of order are an error.
  */
-import type { StoredRecord } from '@synod/client-protocol'
+import type { Page, PageParameters, StoredRecord } from '@synod/client-protocol'
 import { abortable } from './abortable.ts'
 import { ProtocolViolationError } from './client-error.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
-import type { Page, PageParameters, PageRequest } from './page-request.ts'
+import type { PageRequest } from './page-request.ts'
 
 /** The maximum number of events requested in one page. */
 const pageEventsMax = 1024

@@ -4,6 +4,7 @@
  * read lanes. The client also keeps the long-lived requests (subscriptions and group memberships), the connections that
  * all requests share, and a ticker that runs while anything is open or connected.
  */
+import type { PageParameters } from '@synod/client-protocol'
 import { abortable } from './abortable.ts'
 import { toStart, toStream, toFilter } from './arguments.ts'
 import { CallRequest, type Call } from './call-request.ts'
@@ -33,7 +34,7 @@ import { GroupMembership } from './group-membership.ts'
 import type { ActiveRequest, LongRequestContext } from './long-request.ts'
 import type { ClientLimits } from './options.ts'
 import type { NodeConnection } from './node-connection.ts'
-import { PageRequest, type PageParameters } from './page-request.ts'
+import { PageRequest } from './page-request.ts'
 import type { PendingRequest } from './pending-request.ts'
 import { RequestLane } from './request-lane.ts'
 import type { SignalOption } from './signal-option.ts'

@@ -13,7 +13,15 @@
  * reader takes events. So a slow reader buffers at most `bytesMax` plus one frame, and does not hold up other requests
  * on the connection.
  */
-import { checkpointText, frameBytesMax, type Checkpoint, type ClientMessage, type Start, type StoredRecord } from '@synod/client-protocol'
+import {
+  checkpointText,
+  frameBytesMax,
+  type Checkpoint,
+  type ClientMessage,
+  type Selection,
+  type Start,
+  type StoredRecord,
+} from '@synod/client-protocol'
 import { fingerprintOf } from '@synod/event-record'
 import type { SubscriptionStart } from './arguments.ts'
 import type { SubscriptionMessage } from './client.ts'
@@ -22,13 +30,8 @@ import type { RecordedEvent } from './event-types.ts'
 import { LongRequest, type CallerOptions, type LongRequestContext } from './long-request.ts'
 import { MessageBuffer, type Notice } from './message-buffer.ts'
 import type { AnswerMessage } from './node-connection.ts'
-import type { EventFilter } from './vocabulary.ts'
 
-export interface SubscriptionRange extends CallerOptions, SubscriptionStart {
-  readonly stream: string | undefined
-  /** Only allowed when no stream is named. */
-  readonly filter: EventFilter | undefined
-}
+export type SubscriptionRange = CallerOptions & Selection & SubscriptionStart
 
 export class EventSubscription extends LongRequest<StoredRecord | Notice, SubscriptionMessage> {
   readonly #range: SubscriptionRange
@@ -51,8 +54,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
   protected message(request: number, creditBytes: number): ClientMessage {
     const { stream, filter, start: first } = this.#range
     const start: Start = this.#received === undefined ? first : { kind: 'afterPosition', ...this.#received }
-    if (filter !== undefined) return { kind: 'subscribeFiltered', request, filter: this.#codec.upcasting.widen(filter), start, creditBytes }
-    return { kind: 'subscribe', request, stream, start, creditBytes }
+    return { kind: 'subscribe', request, stream, filter: filter && this.#codec.upcasting.widen(filter), start, creditBytes }
   }
 
   protected onMessage(answer: AnswerMessage): void {

@@ -154,7 +154,7 @@ describe('decisions on a stream', { concurrent: true }, () => {
     expect(await client.decide('s', again)).toMatchObject({ state: 2, attempts: 1 })
     // All events are hidden, so reads find nothing, but revisions continue.
     nodes[0].intercept = (message, connection) => {
-      if (message.kind === 'read') connection.send({ kind: 'page', request: message.request, events: [] })
+      if (message.kind === 'read') connection.send({ kind: 'page', request: message.request, events: [], isEnd: true })
       else if (message.kind === 'call') {
         const result = JSON.stringify({ stream: 's', firstRevision: 3, lastRevision: 2, length: 0 })
         connection.send({ kind: 'result', request: message.request, result })

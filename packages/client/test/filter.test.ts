@@ -68,7 +68,7 @@ describe('filters', { concurrent: true }, () => {
     const next = iterator.next()
     for (const node of nodes) for (const { socket } of node.connections) socket.terminate()
     expect((await next).value).toEqual({ kind: 'caughtUp', checkpoint: '100@0c', position: 100n })
-    const subscribed = nodes.flatMap((node) => node.messages('subscribeFiltered'))
+    const subscribed = nodes.flatMap((node) => node.messages('subscribe'))
     expect(subscribed.map(({ filter: asked }) => asked)).toEqual([filter, filter])
     expect(subscribed.map(({ start }) => start)).toContainEqual({ kind: 'afterPosition', position: 100, log: '0c' })
     await iterator.return?.()
@@ -82,7 +82,7 @@ describe('filters', { concurrent: true }, () => {
     await all(client.readStream('a', { atLeast: 1n, consistency: 'local' }))
     await all(client.readAll({ atLeast: 1n }))
     await client.query({}, { atLeast: 1n })
-    expect([...nodes[0].messages('read'), ...nodes[0].messages('query')].every(({ atLeast }) => atLeast === 1)).toBe(true)
+    expect(nodes[0].messages('read').every(({ atLeast }) => atLeast === 1)).toBe(true)
   })
 
   it.for([
@@ -93,11 +93,11 @@ describe('filters', { concurrent: true }, () => {
     const client = world.client(nodes)
     await fill(client)
     nodes[0].intercept = (asked, connection) => {
-      if (asked.kind !== 'query') return false
+      if (asked.kind !== 'read') return false
       const events = asked.from === undefined ? nodes[0].store.events.slice(0, answer.considered === 4 ? 5 : 0) : []
       const first = { considered: 16, isEnd: false }
       connection.send({
-        kind: 'queryPage',
+        kind: 'page',
         request: asked.request,
         events,
         ...(asked.from === undefined && answer.considered !== 4 ? first : answer),

@@ -86,11 +86,23 @@ describe('reading', { concurrent: true }, () => {
     const { direction, considered, positions } = asked
     nodes[0].intercept = (message, connection) => {
       if (message.kind !== 'read' || message.from !== undefined) return false
-      connection.refuse(message.request, 'unavailable', JSON.stringify({ considered }))
+      connection.send({ kind: 'page', request: message.request, events: [], considered, isEnd: false })
       return true
     }
     const events = await all(world.client(nodes).readAll({ direction }))
     expect(events.map(({ position }) => position)).toEqual(positions)
+  })
+
+  it.for([
+    { options: {}, isEnd: false },
+    { options: { filter: {} }, isEnd: true },
+  ])('does not use a page that lacks the position considered: %j', async ({ options, isEnd }, { world }) => {
+    const nodes = await world.nodes(1)
+    nodes[0].intercept = (message, connection) => {
+      if (message.kind === 'read') connection.send({ kind: 'page', request: message.request, events: [], isEnd })
+      return message.kind === 'read'
+    }
+    expect(await rejection(all(world.client(nodes, { readTimeout: 500 }).readAll(options)))).toBeInstanceOf(UnavailableError)
   })
 
   it('reads locally from a node that does not serve', async ({ world }) => {
@@ -172,7 +184,12 @@ describe('reading', { concurrent: true }, () => {
     for (const record of [new Uint8Array(7), encodeRecord({ type: 'T', data: Buffer.from('{') }, drawUuid(), 0)]) {
       nodes[0].intercept = (message, connection) => {
         if (message.kind !== 'read') return false
-        connection.send({ kind: 'page', request: message.request, events: [{ stream: 'a', revision: 0, position: 1, record }] })
+        connection.send({
+          kind: 'page',
+          request: message.request,
+          events: [{ stream: 'a', revision: 0, position: 1, record }],
+          isEnd: false,
+        })
         return true
       }
       const iterator = client.readStream('a')[Symbol.asyncIterator]()

@@ -142,6 +142,10 @@ const reading = (dice: Dice) => ({
   limit: one(dice, [1, 100]),
   consistency: one(dice, ['linearizable', 'local'] as const),
 })
+const selection = (dice: Dice) => ({
+  ...(dice(2) === 0 && { stream: one(dice, streams) }),
+  ...(dice(2) === 0 && { filter: filter(dice) }),
+})
 const following = (dice: Dice) => ({
   start: one(dice, [{ kind: 'beginning' }, { kind: 'from', from: 0 }, { kind: 'afterPosition', position: 1 }] as const),
   creditBytes: 1_000_000,
@@ -153,14 +157,12 @@ export const messages: { readonly [K in ClientMessage['kind']]: (dice: Dice, req
     const { writes, ...rest } = append(dice) as Omit<Extract<ClientMessage, { kind: 'append' }>, 'kind' | 'request'>
     return { kind: 'append', request, ...rest, writes: writes.map(({ stream }) => ({ stream, expected: 'any', records: [record()] })) }
   },
-  read: (dice, request) => ({ kind: 'read', request, ...(dice(2) === 0 && { stream: one(dice, streams) }), ...reading(dice) }),
-  query: (dice, request) => ({ kind: 'query', request, filter: filter(dice), ...reading(dice) }),
+  read: (dice, request) => ({ kind: 'read', request, ...selection(dice), ...reading(dice) }),
   call(dice, request) {
     const method = one(dice, Object.keys(calls))
     return call(request, method, calls[method]!(dice)) as Extract<ClientMessage, { kind: 'call' }>
   },
-  subscribe: (dice, request) => ({ kind: 'subscribe', request, ...(dice(2) === 0 && { stream: one(dice, streams) }), ...following(dice) }),
-  subscribeFiltered: (dice, request) => ({ kind: 'subscribeFiltered', request, filter: filter(dice), ...following(dice) }),
+  subscribe: (dice, request) => ({ kind: 'subscribe', request, ...selection(dice), ...following(dice) }),
   consume: (dice, request) => ({
     kind: 'consume',
     request,

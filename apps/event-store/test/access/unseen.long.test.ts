@@ -23,7 +23,7 @@ import { calls, drawRequest, messages, theirGroup, theirStream, theirType, type 
 
 const mark = 'hidden7f3a'
 const requestsPerOperation = 60
-const messagesPerKind = 60
+const messagesPerKind = 160
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-unseen-'))
 const file = join(folder, 'access.json')
@@ -208,8 +208,7 @@ test('no message to a client reveals anything about others', { timeout: 120_000 
     const bytes = Buffer.concat(received)
     if (bytes.includes(mark)) expect.fail(`${JSON.stringify(sent)} was answered with ${bytes.toString()}`)
     if (bytes.includes('Added')) seen++
-    if (!isAnswer && last?.kind !== 'refused' && (kind === 'subscribe' || kind === 'subscribeFiltered'))
-      client.send({ kind: 'cancel', request: asked })
+    if (!isAnswer && last?.kind !== 'refused' && kind === 'subscribe') client.send({ kind: 'cancel', request: asked })
   }
   expect(seen).toBeGreaterThan(50)
 })

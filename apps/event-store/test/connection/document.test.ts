@@ -69,7 +69,7 @@ const said: readonly [string, Uint8Array][] = [
   [
     'The client asks',
     encode({
-      kind: 'query',
+      kind: 'read',
       request: 3,
       filter: { items: seats },
       direction: 'forward',
@@ -78,7 +78,7 @@ const said: readonly [string, Uint8Array][] = [
       atLeast: 42,
     }),
   ],
-  ['The node looks', nodeFrame({ kind: 'queryPage', request: 3, events: [], considered: 42, isEnd: true })],
+  ['The node looks', nodeFrame({ kind: 'page', request: 3, events: [], considered: 42, isEnd: true })],
   [
     'The client decides',
     encode({
@@ -132,8 +132,8 @@ test('every frame on the page is tested and can be read', () => {
     ['appended'],
     ['events', 'caughtUp'],
     ['credit'],
-    ['query'],
-    ['queryPage'],
+    ['read'],
+    ['page'],
     ['append'],
     ['refused'],
     ['consume'],

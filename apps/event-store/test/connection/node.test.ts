@@ -223,7 +223,7 @@ describe('room on a connection', () => {
     await one.next('appended')
     const filter = { prefixes: ['other-'] }
     for (let request = 2; request < 40; request++) {
-      one.send({ kind: 'subscribeFiltered', request, filter, start: { kind: 'beginning' }, creditBytes: 1_000_000 })
+      one.send({ kind: 'subscribe', request, filter, start: { kind: 'beginning' }, creditBytes: 1_000_000 })
       await one.next('caughtUp')
     }
     one.send(read(40))

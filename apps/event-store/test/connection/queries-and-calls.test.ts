@@ -3,7 +3,7 @@ import { EventStoreError, type ParkedEvent } from '@synod/events'
 import { ask, ScriptedStore, serve, stored, storedWith, type Served } from '../http/served.ts'
 import { groupStatus } from '../http/scripted-parts.ts'
 import { FrameClient } from './frame-client.ts'
-import { call, query, read } from './records.ts'
+import { call, query, read, subscribe } from './records.ts'
 
 let served: Served
 let client: FrameClient
@@ -28,7 +28,7 @@ describe('a query', () => {
   test('reaches the store unchanged', async () => {
     const filter = { items: [{ types: ['A', 'B'], tags: ['x'] }, { tags: ['y'] }], prefixes: ['o'], categories: ['c'] }
     client.send(query(1, { filter, from: 7, direction: 'backward', limit: 3, consistency: 'local', atLeast: 40 }))
-    const page = await client.next('queryPage')
+    const page = await client.next('page')
     expect(page).toMatchObject({ request: 1, considered: 42, isEnd: true })
     expect(page.events).toHaveLength(1)
     const { signal: _signal, ...options } = served.store.queries[0] ?? {}
@@ -38,7 +38,7 @@ describe('a query', () => {
   test('may return an empty page before the end, and the client continues', async () => {
     served.store.onQuery = async () => ({ events: [], considered: 4096, isEnd: false })
     client.send(query(1))
-    expect(await client.next('queryPage')).toEqual({ kind: 'queryPage', request: 1, events: [], considered: 4096, isEnd: false })
+    expect(await client.next('page')).toEqual({ kind: 'page', request: 1, events: [], considered: 4096, isEnd: false })
     expect(served.store.queries).toHaveLength(1)
   })
 
@@ -49,9 +49,17 @@ describe('a query', () => {
     client.send(query(2, { filter: { prefixes: ['x'.repeat(140_000)] } }))
     expect(await client.next('refused')).toMatchObject({ request: 2, code: 'too_large' })
     const start = { kind: 'beginning' } as const
-    client.send({ kind: 'subscribeFiltered', request: 3, filter: { categories: Array(9000).fill('') }, start, creditBytes: 1 })
+    client.send({ kind: 'subscribe', request: 3, filter: { categories: Array(9000).fill('') }, start, creditBytes: 1 })
     expect(await client.next('refused')).toMatchObject({ request: 3, code: 'too_large' })
     expect(served.store.queries).toHaveLength(1)
+  })
+
+  test('of a single stream is refused, and so is a subscription with both a stream and a filter', async () => {
+    client.send(query(1, { stream: 's' }))
+    expect(await client.next('refused')).toMatchObject({ request: 1, code: 'invalid_argument' })
+    client.send(subscribe(2, { stream: 's', filter: {} }))
+    expect(await client.next('refused')).toMatchObject({ request: 2, code: 'invalid_argument' })
+    expect([...served.store.queries, ...served.store.reads]).toEqual([])
   })
 
   test('without an answer in time is refused', async () => {

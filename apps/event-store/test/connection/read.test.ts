@@ -1,7 +1,8 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { HttpError } from '../../src/node/http/http-error.ts'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { EventStoreError, type RecordedEvent } from '@synod/events'
+import { EventStoreError, UnfinishedReadError, type RecordedEvent } from '@synod/events'
 import { ScriptedStore, serve, stored, storedWith, type Served } from '../http/served.ts'
 import { FrameClient } from './frame-client.ts'
 import { read, untilAborted } from './records.ts'
@@ -52,7 +53,16 @@ describe('a read', () => {
   test('returns an empty page at the end', async () => {
     served.store.onRead = async () => []
     client.send(read(1))
-    expect(await client.next('page')).toEqual({ kind: 'page', request: 1, events: [] })
+    expect(await client.next('page')).toEqual({ kind: 'page', request: 1, events: [], isEnd: true })
+  })
+
+  test.each([
+    ['runs out of time', new UnfinishedReadError(7, false)],
+    ['reaches a rate limit', new HttpError(503, 'busy', 'too many bytes', { considered: 7 })],
+  ])('says where to continue if its search %s', async (_, error) => {
+    served.store.onRead = () => Promise.reject(error)
+    client.send(read(1))
+    expect(await client.next('page')).toEqual({ kind: 'page', request: 1, events: [], considered: 7, isEnd: false })
   })
 
   test('is refused with HTTP’s code', async () => {

@@ -38,8 +38,8 @@ export function untilAborted(signal: AbortSignal | undefined): Promise<void> {
   })
 }
 
-export function query(request: number, more: Partial<Extract<ClientMessage, { kind: 'query' }>> = {}): ClientMessage {
-  return { kind: 'query', request, filter: {}, direction: 'forward', limit: 100, consistency: 'linearizable', ...more }
+export function query(request: number, more: Partial<Extract<ClientMessage, { kind: 'read' }>> = {}): ClientMessage {
+  return read(request, { filter: {}, ...more })
 }
 
 export function call(request: number, method: string, argument: unknown): ClientMessage {

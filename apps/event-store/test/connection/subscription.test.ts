@@ -107,7 +107,7 @@ describe('a subscription', () => {
 
   test('passes its filter to the store', async () => {
     const filter = { items: [{ types: ['A'] }], categories: ['order'] }
-    client.send({ kind: 'subscribeFiltered', request: 1, filter, start: { kind: 'afterPosition', position: 9 }, creditBytes: 1_000_000 })
+    client.send({ kind: 'subscribe', request: 1, filter, start: { kind: 'afterPosition', position: 9 }, creditBytes: 1_000_000 })
     await client.next('caughtUp')
     const { signal: _signal, room: _room, releaseRoom: _releaseRoom, ...options } = served.store.subscriptions[0] ?? {}
     expect(options).toEqual({ filter, after: { kind: 'afterPosition', position: 9 } })

@@ -130,15 +130,15 @@ describe('filters', () => {
     const request = ++requests
     client.send(query(request, { filter: { items: [{ types: ['Placed'] }] } }))
     const page = await answerTo(request)
-    expect(page).toMatchObject({ kind: 'queryPage', isEnd: true, considered: node.life.status().position })
-    expect(page.kind === 'queryPage' ? page.events.map(({ position }: StoredRecord) => position) : []).toEqual(positions(overHttp))
+    expect(page).toMatchObject({ kind: 'page', isEnd: true, considered: node.life.status().position })
+    expect(page.kind === 'page' ? page.events.map(({ position }: StoredRecord) => position) : []).toEqual(positions(overHttp))
     expect(overHttp.body).toMatchObject({ isEnd: true, considered: node.life.status().position })
   })
 
   test('select the events of a subscription, and checkpoints move past the others', async () => {
     const request = ++requests
     const filter = { categories: ['followed'] }
-    client.send({ kind: 'subscribeFiltered', request, filter, start: { kind: 'beginning' }, creditBytes: 1_000_000 })
+    client.send({ kind: 'subscribe', request, filter, start: { kind: 'beginning' }, creditBytes: 1_000_000 })
     await client.until((message) => message.kind === 'caughtUp' && message.request === request)
     const first = await append({ writes: [write('other', event('A')), write('followed-1', event('A'))] })
     await client.until((message) => message.kind === 'events' && message.request === request)

@@ -180,10 +180,7 @@ export class ScriptedNode {
         return connection.send(this.store.append(message))
       case 'read':
         return connection.send(this.store.read(message))
-      case 'query':
-        return connection.send(this.store.query(message))
       case 'subscribe':
-      case 'subscribeFiltered':
         connection.subscriptions.set(message.request, new ScriptedSubscription(message, connection, this.store))
         return
       case 'credit':

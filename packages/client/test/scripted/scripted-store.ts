@@ -5,7 +5,6 @@ import { decodeRecord, formatUuid, recordIdOffset, stampRecord, type EventFilter
 
 type AppendMessage = Extract<ClientMessage, { readonly kind: 'append' }>
 type ReadMessage = Extract<ClientMessage, { readonly kind: 'read' }>
-type QueryMessage = Extract<ClientMessage, { readonly kind: 'query' }>
 
 export class ScriptedStore {
   readonly events: StoredRecord[] = []
@@ -46,7 +45,7 @@ export class ScriptedStore {
   }
 
   /** Each page scans at most `scanMax` events. The limit is low so that tests also see pages without a match. */
-  query({ request, filter, from, direction, limit }: QueryMessage, scanMax = 16): NodeMessage {
+  #query({ request, filter = {}, from, direction, limit }: ReadMessage, scanMax = 16): NodeMessage {
     const isForward = direction === 'forward'
     const events: StoredRecord[] = []
     let at = isForward ? Math.max(1, from ?? 1) : Math.min(from ?? this.events.length, this.events.length)
@@ -58,18 +57,20 @@ export class ScriptedStore {
       considered = at
       at += isForward ? 1 : -1
     }
-    return { kind: 'queryPage', request, events, considered, isEnd: this.events[at - 1] === undefined }
+    return { kind: 'page', request, events, considered, isEnd: this.events[at - 1] === undefined }
   }
 
-  read({ request, stream, from, direction, limit }: ReadMessage): NodeMessage {
+  read(message: ReadMessage): NodeMessage {
+    const { request, stream, filter, from, direction, limit } = message
+    if (filter !== undefined) return this.#query(message)
     const all = stream === undefined ? this.events : this.stream(stream)
     if (stream !== undefined && all.length === 0) {
       return { kind: 'refused', request, code: 'stream_not_found', message: 'none', details: '{}' }
     }
     const first = Math.max(0, (from ?? 0) - (stream === undefined ? 1 : 0))
-    if (direction === 'forward') return { kind: 'page', request, events: all.slice(first, first + limit) }
     const end = from === undefined ? all.length : first + 1
-    return { kind: 'page', request, events: all.slice(Math.max(0, end - limit), end).toReversed() }
+    const events = direction === 'forward' ? all.slice(first, first + limit) : all.slice(Math.max(0, end - limit), end).toReversed()
+    return { kind: 'page', request, events, isEnd: events.length === 0 }
   }
 
   /** Returns the revision of the last event. */

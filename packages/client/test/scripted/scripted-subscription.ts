@@ -2,7 +2,7 @@ import type { ClientMessage, StoredRecord } from '@synod/client-protocol'
 import type { ScriptedConnection } from './scripted-node.ts'
 import { passes, type ScriptedStore } from './scripted-store.ts'
 
-type SubscribeMessage = Extract<ClientMessage, { readonly kind: 'subscribe' | 'subscribeFiltered' }>
+type SubscribeMessage = Extract<ClientMessage, { readonly kind: 'subscribe' }>
 
 /** Sends events as long as there is credit, and `caughtUp` each time it reaches the end. */
 export class ScriptedSubscription {
@@ -20,7 +20,7 @@ export class ScriptedSubscription {
     this.#store = store
     this.#credit = message.creditBytes
     const { start } = message
-    const stream = message.kind === 'subscribe' ? message.stream : undefined
+    const { stream } = message
     const before = start.kind === 'afterPosition' ? start.position : stream === undefined && start.kind === 'from' ? start.from - 1 : 0
     this.#sent = Math.max(0, before)
     store.onAppended(() => this.#push())
@@ -38,8 +38,7 @@ export class ScriptedSubscription {
 
   #push(): void {
     const { request, start } = this.#message
-    const stream = this.#message.kind === 'subscribe' ? this.#message.stream : undefined
-    const filter = this.#message.kind === 'subscribe' ? {} : this.#message.filter
+    const { stream, filter = {} } = this.#message
     if (this.#isOver || this.#store.events.length < this.#sent) return
     const first = stream !== undefined && start.kind === 'from' ? start.from : 0
     const batch: StoredRecord[] = []

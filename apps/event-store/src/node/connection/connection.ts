@@ -229,7 +229,7 @@ export class Connection {
       else if (message.kind === 'cancel') this.#requests.cancel(message.request)
       else if (this.#isStopping) this.#refuse(message.request, unavailable('this node is stopping: ask another node'))
       else if (message.kind === 'append') appends.propose(message)
-      else if (message.kind === 'read' || message.kind === 'query' || message.kind === 'call') this.#reads.begin(message)
+      else if (message.kind === 'read' || message.kind === 'call') this.#reads.begin(message)
       else this.#subscriptions.begin(message)
     }
     appends.end()

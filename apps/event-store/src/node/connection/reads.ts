@@ -2,20 +2,21 @@
  * Runs the reads and calls of a connection. Only a few run at a time, and only while there is room to send their
  * answers, because a page may be 8 MiB long.
  */
-import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
-import type { ReadOptions } from '@synod/events'
+import type { ClientMessage, NodeMessage, Page, Selection } from '@synod/client-protocol'
+import type { EventStore, ReadOptions } from '@synod/events'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { busy, tooLarge, unavailable } from '../http/http-error.ts'
 import { storeFor } from '../http/routes/serving.ts'
+import { toHttpError } from '../http/to-http-error.ts'
 import { call } from './calls.ts'
+import { checkSelection } from './check-selection.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import type { Deadline } from './deadlines.ts'
-import { checkFilterSize } from './filter-size.ts'
 import { tooManyRequests } from './refusal.ts'
 
 type MessageOf<K extends ClientMessage['kind']> = Extract<ClientMessage, { kind: K }>
 
-export type ReadMessage = MessageOf<'read' | 'query' | 'call'>
+export type ReadMessage = MessageOf<'read' | 'call'>
 
 /** The maximum number of reads that one connection runs at a time. Further reads wait. */
 const readsAtOnceMax = 4
@@ -85,11 +86,24 @@ export class Reads {
 
 /** Returns the number of characters in a request. @throws HttpError 413 */
 function checkedLength(message: ReadMessage): number {
-  if (message.kind === 'read') return message.stream?.length ?? 0
-  if (message.kind === 'query') return checkFilterSize(message.filter)
+  if (message.kind === 'read') return checkSelection(message)
   const { length } = message.argument
   if (length > argumentLengthMax) throw tooLarge(`the argument has ${length} characters: at most ${argumentLengthMax} are allowed`)
   return message.method.length + length
+}
+
+async function readPage(store: EventStore, { stream, filter }: Selection, options: ReadOptions): Promise<Page> {
+  if (filter !== undefined) return store.query({ ...options, filter })
+  try {
+    const events = await (stream === undefined ? store.readAll(options) : store.readStream(stream, options))
+    return { events, isEnd: events.length === 0 }
+  } catch (error) {
+    // A read may run out of time or reach a rate limit while it skips events that the client cannot see. A retry would
+    // stop at the same position again, so answer with an empty page that says where to continue.
+    const considered = toHttpError(error)?.details['considered']
+    if (typeof considered !== 'number') throw error
+    return { events: [], considered, isEnd: false }
+  }
 }
 
 class Read {
@@ -154,13 +168,7 @@ class Read {
     const { from, direction, limit, consistency, atLeast } = message
     const given = { ...(from !== undefined && { from }), ...(atLeast !== undefined && { atLeast }) }
     const options: ReadOptions = { direction, limit, bytesMax: pageSize.bytesMax, consistency, signal, ...given }
-    const store = storeFor(this.#parts, options)
-    if (message.kind === 'query') {
-      const { events, considered, isEnd } = await store.query({ ...options, filter: message.filter })
-      return { kind: 'queryPage', request, events, considered, isEnd }
-    }
-    const { stream } = message
-    return { kind: 'page', request, events: await (stream === undefined ? store.readAll(options) : store.readStream(stream, options)) }
+    return { kind: 'page', request, ...(await readPage(storeFor(this.#parts, options), message, options)) }
   }
 
   /** Releases the read's resources, whether or not the read has started. */

@@ -9,13 +9,13 @@ import { subscriptionEnded } from '../http/open-subscriptions.ts'
 import { requireLog, servingStore, subscribedStore } from '../http/routes/serving.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import { CreditWindow } from './credit-window.ts'
-import { checkFilterSize } from './filter-size.ts'
+import { checkSelection } from './check-selection.ts'
 import type { OpenRequest } from './open-requests.ts'
 import { tooManyRequests } from './refusal.ts'
 
 type MessageOf<K extends ClientMessage['kind']> = Extract<ClientMessage, { kind: K }>
 
-export type SubscribeMessage = MessageOf<'subscribe' | 'subscribeFiltered' | 'consume'>
+export type SubscribeMessage = MessageOf<'subscribe' | 'consume'>
 
 export class Subscriptions {
   readonly #parts: ConnectionParts
@@ -37,7 +37,7 @@ export class Subscriptions {
       if (requests.size >= connectionRequestsMax) throw tooManyRequests(connectionRequestsMax)
       if (this.#open.size >= connectionSubscriptionsMax)
         throw busy(`${connectionSubscriptionsMax} subscriptions are open on this connection: open another connection, or end some`)
-      if (message.kind === 'subscribeFiltered') checkFilterSize(message.filter)
+      if (message.kind === 'subscribe') checkSelection(message)
       const store = message.kind === 'consume' ? servingStore(this.#parts) : subscribedStore(this.#parts)
       if (message.kind !== 'consume' && message.start.kind === 'afterPosition') requireLog(message.start.log, node.log)
       const controller = subscriptions.open()
@@ -146,11 +146,10 @@ function toNodeMessage(request: RequestNumber, message: SubscriptionMessage | Gr
 class Subscription extends Feed {
   readonly #options: SubscribeOptions
 
-  constructor(parts: ConnectionParts, message: MessageOf<'subscribe' | 'subscribeFiltered'>, controller: AbortController) {
+  constructor(parts: ConnectionParts, message: MessageOf<'subscribe'>, controller: AbortController) {
     super(parts, message, controller, 'subscribe at another one, after the last event received')
-    const { start } = message
-    if (message.kind === 'subscribeFiltered') this.#options = { filter: message.filter, ...startOptions(start) }
-    else this.#options = { ...(message.stream !== undefined && { stream: message.stream }), ...startOptions(start) }
+    const { stream, filter, start } = message
+    this.#options = { ...(stream !== undefined && { stream }), ...(filter !== undefined && { filter }), ...startOptions(start) }
   }
 
   protected messages(store: EventStore, options: FeedOptions): AsyncIterable<SubscriptionMessage> {
