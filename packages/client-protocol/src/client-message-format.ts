@@ -1,8 +1,8 @@
 /** The binary encoding of the messages that a client sends to a node. docs/client-protocol.md describes the format. */
 import { bytes, checked, choice, list, optional, record, string, u32, u53, type Shape } from '@synod/codec'
-import type { EventPlace, StreamCheck } from '@synod/event-record'
+import { consistencies, directions, expectedShape, rejections, type EventPlace, type StreamCheck } from '@synod/event-record'
 import { messageFormat, type Body } from './message-format.ts'
-import { condition, expected, filter, optionalList, start } from './message-shapes.ts'
+import { condition, filter, optionalList, start } from './message-shapes.ts'
 import type { ClientMessage, StreamWrite } from './messages.ts'
 
 type AppendBody = Body<ClientMessage, 'append'>
@@ -11,7 +11,7 @@ function notEmpty<T>(shape: Shape<readonly T[]>, what: string): Shape<readonly T
   return checked(shape, ({ length }) => (length === 0 ? `the append has no ${what}` : undefined))
 }
 
-const check = record<StreamCheck>({ stream: string, expected })
+const check = record<StreamCheck>({ stream: string, expected: expectedShape })
 const place = record<EventPlace>({ stream: string, revision: u53, position: u53 })
 
 // The second argument of `list` is the minimum size of an entry, in bytes.
@@ -28,10 +28,10 @@ const records = notEmpty(list(bytes, 4), 'events')
 const streamWrite: Shape<StreamWrite> = {
   write(writer, write) {
     writer.string(write.stream)
-    expected.write(writer, write.expected)
+    expectedShape.write(writer, write.expected)
     records.write(writer, write.records)
   },
-  read: (reader) => ({ stream: reader.name(), expected: expected.read(reader), records: records.read(reader) }),
+  read: (reader) => ({ stream: reader.name(), expected: expectedShape.read(reader), records: records.read(reader) }),
 }
 const writes = notEmpty(list(streamWrite, 13), 'writes')
 const append: Shape<AppendBody> = {
@@ -45,9 +45,9 @@ const append: Shape<AppendBody> = {
 const selection = { stream: optional(string), filter: optional(filter) }
 const range = {
   from: optional(u53),
-  direction: choice('forward', 'backward'),
+  direction: choice(...directions),
   limit: u32,
-  consistency: choice('linearizable', 'local'),
+  consistency: choice(...consistencies),
   atLeast: optional(u53),
 }
 const answered = record<Body<ClientMessage, 'begin'>>({ generation: u53, positions: list(u53, 8) })
@@ -76,7 +76,7 @@ export const clientMessages = messageFormat<ClientMessage>(
     consume: [7, record({ group: string, consumer: optional(string), creditBytes: u32 })],
     begin: [8, answered],
     acknowledge: [9, answered],
-    reject: [10, record({ generation: u53, position: u53, rejection: choice('retry', 'park', 'skip'), reason: string })],
+    reject: [10, record({ generation: u53, position: u53, rejection: choice(...rejections), reason: string })],
     call: [11, record({ method: string, argument: string })],
   },
   entriesMax,

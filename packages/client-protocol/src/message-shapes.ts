@@ -3,7 +3,6 @@
  * that many x. `·` separates consecutive fields, and `|` separates alternatives. Each alternative begins with its
  * number as a u8.
  *
- *   expected  = 0 (any) | 1 (noStream) | 2 (streamExists) | 3 · revision u53
  *   start     = 0 (beginning) | 1 · from u53 | 2 · after u53 · log? string · fingerprint? string
  *   item      = [type string]… · [tag string]…
  *   filter    = [item]… · [prefix string]… · [category string]…
@@ -14,24 +13,9 @@
  * means the same as an absent one, and is decoded as absent.
  */
 import { checked, list, MalformedError, optional, record, string, u53, type Shape } from '@synod/codec'
-import { expectedWords, type AppendCondition, type EventFilter, type Expected, type QueryItem } from '@synod/event-record'
+import type { AppendCondition, EventFilter, QueryItem, StoredRecord } from '@synod/event-record'
 import type { Checkpoint } from './checkpoint.ts'
-import type { Start, StoredRecord } from './messages.ts'
-
-/** The kind byte for a numeric expected revision. Lower values are indexes into `expectedWords`. */
-const revisionKind = expectedWords.length
-
-export const expected: Shape<Expected> = {
-  write(writer, value) {
-    if (typeof value === 'number') writer.u8(revisionKind).u53(value)
-    else writer.u8(expectedWords.indexOf(value))
-  },
-  read(reader) {
-    const kind = reader.u8()
-    if (kind > revisionKind) throw new MalformedError(`unknown kind of expected revision: ${kind}`)
-    return expectedWords[kind] ?? reader.u53()
-  },
-}
+import type { Start } from './messages.ts'
 
 const checkpoint = record<Checkpoint>({ position: u53, log: optional(string), fingerprint: optional(string) })
 

@@ -4,17 +4,17 @@
  * number. Events travel as records (@synod/event-record): they are encoded by the appending client, and decoded by the
  * reading client.
  */
-import type { Bytes } from '@synod/codec'
 import type {
-  AppendCondition,
+  Append,
   Consistency,
   Direction,
   EventFilter,
-  EventPlace,
   Fingerprinted,
   GroupNotice,
+  GroupRecord,
+  ReadParameters,
   Rejection,
-  StreamCheck,
+  StoredRecord,
   StreamWrite as SharedStreamWrite,
   SubscriptionNotice,
 } from '@synod/event-record'
@@ -58,34 +58,15 @@ export interface Selection {
 }
 
 /** A request for one page of events. */
-export interface PageParameters extends Selection {
-  /**
-   * Where the read starts, inclusive. This is a revision if a stream is named, and a position otherwise. If absent, the
-   * read starts at the beginning, or at the end when reading backward.
-   */
-  readonly from?: number | undefined
+export interface PageParameters extends Selection, ReadParameters {
   readonly direction: Direction
   /** The maximum number of events to return. Only the events that pass the filter count. */
   readonly limit: number
   readonly consistency: Consistency
-  /** The node waits until it has applied this position. */
-  readonly atLeast?: number | undefined
 }
 
 export type ClientMessage =
-  /** One atomic append, which may span several streams. */
-  | {
-      readonly kind: 'append'
-      readonly request: RequestNumber
-      /**
-       * At least one write. The events are stored in the order of the writes. Several writes may go to the same stream.
-       */
-      readonly writes: readonly StreamWrite[]
-      readonly checks?: readonly StreamCheck[]
-      readonly condition?: AppendCondition
-      /** Nothing is written if one of these events has been hidden. */
-      readonly visible?: readonly EventPlace[]
-    }
+  | ({ readonly kind: 'append'; readonly request: RequestNumber } & Append<StreamWrite>)
   /** Answered by `page`. */
   | ({ readonly kind: 'read'; readonly request: RequestNumber } & PageParameters)
   | (Selection & {
@@ -145,11 +126,6 @@ export type ClientMessage =
    */
   | { readonly kind: 'ping' }
 
-/** An event with its stream, revision and position. */
-export interface StoredRecord extends EventPlace {
-  readonly record: Bytes
-}
-
 /** The answer to a read. A page may be short or empty although more events follow, so only `isEnd` marks the end. */
 export interface Page {
   readonly events: readonly StoredRecord[]
@@ -159,13 +135,6 @@ export interface Page {
    */
   readonly considered?: number | undefined
   readonly isEnd: boolean
-}
-
-/** An event as a consumer group delivers it. */
-export interface GroupRecord extends StoredRecord {
-  readonly partition: number
-  /** The number of this attempt, counted from 1. */
-  readonly attempt: number
 }
 
 export interface Member {

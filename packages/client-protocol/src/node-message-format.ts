@@ -1,8 +1,9 @@
 /** The binary encoding of the messages that a node sends to a client. docs/client-protocol.md describes the format. */
 import { bool, list, optional, record, string, u32, u53 } from '@synod/codec'
+import type { GroupRecord } from '@synod/event-record'
 import { messageFormat, type Body } from './message-format.ts'
 import { storedEvents } from './message-shapes.ts'
-import type { GroupRecord, NodeMessage } from './messages.ts'
+import type { NodeMessage } from './messages.ts'
 
 const events = storedEvents()
 const place = { position: u53, fingerprint: optional(string) }

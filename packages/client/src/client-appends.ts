@@ -1,7 +1,6 @@
 /** Checks each append, encodes its events once, and submits it. */
-import type { StoredRecord } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
-import { stampRecord } from '@synod/event-record'
+import { stampRecord, type StoredRecord } from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import {
   checkByteSize,

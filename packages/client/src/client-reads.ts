@@ -1,5 +1,6 @@
 /** Checks the arguments of reads, and fetches the events page by page. */
 import type { PageParameters } from '@synod/client-protocol'
+import { consistencies, directions } from '@synod/event-record'
 import { toFilter, toPlace, toLimit, toQuery, toStream, toChoice } from './arguments.ts'
 import type { QueryOptions, QueryResult, ReadAllOptions } from './client.ts'
 import { InvalidArgumentError } from './client-error.ts'
@@ -74,8 +75,8 @@ function toRange(stream: string | undefined, options: ReadAllOptions): ReadRange
     stream,
     filter,
     from: toPlace(options.from, 'from'),
-    direction: toChoice(options.direction, 'direction', ['forward', 'backward']),
-    consistency: toChoice(options.consistency, 'consistency', ['linearizable', 'local']),
+    direction: toChoice(options.direction, 'direction', directions),
+    consistency: toChoice(options.consistency, 'consistency', consistencies),
     atLeast: toPlace(options.atLeast, 'atLeast'),
     limit: toLimit(options.limit),
     signal: options.signal,

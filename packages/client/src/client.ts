@@ -1,7 +1,7 @@
 /** The interface of a client. `connect` creates one. */
 // A project without Node's types may have no declaration of `AsyncDisposable`.
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { SubscriptionNotice } from '@synod/event-record'
+import type { Append, ReadParameters, SubscriptionNotice } from '@synod/event-record'
 import type { ClientStatus } from './client-status.ts'
 import type { ConsumerGroups } from './consumer-groups.ts'
 import type { Decided, DecideOptions, QueryDecider, StreamDecider } from './decision.ts'
@@ -18,17 +18,7 @@ import type {
   StreamMetadataState,
   StreamPage,
 } from './stream-facts.ts'
-import type {
-  AppendCondition,
-  Appended,
-  Consistency,
-  Direction,
-  EventFilter,
-  EventPlace,
-  EventQuery,
-  Expected,
-  StreamCheck,
-} from './vocabulary.ts'
+import type { Appended, EventFilter, EventQuery, Expected } from './vocabulary.ts'
 
 export interface AppendOptions {
   /** Defaults to `any`. */
@@ -51,42 +41,14 @@ export interface StreamWrite<E extends EventType = EventType> {
   readonly expected?: Expected
 }
 
-export interface AppendRequest<E extends EventType = EventType> {
-  /**
-   * At least one write. The events are stored in the order of the writes. Several writes may go to the same stream, so
-   * you can interleave the events of several streams.
-   */
-  readonly writes: readonly StreamWrite<E>[]
-  readonly checks?: readonly StreamCheck[]
-  readonly condition?: AppendCondition
-  /**
-   * Events that the caller has read and that must still be visible. If a deletion or retention has hidden any of them,
-   * nothing is written. A stream's oldest events are hidden first, so it is enough to list the first event read from
-   * each stream.
-   */
-  readonly visible?: readonly EventPlace[]
-}
+export type AppendRequest<E extends EventType = EventType> = Append<StreamWrite<E>, bigint>
 
-export interface ReadOptions {
-  /**
-   * Where to start reading, inclusive: a revision if a stream is read, otherwise a position. Defaults to the beginning,
-   * or to the end when reading backward.
-   */
-  readonly from?: bigint
-  /** Defaults to `forward`. */
-  readonly direction?: Direction
+export interface ReadOptions extends ReadParameters<bigint> {
   /**
    * The maximum number of events to read. A stored event counts as one, even if it is upcast to several. Defaults to no
    * limit.
    */
   readonly limit?: number
-  /**
-   * `linearizable` (the default) returns every event that any node acknowledged before the page was requested. `local`
-   * returns the events that the answering node has applied.
-   */
-  readonly consistency?: Consistency
-  /** The node waits until it has applied this position. Use it to see your own append in a local read at any node. */
-  readonly atLeast?: bigint
   readonly signal?: AbortSignal | undefined
 }
 

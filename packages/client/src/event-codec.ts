@@ -6,9 +6,8 @@
  * a schema is asynchronous.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import type { StoredRecord } from '@synod/client-protocol'
 import { decodeText, type Bytes } from '@synod/codec'
-import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, type EventPlace } from '@synod/event-record'
+import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, type EventPlace, type StoredRecord } from '@synod/event-record'
 import { show } from './arguments.ts'
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'

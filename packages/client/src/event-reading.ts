@@ -4,7 +4,8 @@
  * the previous one, or, for a filtered read, after the last position that the node scanned. Events or pages that are
  * out of order are an error.
  */
-import type { Page, PageParameters, StoredRecord } from '@synod/client-protocol'
+import type { Page, PageParameters } from '@synod/client-protocol'
+import type { StoredRecord } from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import { ProtocolViolationError } from './client-error.ts'
 import type { EventCodec } from './event-codec.ts'

@@ -13,16 +13,8 @@
  * reader takes events. So a slow reader buffers at most `bytesMax` plus one frame, and does not hold up other requests
  * on the connection.
  */
-import {
-  checkpointText,
-  frameBytesMax,
-  type Checkpoint,
-  type ClientMessage,
-  type Selection,
-  type Start,
-  type StoredRecord,
-} from '@synod/client-protocol'
-import { fingerprintOf } from '@synod/event-record'
+import { checkpointText, frameBytesMax, type Checkpoint, type ClientMessage, type Selection, type Start } from '@synod/client-protocol'
+import { fingerprintOf, type StoredRecord } from '@synod/event-record'
 import type { SubscriptionStart } from './arguments.ts'
 import type { SubscriptionMessage } from './client.ts'
 import type { EventCodec } from './event-codec.ts'

@@ -9,7 +9,8 @@
  * reports the outcome for that position. If the connection is lost first, the promise resolves to false, because the
  * event may be delivered again.
  */
-import { frameBytesMax, type ClientMessage, type GroupRecord } from '@synod/client-protocol'
+import { frameBytesMax, type ClientMessage } from '@synod/client-protocol'
+import { rejections, type GroupRecord } from '@synod/event-record'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import { deliveryParts } from './delivery-parts.ts'
@@ -306,8 +307,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   }
 
   #reject(assignment: Assignment, position: number, rejection: Rejection, reason: string): void {
-    if (!['retry', 'park', 'skip'].includes(rejection)) {
-      throw new InvalidArgumentError(`a rejection must be retry, park or skip, not ${JSON.stringify(rejection)}`)
+    if (!rejections.includes(rejection)) {
+      throw new InvalidArgumentError(`a rejection must be one of ${rejections.join(', ')}, not ${JSON.stringify(rejection)}`)
     }
     if (this.#assignment !== assignment) return
     if (rejection !== 'retry') this.#answer(position)

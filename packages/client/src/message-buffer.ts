@@ -1,4 +1,4 @@
-import type { StoredRecord } from '@synod/client-protocol'
+import type { StoredRecord } from '@synod/event-record'
 import type { SubscriptionMessage } from './client.ts'
 
 /** A message of a subscription other than an event. */

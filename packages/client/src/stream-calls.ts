@@ -3,7 +3,7 @@
  * which are converted to bigints here.
  */
 import { parseJsonExactly } from '@synod/codec'
-import { streamOrders } from '@synod/event-record'
+import { consistencies, streamOrders } from '@synod/event-record'
 import type * as shared from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import type { Call } from './call-request.ts'
@@ -94,7 +94,7 @@ export abstract class StreamCalls {
 
   /** Makes a call that changes nothing, with the consistency that the caller chose. */
   #read(method: string, argument: Call['argument'], options: MetadataOptions): Promise<string> {
-    const consistency = toChoice(options.consistency, 'consistency', ['linearizable', 'local'])
+    const consistency = toChoice(options.consistency, 'consistency', consistencies)
     const isLocal = consistency === 'local'
     return this.ask({ method, argument: { ...argument, consistency }, effect: 'none', isLocal }, options.signal)
   }

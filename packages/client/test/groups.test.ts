@@ -336,7 +336,7 @@ describe('consuming', { concurrent: true }, () => {
     ;(await iterator.next()).value?.nack('park', 'broken')
     await until(() => expect(dispatcher.rejected).toEqual([{ position: 3, rejection: 'park', reason: 'broken' }]))
     expect(nodes[0].messages('credit').length).toBeGreaterThan(0)
-    expect(() => second.nack('drop' as never)).toThrow(/retry, park or skip/)
+    expect(() => second.nack('drop' as never)).toThrow(/one of retry, park, skip/)
     await iterator.return?.()
     await until(() => expect(nodes[0].messages('cancel')).toHaveLength(1))
     expect(await second.ack()).toBe(false)

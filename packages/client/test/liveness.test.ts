@@ -37,7 +37,7 @@ it.for(['read', 'subscribe'] as const)('an event that takes five seconds to arri
     if (message.kind !== kind) return true
     const transfer = setInterval(() => {
       clearInterval(transfer)
-      connection.send({ kind: kind === 'read' ? 'page' : 'events', request: message.request, events: node.store.events })
+      connection.send({ kind: kind === 'read' ? 'page' : 'events', request: message.request, events: node.store.events, isEnd: false })
     }, 5000)
     return true
   }

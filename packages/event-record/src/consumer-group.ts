@@ -1,5 +1,5 @@
 /** The definition and the status of a consumer group. `N` is the type of positions, as in vocabulary.ts. */
-import type { EventFilter } from './vocabulary.ts'
+import type { EventFilter, StoredRecord } from './vocabulary.ts'
 
 export interface GroupDefinition<N extends number | bigint = number> {
   /** Selects the events that the group receives. Defaults to all events. */
@@ -90,12 +90,21 @@ export interface ParkedEvent<E> {
   readonly reason: string
 }
 
+/** An event as a consumer group delivers it. */
+export interface GroupRecord extends StoredRecord {
+  readonly partition: number
+  /** The number of this attempt, counted from 1. */
+  readonly attempt: number
+}
+
+/** Messages encode a rejection as its index in this list, so add new words only at the end. */
+export const rejections = ['retry', 'park', 'skip'] as const
 /**
  * How a consumer rejects an event that it cannot handle. `retry` delivers the event again, and parks it after the last
  * attempt. `park` sets aside the event and all later ones with its key. `skip` settles the event, so that it is not
  * delivered again.
  */
-export type Rejection = 'retry' | 'park' | 'skip'
+export type Rejection = (typeof rejections)[number]
 
 /** Messages to a consumer that do not carry events. */
 export type GroupNotice =

@@ -30,6 +30,7 @@ export {
 } from './personal-data.ts'
 export { readTraceparent, toTraceparent, type TraceContext } from './traceparent.ts'
 export { drawUuid, formatUuid, parseUuid } from './uuid.ts'
-export type * from './consumer-group.ts'
+export * from './consumer-group.ts'
+export * from './expected.ts'
 export type * from './stream.ts'
 export * from './vocabulary.ts'

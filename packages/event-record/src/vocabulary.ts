@@ -1,26 +1,21 @@
 /**
  * The types of the API, shared by the store, the client, and the messages between client and node. `N` is the type of
  * revisions and positions: a number in nodes and messages, a bigint in the client.
+ *
+ * Messages encode a direction or a consistency as its index in the list of words, so add new words only at the end.
  */
+import type { Expected } from './expected.ts'
 import type { Bytes } from '@synod/codec'
 
-export const expectedWords = ['any', 'noStream', 'streamExists'] as const
-/** The state that an append expects its stream to be in. A number is the stream's last revision. */
-export type Expected<N extends number | bigint = number> = (typeof expectedWords)[number] | N
+export const directions = ['forward', 'backward'] as const
+export type Direction = (typeof directions)[number]
 
-/** Says why a stream is not in the expected state, for the errors of both the store and the client. */
-export function describeConflict(stream: string, expected: Expected<number | bigint>, actual: number | bigint | 'noStream'): string {
-  const wanted = expected === 'noStream' ? 'not to exist' : expected === 'streamExists' ? 'to exist' : `to be at revision ${expected}`
-  const found = actual === 'noStream' ? 'does not exist' : `is at revision ${actual}`
-  return `stream ${JSON.stringify(stream)} was expected ${wanted}, but it ${found}`
-}
-
-export type Direction = 'forward' | 'backward'
+export const consistencies = ['linearizable', 'local'] as const
 /**
  * A `linearizable` read sees everything that any node acknowledged before the read began. A `local` read sees only what
  * the node that serves it has applied.
  */
-export type Consistency = 'linearizable' | 'local'
+export type Consistency = (typeof consistencies)[number]
 
 export const streamOrders = ['lastChange', 'name'] as const
 /**
@@ -102,6 +97,28 @@ export interface EventPlace<N extends number | bigint = number> {
   readonly position: N
 }
 
+/** An event and its place in the log. The store and the messages pass on `record` as bytes; `decodeRecord` reads it. */
+export interface StoredRecord extends EventPlace {
+  readonly record: Bytes
+}
+
+/** An append, which is atomic: either all of its events are appended, or none are. */
+export interface Append<Write = StreamWrite, N extends number | bigint = number> {
+  /**
+   * At least one write. The events are stored in the order of the writes. Several writes may go to the same stream, so
+   * you can interleave the events of several streams.
+   */
+  readonly writes: readonly Write[]
+  readonly checks?: readonly StreamCheck<N>[]
+  readonly condition?: AppendCondition<N>
+  /**
+   * Events that the caller has read and that must still be visible. If a deletion or retention has hidden any of them,
+   * nothing is written. A stream's oldest events are hidden first, so it is enough to list the first event read from
+   * each stream.
+   */
+  readonly visible?: readonly EventPlace<N>[]
+}
+
 export interface Appended<N extends number | bigint = number> {
   /** The position and the revision of the append's last event. */
   readonly position: N
@@ -116,6 +133,24 @@ export type AppendViolation<N extends number | bigint = number> =
   | { readonly kind: 'revision'; readonly stream: string; readonly expected: Expected<N>; readonly actual: N | 'noStream' }
   /** The event at this position matches the append's condition. It is the newest matching event that was found. */
   | { readonly kind: 'condition'; readonly position: N }
+
+/** Where a read starts, which way it goes, and how up to date it must be. */
+export interface ReadParameters<N extends number | bigint = number> {
+  /**
+   * Where to start reading, inclusive: a revision if a stream is read, otherwise a position. Defaults to the beginning,
+   * or to the end when reading backward.
+   */
+  readonly from?: N | undefined
+  /** Defaults to `forward`. */
+  readonly direction?: Direction
+  /**
+   * `linearizable` (the default) returns every event that any node acknowledged before the page was requested. `local`
+   * returns the events that the answering node has applied.
+   */
+  readonly consistency?: Consistency
+  /** The node waits until it has applied this position. Use it to see your own append in a local read at any node. */
+  readonly atLeast?: N | undefined
+}
 
 /** Messages to a subscriber that do not carry events. */
 export type SubscriptionNotice<N extends number | bigint = number> =

@@ -2,7 +2,7 @@
  * Argument checks that are shared by many requests. They do not trust the declared TypeScript types, because values
  * from HTTP requests may not match them. A failed check throws an EventStoreError `invalid_argument` or `too_large`.
  */
-import type { Consistency, Expected } from '@synod/event-record'
+import { consistencies, expectedWords, type Consistency, type Expected } from '@synod/event-record'
 import { principalBytesMax } from '@synod/log'
 import { invalid, tooLarge } from './event-store-error.ts'
 import type { EventLimits } from './limits/event-limits.ts'
@@ -26,14 +26,12 @@ export function checkInteger(name: string, value: number): void {
 }
 
 export function checkConsistency(consistency: Consistency): void {
-  if (consistency !== 'linearizable' && consistency !== 'local')
-    throw invalid(`consistency must be linearizable or local, not ${String(consistency)}`)
+  if (!consistencies.includes(consistency)) throw invalid(`consistency must be ${consistencies.join(' or ')}, not ${String(consistency)}`)
 }
 
 export function checkExpected(expected: Expected): void {
-  if (expected === 'any' || expected === 'noStream' || expected === 'streamExists') return
-  if (typeof expected === 'number' && Number.isSafeInteger(expected) && expected >= 0) return
-  throw invalid(`expected must be any, noStream, streamExists or a revision (an integer from 0 to 2^53 - 1), not ${describe(expected)}`)
+  if (typeof expected === 'number' ? Number.isSafeInteger(expected) && expected >= 0 : expectedWords.includes(expected)) return
+  throw invalid(`expected must be ${expectedWords.join(', ')} or a revision (an integer from 0 to 2^53 - 1), not ${describe(expected)}`)
 }
 
 /** Validates a string and returns its length in bytes. Refuses lone surrogates, which cannot be encoded as UTF-8. */

@@ -6,7 +6,6 @@ export type {
   QueryOptions,
   QueryPage,
   ReadOptions,
-  RecordedEvent,
   StreamInfo,
   StreamInfoOptions,
   StreamPage,

@@ -1,5 +1,5 @@
+import type { StoredRecord } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
-import type { RecordedEvent } from './event-store.ts'
 import { EventStoreError } from './event-store-error.ts'
 
 /** The budget of all subscriptions together, measured in small events. Consumer groups have one of the same size. */
@@ -8,7 +8,7 @@ export const deliveriesPerTurn = 16_384
 export const pageCost = 32
 
 /** Returns the extra cost of large events. Each full KiB of a record counts as one small event. */
-export function sizeCost(events: readonly RecordedEvent[]): number {
+export function sizeCost(events: readonly StoredRecord[]): number {
   return events.reduce((sum, { record }) => sum + (record.length >> 10), 0)
 }
 

@@ -5,8 +5,8 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { decodeRecord } from '@synod/event-record'
-import { EventStoreError, type EventStore, type RecordedEvent, type SubscriptionMessage } from '@synod/events'
+import { decodeRecord, type StoredRecord } from '@synod/event-record'
+import { EventStoreError, type EventStore, type SubscriptionMessage } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { NaiveModel, type ModelAnswer, type ModelRequest } from './naive-model.ts'
 import { appendEvents, event, openNode, type TestNode, uuid } from './node.ts'
@@ -149,7 +149,7 @@ async function append(store: EventStore, { stream, ids, expected: revision, key 
   }
 }
 
-function plain({ stream, revision, position, record }: RecordedEvent) {
+function plain({ stream, revision, position, record }: StoredRecord) {
   const { id, data, tags } = decodeRecord(record)
   const number = Number.parseInt(id.slice(-12), 16)
   expect(JSON.parse(new TextDecoder().decode(data))).toEqual({ id: number })
@@ -159,7 +159,7 @@ function plain({ stream, revision, position, record }: RecordedEvent) {
 
 /** A subscriber that resumes after the last event that it has seen. */
 class Follower {
-  readonly seen: RecordedEvent[] = []
+  readonly seen: StoredRecord[] = []
   #wanted = Infinity
   #reached = Promise.withResolvers<void>()
   #running: Promise<void> = Promise.resolve()

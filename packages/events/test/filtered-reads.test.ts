@@ -4,8 +4,8 @@
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { EventFilter } from '@synod/event-record'
-import type { QueryPage, RecordedEvent } from '@synod/events'
+import type { EventFilter, StoredRecord } from '@synod/event-record'
+import type { QueryPage } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import { drawnEvent, drawnFilter, oddReadSide, passes, streams, type DrawnEvent, type KnownEvent } from './filter-fixtures.ts'
 import { Hiding } from './hiding.ts'
@@ -45,7 +45,7 @@ async function world(options: NodeOptions, turns: readonly number[] = [0]): Prom
   return new World(await openNode({ ...options, readSide: oddReadSide(memoryReadSide(), turns) }))
 }
 
-const places = (events: readonly RecordedEvent[]): number[] => events.map(({ position }) => position)
+const places = (events: readonly StoredRecord[]): number[] => events.map(({ position }) => position)
 const positions = (events: readonly KnownEvent[]): number[] => events.map(({ position }) => position)
 
 type Step =
@@ -392,7 +392,7 @@ describe('hidden events', () => {
     const hiddenInNamed = visibility.hiddenInNamed.bind(visibility)
     const step = way === 'forward' ? 1 : -1
     /** Reads with a deadline that passes during the third lookup of hidden events, which is in the second step. */
-    const read = (from: number): Promise<readonly RecordedEvent[]> => {
+    const read = (from: number): Promise<readonly StoredRecord[]> => {
       const deadline = new AbortController()
       let lookups = 0
       visibility.hiddenInNamed = (names) => {

@@ -3,7 +3,7 @@
  * events one at a time in virtual time, while further events wait in the consumer's process.
  */
 import { expect, test } from 'vitest'
-import type { GroupDefinition } from '@synod/event-record'
+import type { GroupDefinition, GroupRecord } from '@synod/event-record'
 import {
   createEventMachine,
   openEventStore,
@@ -15,7 +15,6 @@ import {
 import { memoryReadSide } from '@synod/events/memory'
 import { LogError, type OrderedLog } from '@synod/log'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
-import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { appendEvents, event } from './node.ts'
 import { SequentialLog } from './sequential-log.ts'
 
@@ -75,12 +74,12 @@ class SlowConsumer {
   readonly handled: string[] = []
   /** All events that this consumer has received, whether it has handled them or not. */
   readonly told: string[] = []
-  readonly #queue: { readonly event: GroupEvent; readonly generation: number }[] = []
+  readonly #queue: { readonly event: GroupRecord; readonly generation: number }[] = []
   readonly #answeredIn = new Map<number, number>()
   readonly #ending = new AbortController()
   #isHandling = false
 
-  constructor(world: World, handle: (event: GroupEvent) => Promise<void>) {
+  constructor(world: World, handle: (event: GroupRecord) => Promise<void>) {
     this.consumer = world.groups.consume('g', { room: () => 1_000_000, signal: this.#ending.signal })
     void this.#run(handle)
   }
@@ -89,7 +88,7 @@ class SlowConsumer {
     this.#ending.abort()
   }
 
-  async #run(handle: (event: GroupEvent) => Promise<void>): Promise<void> {
+  async #run(handle: (event: GroupRecord) => Promise<void>): Promise<void> {
     for await (const message of this.consumer.messages()) {
       if (message.kind !== 'events') continue
       for (const told of message.events) {
@@ -100,7 +99,7 @@ class SlowConsumer {
     }
   }
 
-  async #handleAll(handle: (event: GroupEvent) => Promise<void>): Promise<void> {
+  async #handleAll(handle: (event: GroupRecord) => Promise<void>): Promise<void> {
     this.#isHandling = true
     for (let next = this.#queue.shift(); next !== undefined && !this.#ending.signal.aborted; next = this.#queue.shift()) {
       const { event: told, generation } = next
@@ -156,7 +155,7 @@ test('an acknowledgement after the deadline counts: while it is retried, and whe
 
   await world.append('e', 'e')
   const messages = world.groups.consume('g', {})
-  const late: GroupEvent[] = []
+  const late: GroupRecord[] = []
   let generation = 0
   const read = async (): Promise<void> => {
     for await (const message of messages.messages()) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { seededRandom } from '@synod/codec'
-import type { GroupDefinition, GroupStatus } from '@synod/event-record'
+import type { GroupDefinition, GroupRecord, GroupStatus } from '@synod/event-record'
 import {
   createEventMachine,
   openEventStore,
@@ -13,14 +13,13 @@ import {
 import { memoryReadSide } from '@synod/events/memory'
 import type { OrderedLog } from '@synod/log'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
-import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { appendEvents, event } from './node.ts'
 import { SequentialLog } from './sequential-log.ts'
 
 type Answer = 'acknowledge' | 'skip' | 'park' | 'retry' | 'silence'
 
 interface Delivery {
-  readonly event: GroupEvent
+  readonly event: GroupRecord
   readonly answer: Answer
   isAnswered: boolean
 }
@@ -65,7 +64,7 @@ class World {
    * attempt at the previous event, or a later event. A later event is only allowed once the previous one was
    * acknowledged or skipped.
    */
-  deliver(event: GroupEvent, generation: number, answer: Answer): Delivery {
+  deliver(event: GroupRecord, generation: number, answer: Answer): Delivery {
     const delivery = { event, answer, isAnswered: false }
     const key = `${generation} ${event.stream}`
     const before = this.#last.get(key)
@@ -121,7 +120,7 @@ class Node {
   }
 
   /** Starts a slow consumer that answers as `choose` decides. Returns a function that ends it. */
-  consume(group: string, choose: (event: GroupEvent) => Answer, delayMs: number): () => void {
+  consume(group: string, choose: (event: GroupRecord) => Answer, delayMs: number): () => void {
     const ending = new AbortController()
     const consumer = this.store.groups.consume(group, { signal: ending.signal, room: () => 4096 })
     this.#run(consumer, choose, delayMs).catch((error: unknown) => {
@@ -131,7 +130,7 @@ class Node {
     return () => ending.abort()
   }
 
-  async #run(consumer: GroupConsumer, choose: (event: GroupEvent) => Answer, delayMs: number): Promise<void> {
+  async #run(consumer: GroupConsumer, choose: (event: GroupRecord) => Answer, delayMs: number): Promise<void> {
     const { scheduler, settled, acknowledged, roll } = this.#world
     const answered = new Set<string>()
     for await (const message of consumer.messages()) {

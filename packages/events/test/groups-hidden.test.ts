@@ -1,7 +1,7 @@
 /** Hidden events are settled, whatever stage they are in. */
+import type { GroupRecord } from '@synod/event-record'
 import { expect, test } from 'vitest'
 import type { EventStore, GroupConsumer } from '@synod/events'
-import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
 import type { PartitionView } from '../src/groups/partition-state.ts'
 import { appendEvents, event, openNode } from './node.ts'
@@ -18,7 +18,7 @@ interface Consumer {
 }
 
 /** Starts a consumer whose answer depends on the stream. `undefined` means that it does not answer. */
-function consume(store: EventStore, answer: (event: GroupEvent) => 'acknowledge' | 'park' | 'retry' | undefined): Consumer {
+function consume(store: EventStore, answer: (event: GroupRecord) => 'acknowledge' | 'park' | 'retry' | undefined): Consumer {
   const ending = new AbortController()
   const consumer = store.groups.consume('g', { signal: ending.signal, room: () => 1_000_000 })
   const told: string[] = []

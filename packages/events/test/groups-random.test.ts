@@ -3,6 +3,7 @@
  * consumers come and go, commands get no answer, and an operator replays events, hides them and changes the settings.
  * Then all faults end, and the group must handle every event. The simulator rarely reaches these limits.
  */
+import type { GroupRecord } from '@synod/event-record'
 import { expect, onTestFinished, test } from 'vitest'
 import { seededRandom } from '@synod/codec'
 import { createEventMachine, openEventStore, type EventStore, type GroupConsumer, type Verdict } from '@synod/events'
@@ -10,7 +11,6 @@ import { memoryReadSide } from '@synod/events/memory'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
-import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
 import type { GroupView } from '../src/groups/group-state.ts'
 import { appendEvents, event } from './node.ts'
@@ -175,7 +175,7 @@ class History {
     return true
   }
 
-  #checkOrder(given: GroupEvent): void {
+  #checkOrder(given: GroupRecord): void {
     const state = this.#group.partition(given.partition)
     for (const { stream, position, isHidden, acknowledgedIn } of this.#events.slice(0, given.position - 1)) {
       if (stream !== given.stream || isHidden || acknowledgedIn.has(this.#group.generation)) continue

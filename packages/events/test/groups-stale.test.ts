@@ -1,8 +1,8 @@
 // Tests a late acknowledgement: it belongs to an earlier delivery, and the event has since been redelivered in a new
 // generation.
+import type { GroupRecord } from '@synod/event-record'
 import type { GroupMessage } from '@synod/events'
 import { expect, test } from 'vitest'
-import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { appendEvents, event, openNode } from './node.ts'
 
 test('an acknowledgement of an earlier delivery says nothing of the present one', async () => {
@@ -17,7 +17,7 @@ test('an acknowledgement of an earlier delivery says nothing of the present one'
     return value
   }
   /** Waits for events of a later generation than `after`. Returns the generation and its first event. */
-  const delivered = async (after: number): Promise<{ readonly generation: number; readonly event: GroupEvent }> => {
+  const delivered = async (after: number): Promise<{ readonly generation: number; readonly event: GroupRecord }> => {
     for (;;) {
       const message = await next()
       if (message.kind === 'events' && message.generation > after) return { generation: message.generation, event: message.events[0]! }

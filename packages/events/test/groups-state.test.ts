@@ -15,8 +15,7 @@ import type { Failure, GroupCommand, PartitionReport } from '../src/groups/group
 import type { GroupVerdict } from '../src/groups/group-command.ts'
 import type { GroupView } from '../src/groups/group-state.ts'
 import { PartitionFeed } from '../src/groups/partition-feed.ts'
-import type { EventPlace } from '@synod/event-record'
-import type { RecordedEvent } from '../src/event-store.ts'
+import type { EventPlace, StoredRecord } from '@synod/event-record'
 import { PartitionState, type PartitionView } from '../src/groups/partition-state.ts'
 
 const partitions = 5
@@ -364,7 +363,7 @@ test('a partition accepts repeated failures and those of replayed events, but on
 test('the events of a key are parked in order, even if the first one is rejected again while it is being parked', () => {
   const state = new PartitionState(0)
   const feed = new PartitionFeed({ partition: 0, number: 1, group: { partition: () => state, definition: wholeDefinition(definition) } })
-  const read = (position: number): void => feed.take({ ...placeOf(position), record: new Uint8Array(1) } as RecordedEvent, 'key')
+  const read = (position: number): void => feed.take({ ...placeOf(position), record: new Uint8Array(1) } as StoredRecord, 'key')
   const report = (): boolean => state.settle(feed.begin(), { generation: 1, attemptsMax: 1, hasRoom: () => state.parkedOrReplayed < 2 })
   read(1)
   read(2)
@@ -387,7 +386,7 @@ test('the events of a key are parked in order, even if the consumer has a replay
   state.settle({ number: 1, partition: 0, through: 2, settled: [], failures }, rules)
   state.replay(1, 2)
   const feed = new PartitionFeed({ partition: 0, number: 1, group: { partition: () => state, definition: wholeDefinition(definition) } })
-  const eventAt = (position: number): RecordedEvent => ({ ...placeOf(position), record: new Uint8Array(1) }) as RecordedEvent
+  const eventAt = (position: number): StoredRecord => ({ ...placeOf(position), record: new Uint8Array(1) }) as StoredRecord
   feed.takeReplayed(eventAt(1), 'key')
   feed.deliver(feed.peek()!)
   feed.take(eventAt(3), 'key')

@@ -2,10 +2,9 @@
 import { describe, expect, test, vi } from 'vitest'
 import { ByteReader } from '@synod/codec'
 import { StoreError, type Envelope } from '@synod/log'
-import type { GroupDefinition } from '@synod/event-record'
+import type { GroupDefinition, GroupRecord } from '@synod/event-record'
 import { EventStoreError, type EventStore, type GroupConsumer, type GroupMessage } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
-import type { GroupEvent } from '../src/groups/consumer-groups.ts'
 import { encodeGroupCommand, readGroupCommand } from '../src/groups/group-command.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
 import { appendEvents, event, openNode, type NodeOptions, type TestNode } from './node.ts'
@@ -25,7 +24,7 @@ async function append(store: EventStore, ...streams: readonly string[]): Promise
 class Reader {
   readonly consumer: GroupConsumer
   readonly #messages: AsyncIterator<GroupMessage>
-  readonly #events: GroupEvent[] = []
+  readonly #events: GroupRecord[] = []
   readonly told: Exclude<GroupMessage, { kind: 'events' }>[] = []
   generation = 0
 
@@ -45,15 +44,15 @@ class Reader {
   }
 
   /** Returns the next event, and reports that its handler has begun. */
-  async event(): Promise<GroupEvent> {
+  async event(): Promise<GroupRecord> {
     while (this.#events.length === 0) if ((await this.next()) === undefined) throw new Error('it ended')
     const event = this.#events.shift()!
     this.consumer.begin(this.generation, [event.position])
     return event
   }
 
-  async events(count: number): Promise<GroupEvent[]> {
-    const events: GroupEvent[] = []
+  async events(count: number): Promise<GroupRecord[]> {
+    const events: GroupRecord[] = []
     while (events.length < count) events.push(await this.event())
     return events
   }
@@ -72,7 +71,7 @@ class Reader {
     }
   }
 
-  acknowledge(...events: readonly GroupEvent[]): void {
+  acknowledge(...events: readonly GroupRecord[]): void {
     this.consumer.acknowledge(
       this.generation,
       events.map(({ position }) => position),
@@ -84,7 +83,7 @@ class Reader {
   }
 }
 
-const named = ({ stream, revision, attempt }: GroupEvent): string => `${stream}@${revision} #${attempt}`
+const named = ({ stream, revision, attempt }: GroupRecord): string => `${stream}@${revision} #${attempt}`
 
 function isSettlement({ body }: Envelope): boolean {
   const [groupKind] = encodeGroupCommand({ kind: 'delete', group: 'g' })

@@ -9,13 +9,12 @@ import {
   type EventStore,
   type KeyStore,
   type ReadSide,
-  type RecordedEvent,
   type SubscriptionMessage,
   type Verdict,
 } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'
 import type { Bytes } from '@synod/codec'
-import { encodeRecord, parseUuid, type Appended, type EventToRecord, type StreamWrite } from '@synod/event-record'
+import { encodeRecord, parseUuid, type Appended, type EventToRecord, type StoredRecord, type StreamWrite } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
 import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { SequentialLog } from './sequential-log.ts'
@@ -102,6 +101,6 @@ export async function take(
   return taken
 }
 
-export function eventsOf(messages: readonly SubscriptionMessage[]): RecordedEvent[] {
+export function eventsOf(messages: readonly SubscriptionMessage[]): StoredRecord[] {
   return messages.flatMap((message) => (message.kind === 'events' ? message.events : []))
 }

@@ -4,8 +4,7 @@
  */
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
-import type { StreamMetadata } from '@synod/event-record'
-import type { RecordedEvent } from '@synod/events'
+import type { StoredRecord, StreamMetadata } from '@synod/event-record'
 import { StoreError } from '@synod/log'
 import { visibleParts } from '../src/reclaim/visible-parts.ts'
 import { appendEvents, event, openNode, take } from './node.ts'
@@ -109,7 +108,7 @@ test('readers see no gap meanwhile, and no hidden event comes back', async () =>
     while (!isOver) {
       await new Promise((resolve) => setImmediate(resolve)) // reads from memory never wait, so let others run
       const lowest = first
-      const found: RecordedEvent[] = []
+      const found: StoredRecord[] = []
       for (let from = 0; ;) {
         const page = await node.store.readStream('s', { consistency: 'local', limit, from })
         if (page.length === 0) break

@@ -2,7 +2,8 @@
  * The checks at the end of a run. They read the log from one node, and compare it with all nodes and their disks, with
  * a sequential model, and with what the clients saw.
  */
-import { commandKind, type RecordedEvent } from '@synod/events'
+import type { StoredRecord } from '@synod/event-record'
+import { commandKind } from '@synod/events'
 import { decodeEntry, StoreError, type Entry } from '@synod/log'
 import { checkAges } from './checkers/ages.ts'
 import { checkHistory } from './checkers/check-history.ts'
@@ -105,7 +106,7 @@ function hiddenAs(
 async function readAtSameSlot(
   { world, archive }: Run,
   servings: readonly Serving[],
-): Promise<{ applied: number; pages: RecordedEvent[][] }> {
+): Promise<{ applied: number; pages: StoredRecord[][] }> {
   const applied = (): number | undefined => {
     const [first, ...others] = servings.map(({ log }) => log.status().applied)
     return others.every((other) => other === first) ? first : undefined
@@ -153,11 +154,11 @@ function checkConsumers({ group, onViolation }: Run, end: SeenGroupEnd, all: rea
   for (const violation of checkSeen(`group ${name}`, shown, { events: all })) onViolation(violation)
 }
 
-async function readAll({ events }: Serving): Promise<RecordedEvent[]> {
-  const all: RecordedEvent[] = []
+async function readAll({ events }: Serving): Promise<StoredRecord[]> {
+  const all: StoredRecord[] = []
   for (;;) {
     const from = (all.at(-1)?.position ?? 0) + 1
-    const page: readonly RecordedEvent[] = (await events?.readAll({ from, limit: pageEvents, consistency: 'local' })) ?? []
+    const page: readonly StoredRecord[] = (await events?.readAll({ from, limit: pageEvents, consistency: 'local' })) ?? []
     if (page.length === 0) return all
     all.push(...page)
   }

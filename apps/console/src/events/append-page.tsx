@@ -9,6 +9,11 @@ import type { Place } from '../place.ts'
 import { client, explain } from '../store.ts'
 import { linkToEvents, parseList } from './event-criteria.ts'
 
+/** The console cannot import the store's own list, so the compiler checks that no word is missing here. */
+const expectedWords = Object.values({ any: 'any', noStream: 'noStream', streamExists: 'streamExists' } satisfies {
+  [Word in Exclude<Expected, bigint>]: Word
+})
+
 type Outcome = { readonly stream: string; readonly appended: Appended } | { readonly problem: string }
 
 export function AppendPage({ place: { parameters } }: { readonly place: Place }): JSX.Element {
@@ -64,15 +69,15 @@ export function AppendPage({ place: { parameters } }: { readonly place: Place })
             name="expected"
             defaultValue="any"
             list="expected"
-            pattern="any|noStream|streamExists|\d{1,15}"
-            title="any, noStream, streamExists, or its last revision"
+            pattern={`${expectedWords.join('|')}|\\d{1,15}`}
+            title={`${expectedWords.join(', ')}, or its last revision`}
             autocomplete="off"
             spellcheck={false}
           />
           <datalist id="expected">
-            <option value="any" />
-            <option value="noStream" />
-            <option value="streamExists" />
+            {expectedWords.map((word) => (
+              <option key={word} value={word} />
+            ))}
           </datalist>
         </label>
       </div>
@@ -120,5 +125,5 @@ function parseField(field: string, text: string): unknown {
 
 function parseExpected(text: string): Expected {
   if (text === '') return 'any'
-  return text === 'any' || text === 'noStream' || text === 'streamExists' ? text : BigInt(text)
+  return expectedWords.find((word) => word === text) ?? BigInt(text)
 }

@@ -45,10 +45,16 @@ export function places(value: string, before: readonly bigint[] | undefined): re
   return [...(before ?? []), place(value)]
 }
 
-export function expected(value: string): Expected {
+const expectedStates = `${expectedWords.join(', ')}, or the stream's last revision`
+
+export function expectedOption(): Option {
+  return new Option('--expected <state>', `expected state: ${expectedStates}`).argParser(expected)
+}
+
+function expected(value: string): Expected {
   const word = expectedWords.find((candidate) => candidate === value)
   if (word !== undefined) return word
-  if (!/^\d+$/.test(value)) throw new InvalidArgumentError(`It must be ${expectedWords.join(', ')}, or the stream's last revision.`)
+  if (!/^\d+$/.test(value)) throw new InvalidArgumentError(`It must be ${expectedStates}.`)
   return place(value)
 }
 

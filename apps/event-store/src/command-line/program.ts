@@ -28,7 +28,7 @@ import type { CompareOptions } from './cluster/compare.ts'
 import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
 import { filterOptions } from './read/filter-options.ts'
 import { addGroups } from './groups/group-commands.ts'
-import { collected, expected, integer, nodeUrl, place, seconds, wordOption } from './option-values.ts'
+import { collected, expectedOption, integer, nodeUrl, place, seconds, wordOption } from './option-values.ts'
 import type { ReadCommandOptions } from './read/read.ts'
 import type { ClusterOptions } from './run-command.ts'
 import type { StatusCommandOptions } from './cluster/status.ts'
@@ -104,7 +104,7 @@ function addAppend(program: Command): void {
     .option('--tag <tag>', 'tag of the event; may be given several times', collected)
     .option('--subject <subject>', 'person the data is about, such as customer-7; the data is stored encrypted (see synod subjects)')
     .option('--id <uuid>', 'id of the event; repeating the append with the same id has no further effect')
-    .option('--expected <state>', 'expected state of the stream: any, noStream, streamExists, or its last revision', expected)
+    .addOption(expectedOption())
     .option('--from-file <file>', 'read JSON lines {stream, type, data, metadata?, tags?, subject?, id?, expected?}; - is standard input')
     .option(
       '--source <name>',

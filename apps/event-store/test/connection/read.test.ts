@@ -1,8 +1,9 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { StoredRecord } from '@synod/event-record'
 import { HttpError } from '../../src/node/http/http-error.ts'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { EventStoreError, UnfinishedReadError, type RecordedEvent } from '@synod/events'
+import { EventStoreError, UnfinishedReadError } from '@synod/events'
 import { ScriptedStore, serve, stored, storedWith, type Served } from '../http/served.ts'
 import { FrameClient } from './frame-client.ts'
 import { read, untilAborted } from './records.ts'
@@ -111,7 +112,7 @@ describe('a read', () => {
 })
 
 test('at most four reads run at a time, and a waiting one that is cancelled never begins', async () => {
-  const pages: PromiseWithResolvers<readonly RecordedEvent[]>[] = []
+  const pages: PromiseWithResolvers<readonly StoredRecord[]>[] = []
   served.store.onRead = () => {
     pages.push(Promise.withResolvers())
     return pages.at(-1)?.promise ?? Promise.reject(new Error('none'))

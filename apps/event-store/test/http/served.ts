@@ -3,7 +3,7 @@
  * healthy cluster does not show on demand.
  */
 import { pino } from 'pino'
-import { encodeRecord, parseUuid, type Appended, type EventPayload } from '@synod/event-record'
+import { encodeRecord, parseUuid, type Appended, type EventPayload, type StoredRecord } from '@synod/event-record'
 import { firstFormats, LogError, type Change } from '@synod/log'
 import {
   clusterLimitsMax,
@@ -15,7 +15,6 @@ import {
   type QueryOptions,
   type QueryPage,
   type ReadOptions,
-  type RecordedEvent,
   type StreamInfo,
   type StreamInfoOptions,
   type StreamPage,
@@ -29,9 +28,9 @@ import { askNode } from '../../src/node/ask-node.ts'
 import { unavailable } from '../../src/node/http/http-error.ts'
 import { ScriptedGroups, ScriptedRetention } from './scripted-parts.ts'
 
-export const stored: RecordedEvent = storedWith(Buffer.from('{"big": 12345678901234567890,\n"text":"\\n"}'))
+export const stored: StoredRecord = storedWith(Buffer.from('{"big": 12345678901234567890,\n"text":"\\n"}'))
 
-export function storedWith(data: Uint8Array, more: Partial<EventPayload> = {}): RecordedEvent {
+export function storedWith(data: Uint8Array, more: Partial<EventPayload> = {}): StoredRecord {
   const id = parseUuid('00000000-0000-4000-8000-000000000001') ?? new Uint8Array(16)
   const record = encodeRecord({ type: 'Landed', data, ...more, tags: ['x', 'y"z'] }, id, Date.UTC(2026, 10, 23))
   return { stream: 'a/b ü', revision: 7, position: 42, record }
@@ -68,7 +67,7 @@ export class ScriptedStore implements EventStore {
     cursor: '42.41.3',
   })
   onAppend: (this: void, signal: AbortSignal) => Promise<Appended> = async () => appendedAt(2, 1)
-  onRead: (this: void, signal: AbortSignal) => Promise<readonly RecordedEvent[]> = async () => [stored]
+  onRead: (this: void, signal: AbortSignal) => Promise<readonly StoredRecord[]> = async () => [stored]
   onSubscribe: (this: void, options: SubscribeOptions) => AsyncIterable<SubscriptionMessage> = async function* () {
     yield { kind: 'events', events: [stored] }
     yield { kind: 'caughtUp', position: 42 }
@@ -79,12 +78,12 @@ export class ScriptedStore implements EventStore {
     return this.onAppend(options.signal ?? new AbortController().signal)
   }
 
-  readStream(stream: string, options: ReadOptions): Promise<readonly RecordedEvent[]> {
+  readStream(stream: string, options: ReadOptions): Promise<readonly StoredRecord[]> {
     this.reads.push({ stream, ...options })
     return this.onRead(options.signal ?? new AbortController().signal)
   }
 
-  readAll(options: ReadOptions): Promise<readonly RecordedEvent[]> {
+  readAll(options: ReadOptions): Promise<readonly StoredRecord[]> {
     this.reads.push(options)
     return this.onRead(options.signal ?? new AbortController().signal)
   }

@@ -2,8 +2,9 @@
  * Tests conditions, filters, retention and groups on the real event store, state machine and log in one process, over
  * HTTP and on client connections.
  */
+import type { StoredRecord } from '@synod/event-record'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import type { NodeMessage, StoredRecord } from '@synod/client-protocol'
+import type { NodeMessage } from '@synod/client-protocol'
 import { FrameClient } from '../connection/frame-client.ts'
 import { call, query, record } from '../connection/records.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'

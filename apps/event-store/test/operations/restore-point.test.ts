@@ -2,16 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { decodeRecord, encodeRecord, parseUuid, recordTimeOf } from '@synod/event-record'
-import {
-  createEventMachine,
-  findRestorePoint,
-  memoryKeyStore,
-  RestorePointError,
-  type EventStore,
-  type RecordedEvent,
-  type RestoreUntil,
-} from '@synod/events'
+import { decodeRecord, encodeRecord, parseUuid, recordTimeOf, type StoredRecord } from '@synod/event-record'
+import { createEventMachine, findRestorePoint, memoryKeyStore, RestorePointError, type EventStore, type RestoreUntil } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
 import { EpochChain } from '@synod/log'
 import { BackupFolder, restoreBackup, takeBackup, type Backup } from '@synod/log/backup'
@@ -50,7 +42,7 @@ async function state({ machine }: SoloNode, { storage }: SoloMemory): Promise<ob
 
 async function restore(
   until: RestoreUntil,
-): Promise<{ readonly position: number; readonly state: object; readonly events: readonly RecordedEvent[] }> {
+): Promise<{ readonly position: number; readonly state: object; readonly events: readonly StoredRecord[] }> {
   const to = memory()
   const newest = (await folder.backups()).at(-1)!
   const readSide = memoryReadSide({ storage: to.storage })
@@ -70,7 +62,7 @@ async function restore(
   return { position, state: await state(node, to), events: await all(node.events) }
 }
 
-const all = (events: EventStore): Promise<readonly RecordedEvent[]> => events.readAll({ from: 1, limit: 1000, consistency: 'local' })
+const all = (events: EventStore): Promise<readonly StoredRecord[]> => events.readAll({ from: 1, limit: 1000, consistency: 'local' })
 
 const streamOf = (number: number): string => (number % 11 === 3 ? `gone-${number}` : `s-${number % 7}`)
 
@@ -98,7 +90,7 @@ async function changeMore({ events: { retention, groups } }: SoloNode, number: n
 test('a cluster is restored as it was after any append, whatever was changed or deleted later', async () => {
   const from = memory()
   await using node = await openSoloNode(from)
-  const known = new Map<number, { readonly state: object; readonly events: readonly RecordedEvent[] }>()
+  const known = new Map<number, { readonly state: object; readonly events: readonly StoredRecord[] }>()
   for (let number = 1; number <= 40; number++) {
     await append(node, number)
     known.set(node.events.position(), { state: await state(node, from), events: await all(node.events) })
@@ -232,7 +224,7 @@ test('what was forgotten before the next backup stays forgotten, and its subject
   const subjects = ['customer-7', 'customer-8']
   const record = (subject: string): Uint8Array =>
     encodeRecord({ type: 'Registered', data: Buffer.from(subject), contentType: 'text/plain', subject }, new Uint8Array(16), 0)
-  const texts = (events: readonly RecordedEvent[]): readonly string[] =>
+  const texts = (events: readonly StoredRecord[]): readonly string[] =>
     events.map((event) => decodeRecord(event.record)).map(({ data, forgotten }) => (forgotten ? 'forgotten' : Buffer.from(data).toString()))
   for (const subject of subjects) await node.events.append({ writes: [{ stream: 's', records: [record(subject)] }] })
   await node.events.append({ writes: [{ stream: 's', records: [record('customer-9')] }] })

@@ -2,8 +2,8 @@
  * Fills the log and the read side of a node from another node that keeps serving, on a real Postgres. Both must then
  * give the same answers.
  */
-import { drawUuid, encodeRecord, parseUuid } from '@synod/event-record'
-import type { EventStore, RecordedEvent } from '@synod/events'
+import { drawUuid, encodeRecord, parseUuid, type StoredRecord } from '@synod/event-record'
+import type { EventStore } from '@synod/events'
 import type { SnapshotSource } from '@synod/log/backup'
 import { testDatabase } from '@synod/local-servers'
 import { expect, test } from 'vitest'
@@ -24,12 +24,12 @@ async function append(events: EventStore, number: number): Promise<unknown> {
 }
 
 /** Converts the records to plain `Uint8Array`s, so that only their bytes are compared. Some of them are Buffers. */
-function withPlainRecords(events: readonly RecordedEvent[]): RecordedEvent[] {
+function withPlainRecords(events: readonly StoredRecord[]): StoredRecord[] {
   return events.map((event) => ({ ...event, record: new Uint8Array(event.record) }))
 }
 
-async function readAll(events: EventStore, through: number): Promise<RecordedEvent[]> {
-  const found: RecordedEvent[] = []
+async function readAll(events: EventStore, through: number): Promise<StoredRecord[]> {
+  const found: StoredRecord[] = []
   for (let from = 1; ;) {
     const page = await events.readAll({ ...local, from, limit: 1024 })
     found.push(...page.filter(({ position }) => position <= through))

@@ -1,7 +1,16 @@
 /** The events that the scripted nodes of a test share. A minimal store with correct revisions, positions and ids. */
-import type { ClientMessage, NodeMessage, StoredRecord } from '@synod/client-protocol'
+import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
-import { decodeRecord, formatUuid, recordIdOffset, stampRecord, type EventFilter, type Expected, type QueryItem } from '@synod/event-record'
+import {
+  decodeRecord,
+  formatUuid,
+  recordIdOffset,
+  stampRecord,
+  type EventFilter,
+  type Expected,
+  type QueryItem,
+  type StoredRecord,
+} from '@synod/event-record'
 
 type AppendMessage = Extract<ClientMessage, { readonly kind: 'append' }>
 type ReadMessage = Extract<ClientMessage, { readonly kind: 'read' }>

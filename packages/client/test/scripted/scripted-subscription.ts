@@ -1,4 +1,5 @@
-import type { ClientMessage, StoredRecord } from '@synod/client-protocol'
+import type { ClientMessage } from '@synod/client-protocol'
+import type { StoredRecord } from '@synod/event-record'
 import type { ScriptedConnection } from './scripted-node.ts'
 import { passes, type ScriptedStore } from './scripted-store.ts'
 

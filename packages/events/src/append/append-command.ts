@@ -12,10 +12,10 @@
  *   visible   = count u16 · place…
  *   key       = key string · digest 16 bytes
  *   place     = stream string · revision u53 · position u53
- *   expected  = u8 (0 any, 1 noStream, 2 streamExists, 3 revision) · revision u53 if 3
+ *   expected  = see `expectedShape` in @synod/event-record
  */
 import { ByteWriter, MalformedError, type ByteReader, type Bytes } from '@synod/codec'
-import type { AllLists, EventPlace, Expected, QueryItem, StreamCheck } from '@synod/event-record'
+import { expectedShape, type AllLists, type EventPlace, type Expected, type QueryItem, type StreamCheck } from '@synod/event-record'
 import { commandKinds } from '../machine/command-kinds.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 
@@ -74,10 +74,13 @@ export function encodeAppendCommand({ writes, checks = none, condition, visible 
         (key === undefined ? 0 : parts.key),
     )
   writer.u16(writes.length)
-  for (const { stream, expected, count } of writes) writeExpected(writer.string(stream), expected).u32(count)
+  for (const { stream, expected, count } of writes) {
+    expectedShape.write(writer.string(stream), expected)
+    writer.u32(count)
+  }
   if (checks.length > 0) {
     writer.u16(checks.length)
-    for (const { stream, expected } of checks) writeExpected(writer.string(stream), expected)
+    for (const { stream, expected } of checks) expectedShape.write(writer.string(stream), expected)
   }
   if (condition !== undefined) writeCondition(writer, condition)
   if (visible.length > 0) {
@@ -106,19 +109,6 @@ export function readAppendCommand(reader: ByteReader, blobs: number): AppendComm
   return command
 }
 
-export function writeExpected(writer: ByteWriter, expected: Expected): ByteWriter {
-  switch (expected) {
-    case 'any':
-      return writer.u8(0)
-    case 'noStream':
-      return writer.u8(1)
-    case 'streamExists':
-      return writer.u8(2)
-    default:
-      return writer.u8(3).u53(expected)
-  }
-}
-
 function readWrites(reader: ByteReader, blobs: number): readonly CommandWrite[] {
   const count = reader.u16()
   if (count < 1 || count > formatLimits.writesMax) throw new MalformedError(`an append with ${count} writes`)
@@ -136,7 +126,7 @@ function readWrites(reader: ByteReader, blobs: number): readonly CommandWrite[] 
 
 function readWrite(reader: ByteReader): CommandWrite {
   const stream = readStream(reader)
-  const expected = readExpected(reader)
+  const expected = expectedShape.read(reader)
   const count = reader.u32()
   if (count === 0) throw new MalformedError('a write without events')
   return { stream, expected, count }
@@ -145,7 +135,7 @@ function readWrite(reader: ByteReader): CommandWrite {
 function readChecks(reader: ByteReader): readonly StreamCheck[] {
   const count = reader.u16()
   if (count < 1 || count > formatLimits.checksMax) throw new MalformedError(`an append with ${count} checks`)
-  return Array.from({ length: count }, () => ({ stream: readStream(reader), expected: readExpected(reader) }))
+  return Array.from({ length: count }, () => ({ stream: readStream(reader), expected: expectedShape.read(reader) }))
 }
 
 function readVisible(reader: ByteReader): readonly EventPlace[] {
@@ -162,12 +152,6 @@ function readStream(reader: ByteReader): string {
   const stream = reader.name(formatLimits.streamNameBytesMax)
   if (stream === '') throw new MalformedError('a stream without a name')
   return stream
-}
-
-export function readExpected(reader: ByteReader): Expected {
-  const kind = reader.u8()
-  if (kind > 3) throw new MalformedError(`an unknown kind of expected revision: ${kind}`)
-  return kind === 0 ? 'any' : kind === 1 ? 'noStream' : kind === 2 ? 'streamExists' : reader.u53()
 }
 
 function readKey(reader: ByteReader): IdempotencyKey {

@@ -3,18 +3,21 @@
  * the same key are delivered in order. The keys are spread over partitions, and each partition is assigned to one
  * consumer. This assignment, the progress of each partition and the parked events are replicated.
  */
-import type { Consistency, GroupDefinition, GroupNotice, GroupStatus, ParkedEvent as ParkedEventOf, Rejection } from '@synod/event-record'
-import type { ChangeOptions, RecordedEvent } from '../event-store.ts'
+import type {
+  Consistency,
+  GroupDefinition,
+  GroupNotice,
+  GroupRecord,
+  GroupStatus,
+  ParkedEvent as ParkedEventOf,
+  Rejection,
+  StoredRecord,
+} from '@synod/event-record'
+import type { ChangeOptions } from '../event-store.ts'
 
-export type ParkedEvent = ParkedEventOf<RecordedEvent>
+export type ParkedEvent = ParkedEventOf<StoredRecord>
 
-export interface GroupEvent extends RecordedEvent {
-  readonly partition: number
-  /** 1 for the first delivery. */
-  readonly attempt: number
-}
-
-export type GroupMessage = GroupNotice | { readonly kind: 'events'; readonly generation: number; readonly events: readonly GroupEvent[] }
+export type GroupMessage = GroupNotice | { readonly kind: 'events'; readonly generation: number; readonly events: readonly GroupRecord[] }
 
 export interface ConsumeOptions {
   /** The consumer's name, as shown in the group's status. If omitted, a name is generated. */

@@ -12,11 +12,11 @@
  * exception is a join: if it is applied after its consumer has left, the replicated state lists a consumer that no
  * longer exists. `StoreGroups` removes such consumers.
  */
-import type { Rejection } from '@synod/event-record'
+import type { GroupRecord, Rejection } from '@synod/event-record'
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
 import { EventStoreError } from '../event-store-error.ts'
-import type { ConsumeOptions, GroupEvent } from './consumer-groups.ts'
+import type { ConsumeOptions } from './consumer-groups.ts'
 import { DeliveryDeadlines } from './delivery-deadlines.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
 import { LocalGroup, type LocalPartition } from './local-group.ts'
@@ -179,7 +179,7 @@ export class GroupDispatcher {
     return this.#feedsOf(consumer).some((feed) => feed.hasReady && consumer.mayGet(feed))
   }
 
-  takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[] {
+  takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupRecord[] {
     // @fault deadline-runs-while-it-waits
     const events = this.#local?.takeEvents(consumer, bytesMax, this.#options.scheduler.now(), this.#options.pages) ?? []
     // If all waiting events were hidden, they are now settled, and no acknowledgement will come to report that.

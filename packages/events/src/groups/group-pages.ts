@@ -2,11 +2,10 @@
  * Reads the events for a group's consumers on this node. As in a subscription, events that retention hides are left
  * out.
  */
-import type { EventFilter, EventPlace } from '@synod/event-record'
+import type { EventFilter, EventPlace, StoredRecord } from '@synod/event-record'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventReader } from '../read/event-reader.ts'
-import type { RecordedEvent } from '../event-store.ts'
 import type { Ticket } from '../machine/wakeups.ts'
 import { readFailure } from '../event-store-error.ts'
 import { isVisible } from '../machine/visibility.ts'
@@ -31,7 +30,7 @@ export class GroupPages {
    * Returns the next page of events that pass the filter, starting at position `from`. `considered` is the last
    * position that was scanned.
    */
-  async page(filter: EventFilter, from: number): Promise<{ readonly events: readonly RecordedEvent[]; readonly considered: number }> {
+  async page(filter: EventFilter, from: number): Promise<{ readonly events: readonly StoredRecord[]; readonly considered: number }> {
     const { subscriptionPageEventsMax: limit, subscriptionPageBytesMax: bytesMax, scanEventsMax: scanMax } = this.#limits
     await this.#turns.spend(pageCost + Math.min(this.head() - from + 1, limit))
     const page = { from, to: this.head(), backward: false, limit, bytesMax, scanMax }
@@ -42,7 +41,7 @@ export class GroupPages {
   }
 
   /** Returns undefined if the event is hidden, or not applied here yet. */
-  async at(position: number): Promise<RecordedEvent | undefined> {
+  async at(position: number): Promise<StoredRecord | undefined> {
     if (position > this.head()) return undefined
     const page = { from: position, to: position, backward: false, limit: 1, bytesMax: 1, scanMax: 1 }
     try {

@@ -3,9 +3,9 @@
  * are queued here. Events stay in the dispatcher until the consumer asks for them and has room. The number of notices
  * is bounded by the number of delivered events.
  */
-import type { GroupNotice } from '@synod/event-record'
+import type { GroupNotice, GroupRecord } from '@synod/event-record'
 import type { EventStoreError } from '../event-store-error.ts'
-import type { ConsumeOptions, GroupEvent, GroupMessage } from './consumer-groups.ts'
+import type { ConsumeOptions, GroupMessage } from './consumer-groups.ts'
 import type { PartitionFeed } from './partition-feed.ts'
 
 /** An event that has been delivered to the consumer. Times come from the node's monotonic clock. */
@@ -28,7 +28,7 @@ interface EventSource {
    * Returns events with a total size of up to `bytesMax`. If any visible events are waiting, returns at least one, even
    * if it is larger than `bytesMax`.
    */
-  takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[]
+  takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupRecord[]
 }
 
 export class LocalConsumer {

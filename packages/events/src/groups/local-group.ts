@@ -2,7 +2,7 @@
  * The local state of a group during one generation: the partitions assigned to this node's consumers, and the events to
  * deliver to those consumers.
  */
-import type { GroupEvent } from './consumer-groups.ts'
+import type { GroupRecord } from '@synod/event-record'
 import type { GroupPages } from './group-pages.ts'
 import { consumerId, type GroupView } from './group-state.ts'
 import type { DeliveredEvent, LocalConsumer } from './local-consumer.ts'
@@ -127,9 +127,9 @@ export class LocalGroup {
    * limit, so it is taken regardless of its size. Events that have become hidden since they were read are settled
    * instead.
    */
-  takeEvents(consumer: LocalConsumer, bytesMax: number, now: number, pages: Pick<GroupPages, 'isKnownHidden'>): readonly GroupEvent[] {
+  takeEvents(consumer: LocalConsumer, bytesMax: number, now: number, pages: Pick<GroupPages, 'isKnownHidden'>): readonly GroupRecord[] {
     const feeds = this.feedsOf(consumer).filter((feed) => feed.hasReady)
-    const events: GroupEvent[] = []
+    const events: GroupRecord[] = []
     // Begin with a different partition each time.
     const first = this.#turn++
     let bytes = 0

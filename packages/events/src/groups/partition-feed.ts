@@ -15,8 +15,7 @@
  * If an event is acknowledged, or hidden by retention, it is settled whatever stage it is in. This applies even to a
  * parked event, because a handler may finish long after its deadline. The rules for parking are in parking.ts.
  */
-import type { EventPlace } from '@synod/event-record'
-import type { RecordedEvent } from '../event-store.ts'
+import type { EventPlace, StoredRecord } from '@synod/event-record'
 import type { Failure, PartitionReport } from './group-command.ts'
 import { groupFormat } from './group-format.ts'
 import type { GroupView } from './group-state.ts'
@@ -24,7 +23,7 @@ import { inOrder, Parking } from './parking.ts'
 import type { PartitionView } from './partition-state.ts'
 
 interface HeldEvent {
-  readonly event: RecordedEvent
+  readonly event: StoredRecord
   /** The name of the event's key (partition-key.ts). */
   readonly key: string
   /** If the event was replayed, the generation that the replay started. Otherwise undefined. */
@@ -181,7 +180,7 @@ export class PartitionFeed {
    * Adds an event of the partition to the feed, unless it is already settled or is being replayed. Events must be added
    * in the order of their positions.
    */
-  take(event: RecordedEvent, key: string): void {
+  take(event: StoredRecord, key: string): void {
     if (!this.#replayed.has(event.position) && this.view.isOpen(event.position)) this.#take(event, key)
   }
 
@@ -189,7 +188,7 @@ export class PartitionFeed {
    * Adds the replayed event at `nextReplayed` to the feed. `event` is undefined if retention has hidden the event. In
    * that case, the event is settled instead.
    */
-  takeReplayed(event: RecordedEvent | undefined, key: string): void {
+  takeReplayed(event: StoredRecord | undefined, key: string): void {
     const position = this.#unreadReplayed.shift()
     if (event !== undefined) this.#take(event, key)
     else if (position !== undefined) this.#pending.acknowledged.add(position)
@@ -322,7 +321,7 @@ export class PartitionFeed {
     return [...this.#inFlight.acknowledged, ...this.#inFlight.failures.keys()]
   }
 
-  #take(event: RecordedEvent, key: string): void {
+  #take(event: StoredRecord, key: string): void {
     const { position } = event
     const attempts = this.view.attempts.get(position) ?? 0
     const held: HeldEvent = { event, key, replayedIn: this.view.replayed.get(position), stage: 'waiting', attempts, isRejected: false }

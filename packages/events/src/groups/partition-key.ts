@@ -6,8 +6,7 @@
  * parked events and the progress of partitions depend on them.
  */
 import { createHash } from 'node:crypto'
-import { decodeRecordBody, type GroupDefinition } from '@synod/event-record'
-import type { RecordedEvent } from '../event-store.ts'
+import { decodeRecordBody, type GroupDefinition, type StoredRecord } from '@synod/event-record'
 
 interface PartitionKey {
   /** A number taken from the key's hash. The key's partition is this number modulo the number of partitions. */
@@ -40,7 +39,7 @@ export function partitionKey(text: string): PartitionKey {
 }
 
 export function keyOf(
-  { stream, record }: Pick<RecordedEvent, 'stream' | 'record'>,
+  { stream, record }: Pick<StoredRecord, 'stream' | 'record'>,
   partitionBy: GroupDefinition['partitionBy'],
 ): PartitionKey {
   if (partitionBy === undefined || partitionBy === 'stream') return partitionKey(stream)

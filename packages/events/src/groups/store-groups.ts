@@ -2,7 +2,7 @@
  * The API of consumer groups. It validates the caller's request and proposes it. For each group with consumers on this
  * node, it runs a dispatcher.
  */
-import type { Consistency, EventPlace, GroupDefinition, GroupStatus, Rejection } from '@synod/event-record'
+import { rejections, type Consistency, type EventPlace, type GroupDefinition, type GroupStatus, type Rejection } from '@synod/event-record'
 import { nextTurn, within, type Scheduler } from '@synod/scheduler'
 import { checkInteger, checkPrincipal, checkReadLimit, checkText } from '../check-arguments.ts'
 import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
@@ -373,6 +373,6 @@ function notFound(group: string): EventStoreError {
 }
 
 function checkRejection(rejection: Rejection): Rejection {
-  if (rejection === 'retry' || rejection === 'park' || rejection === 'skip') return rejection
-  throw invalid(`rejection must be retry, park or skip, not ${String(rejection)}`)
+  if (rejections.includes(rejection)) return rejection
+  throw invalid(`rejection must be one of ${rejections.join(', ')}, not ${String(rejection)}`)
 }

@@ -3,9 +3,8 @@
  * have their records. The other records are read from the log.
  */
 import type { Bytes } from '@synod/codec'
-import { isRecord, type EventPlace } from '@synod/event-record'
+import { isRecord, type EventPlace, type StoredRecord } from '@synod/event-record'
 import type { OrderedLog, Slot, SlotSlice } from '@synod/log'
-import type { RecordedEvent } from '../event-store.ts'
 import { rebuildHint, ReadSideError } from '../read-side/read-side.ts'
 
 /**
@@ -28,7 +27,7 @@ type SlicedLog = Pick<OrderedLog<unknown>, 'slices'>
  * Returns the events with their records, in the order given. Events whose records were reclaimed are left out. The
  * result is synchronous if all events came from memory.
  */
-export function withRecords(log: SlicedLog, found: readonly LocatedEvent[]): RecordedEvent[] | Promise<RecordedEvent[]> {
+export function withRecords(log: SlicedLog, found: readonly LocatedEvent[]): StoredRecord[] | Promise<StoredRecord[]> {
   const records = found.map(({ record }) => record)
   if (records.every((record) => record !== undefined)) return withPayloads(found, records)
   return fetchRecords(log, found, records).then(() => withPayloads(found, records))
@@ -57,11 +56,11 @@ async function fetchRecords(log: SlicedLog, found: readonly LocatedEvent[], reco
  * Pairs each event with its record. Events whose records were reclaimed are left out, because they have been hidden in
  * the meantime.
  */
-function withPayloads(found: readonly LocatedEvent[], records: readonly (Bytes | undefined)[]): RecordedEvent[] {
+function withPayloads(found: readonly LocatedEvent[], records: readonly (Bytes | undefined)[]): StoredRecord[] {
   // A slow reader may hold a page for a long time. The records are copied, so that they do not keep whole slots in
   // memory.
   const own = copySmallRecords(records)
-  const events: RecordedEvent[] = []
+  const events: StoredRecord[] = []
   for (let at = 0; at < found.length; at++) {
     const record = own[at]
     if (record !== undefined) events.push(recorded(found[at]!, record))
@@ -93,7 +92,7 @@ function slicesOf(found: readonly LocatedEvent[]): MergedSlices {
   return { slices, sliceOf }
 }
 
-function recorded({ stream, revision, position, slot, offset, length }: LocatedEvent, record: Bytes): RecordedEvent {
+function recorded({ stream, revision, position, slot, offset, length }: LocatedEvent, record: Bytes): StoredRecord {
   if (isRecord(record)) return { stream, revision, position, record }
   throw new ReadSideError('damaged', `event ${position} (${length} bytes) is not at offset ${offset} of slot ${slot}: ${rebuildHint}`)
 }

@@ -8,9 +8,8 @@
  * A page reports how far the read got, as a position or a revision. It may hold fewer events than asked for, or none,
  * if many are hidden or few pass the filter.
  */
-import { fingerprintedBytes, fingerprintOf, streamMatches, type EventFilter } from '@synod/event-record'
+import { fingerprintedBytes, fingerprintOf, streamMatches, type EventFilter, type StoredRecord } from '@synod/event-record'
 import { StoreError, type OrderedLog } from '@synod/log'
-import type { RecordedEvent } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { withRecords, type LocatedEvent } from './event-payloads.ts'
 import { EventStoreError } from '../event-store-error.ts'
@@ -47,7 +46,7 @@ export interface ScanPage extends Page {
 }
 
 export interface ScanResult {
-  readonly events: readonly RecordedEvent[]
+  readonly events: readonly StoredRecord[]
   /**
    * The first position that has not been looked at, in the direction of the page. If the whole range was looked at,
    * this is just beyond its end.
@@ -297,7 +296,7 @@ export class EventReader {
   }
 
   /** Waits for the records to be fetched. A record may be missing only if its event is now hidden. */
-  async #fetched(found: readonly LocatedEvent[], fetching: Promise<RecordedEvent[]>, next: number): Promise<ScanResult> {
+  async #fetched(found: readonly LocatedEvent[], fetching: Promise<StoredRecord[]>, next: number): Promise<ScanResult> {
     const events = await fetching
     if (events.length === found.length) return { events, next }
     const here = new Set(events.map(({ position }) => position))

@@ -2,21 +2,12 @@
  * Reads a stream, all events, or the events that pass a filter, with the consistency that the caller asks for. Hidden
  * events are left out, and personal data is decrypted.
  */
-import { streamOrders } from '@synod/event-record'
+import { directions, streamOrders, type StoredRecord } from '@synod/event-record'
 import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText } from '../check-arguments.ts'
 import { EventStoreError, invalid, readFailure, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { checkFilter } from './event-filter.ts'
 import type { ScanPage } from './event-reader.ts'
-import type {
-  ListStreamsOptions,
-  QueryOptions,
-  QueryPage,
-  ReadOptions,
-  RecordedEvent,
-  StreamInfo,
-  StreamInfoOptions,
-  StreamPage,
-} from '../event-store.ts'
+import type { ListStreamsOptions, QueryOptions, QueryPage, ReadOptions, StreamInfo, StreamInfoOptions, StreamPage } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import type { StreamState } from '../machine/stream-state.ts'
@@ -49,7 +40,7 @@ export class StoreReads {
     this.#answering = new TurnBudget(parts.machine.index.scheduler, readEventsPerTurn)
   }
 
-  async readStream(stream: string, options: ReadOptions): Promise<readonly RecordedEvent[]> {
+  async readStream(stream: string, options: ReadOptions): Promise<readonly StoredRecord[]> {
     checkStreamName(stream, this.#parts.limits)
     const isBackward = this.#checkRead(options)
     await this.#waitForState(options)
@@ -68,7 +59,7 @@ export class StoreReads {
     return this.#parts.subjects.decryptPage(events, signal)
   }
 
-  async readAll(options: ReadOptions): Promise<readonly RecordedEvent[]> {
+  async readAll(options: ReadOptions): Promise<readonly StoredRecord[]> {
     return this.#parts.subjects.decryptPage(await this.#allPage(options), options.signal)
   }
 
@@ -139,7 +130,7 @@ export class StoreReads {
     return state
   }
 
-  async #allPage(options: ReadOptions): Promise<readonly RecordedEvent[]> {
+  async #allPage(options: ReadOptions): Promise<readonly StoredRecord[]> {
     const backward = this.#checkRead(options)
     await this.#waitForStart(options)
     await this.#turnToBuild(options)
@@ -163,7 +154,7 @@ export class StoreReads {
     }
   }
 
-  async #streamPage(state: StreamState, backward: boolean, options: ReadOptions): Promise<readonly RecordedEvent[]> {
+  async #streamPage(state: StreamState, backward: boolean, options: ReadOptions): Promise<readonly StoredRecord[]> {
     const { bytesMax, signal } = this.#page(backward, options)
     for (let before = -1; ;) {
       const first = await this.#parts.reader.firstVisible(state)
@@ -184,7 +175,7 @@ export class StoreReads {
     return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
   }
 
-  async #paced(events: readonly RecordedEvent[], { signal }: ReadOptions): Promise<readonly RecordedEvent[]> {
+  async #paced(events: readonly StoredRecord[], { signal }: ReadOptions): Promise<readonly StoredRecord[]> {
     await this.#answering.spend(events.length + sizeCost(events), signal)
     return events
   }
@@ -199,8 +190,7 @@ export class StoreReads {
     checkReadLimit(limit)
     if (from !== undefined) checkInteger('from', from)
     if (atLeast !== undefined) checkInteger('atLeast', atLeast)
-    if (direction !== 'forward' && direction !== 'backward')
-      throw invalid(`direction must be forward or backward, not ${String(direction)}`)
+    if (!directions.includes(direction)) throw invalid(`direction must be ${directions.join(' or ')}, not ${String(direction)}`)
     checkConsistency(consistency)
     if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted before it began')
     return direction === 'backward'

@@ -2,11 +2,10 @@
  * The command that changes a stream's retention.
  *
  *   change = op u8 (1 metadata, 2 delete, 3 tombstone) · stream string · metadata (stream-metadata.ts) if op is 1
- *            · expected (append-command.ts) if op is 2 or 3
+ *            · expected (`expectedShape`) if op is 2 or 3
  */
 import { MalformedError, type ByteReader, type Bytes } from '@synod/codec'
-import type { Expected, StreamMetadataState } from '@synod/event-record'
-import { readExpected, writeExpected } from '../append/append-command.ts'
+import { expectedShape, type Expected, type StreamMetadataState } from '@synod/event-record'
 import { kindWriter } from '../machine/command-kinds.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import { readMetadata, writeMetadata, type StoredMetadata } from './stream-metadata.ts'
@@ -29,11 +28,9 @@ export function encodeRetentionCommand(command: RetentionCommand): Bytes {
   const writer = kindWriter('retention')
     .u8(op === 'setMetadata' ? 1 : op === 'delete' ? 2 : 3)
     .string(stream)
-  if (op === 'setMetadata') {
-    writeMetadata(writer, command.metadata)
-    return writer.finish()
-  }
-  return writeExpected(writer, command.expected).finish()
+  if (op === 'setMetadata') writeMetadata(writer, command.metadata)
+  else expectedShape.write(writer, command.expected)
+  return writer.finish()
 }
 
 /**
@@ -55,7 +52,7 @@ function readChange(op: number, stream: string, reader: ByteReader): RetentionCo
       return { op: 'setMetadata', stream, metadata: readMetadata(reader) }
     case 2:
     case 3:
-      return { op: op === 2 ? 'delete' : 'tombstone', stream, expected: readExpected(reader) }
+      return { op: op === 2 ? 'delete' : 'tombstone', stream, expected: expectedShape.read(reader) }
     default:
       throw new MalformedError(`a retention command of kind ${op}`)
   }

@@ -9,18 +9,19 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 import type { Bytes } from '@synod/codec'
 import {
+  encryptedData,
   hasSubject,
-  withDecryptedData,
   recordIdOffset,
   recordTagsAt,
-  withEncryptedData,
-  encryptedData,
   subjectOf,
+  withDecryptedData,
+  withEncryptedData,
+  type StoredRecord,
 } from '@synod/event-record'
 import { within } from '@synod/scheduler'
 import { checkPrincipal, checkText } from '../check-arguments.ts'
 import { EventStoreError, invalid } from '../event-store-error.ts'
-import type { ChangeOptions, RecordedEvent } from '../event-store.ts'
+import type { ChangeOptions } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { TurnBudget } from '../turn-budget.ts'
@@ -95,18 +96,18 @@ export class StoreSubjects implements Subjects {
    * because events that were read ahead may wait a long time for a slow reader. If their subject is forgotten in that
    * time, they must be delivered without their data.
    */
-  decryptMessage<M extends { readonly events: readonly RecordedEvent[] }>(message: M): M | Promise<M> {
+  decryptMessage<M extends { readonly events: readonly StoredRecord[] }>(message: M): M | Promise<M> {
     const events = this.#decryptBatch(message.events)
     return events instanceof Promise ? events.then((decrypted) => ({ ...message, events: decrypted })) : { ...message, events }
   }
 
   /** Decrypts the result of a read. Spreads a large page over several turns. */
-  decryptPage<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
+  decryptPage<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
     if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.#decryptBatch(events, signal)
     return this.#decryptInTurns(events, signal)
   }
 
-  async #decryptInTurns<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
+  async #decryptInTurns<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
     const decrypted: E[] = []
     while (decrypted.length < events.length)
       decrypted.push(...(await this.#decryptBatch(events.slice(decrypted.length, decrypted.length + eventsPerTurn), signal)))
@@ -117,7 +118,7 @@ export class StoreSubjects implements Subjects {
    * Decrypts the data of events, taking turns with all other readers. Events of forgotten subjects have no data, even
    * if the subject is forgotten while this call waits for its turn.
    */
-  #decryptBatch<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
+  #decryptBatch<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
     const count = events.reduce((sum, { record }) => sum + Number(hasSubject(record)), 0)
     if (count === 0) return events
     const run = (): readonly E[] =>

@@ -8,7 +8,7 @@
  * Pages that are still being read are not counted yet. At most `storeReadsMax` pages are read from storage at a time,
  * and further reads wait their turn. Pages from memory are available immediately, so they do not wait.
  */
-import type { RecordedEvent } from '../event-store.ts'
+import type { StoredRecord } from '@synod/event-record'
 import type { ScanResult } from '../read/event-reader.ts'
 
 /**
@@ -118,9 +118,9 @@ class HeldPage {
    * change in the page's size, in bytes.
    */
   readonly #onChange: (bytes: number) => void
-  #events: readonly RecordedEvent[] = []
+  #events: readonly StoredRecord[] = []
   #taken = 0
-  #inUse: readonly RecordedEvent[] = []
+  #inUse: readonly StoredRecord[] = []
   #bytes = 0
   #isReleased = false
   #isEvicted = false
@@ -147,7 +147,7 @@ class HeldPage {
    * Fills the page with the events that were read, and returns the first batch of them. `bytesMax` limits the batch, as
    * in `take`. The reader gets this batch even if the budget is exceeded, so it always makes progress.
    */
-  fill(events: readonly RecordedEvent[], bytesMax: number): readonly RecordedEvent[] {
+  fill(events: readonly StoredRecord[], bytesMax: number): readonly StoredRecord[] {
     this.#events = events
     this.#taken = 0
     const first = this.#next(bytesMax)
@@ -159,7 +159,7 @@ class HeldPage {
   /**
    * Fills the page with events that were read ahead. The page may be dropped before its reader has taken any of them.
    */
-  keep(events: readonly RecordedEvent[]): void {
+  keep(events: readonly StoredRecord[]): void {
     this.#events = events
     this.#bytes = bytesOf(events)
     this.#onChange(this.#bytes)
@@ -169,7 +169,7 @@ class HeldPage {
    * Returns the next events, and stops once their total size reaches `bytesMax`. Returns at least one event, unless
    * nothing is left of the page.
    */
-  take(bytesMax: number): readonly RecordedEvent[] {
+  take(bytesMax: number): readonly StoredRecord[] {
     if (!this.hasMore) return []
     const events = this.#next(bytesMax)
     this.#onChange(0)
@@ -203,7 +203,7 @@ class HeldPage {
     this.#bytes = 0
   }
 
-  #next(bytesMax: number): readonly RecordedEvent[] {
+  #next(bytesMax: number): readonly StoredRecord[] {
     const from = this.#taken
     let bytes = 0
     do bytes += this.#events[this.#taken++]?.record.length ?? 0
@@ -214,7 +214,7 @@ class HeldPage {
 }
 
 /** Returns how much memory the events keep alive. */
-function bytesOf(events: readonly RecordedEvent[]): number {
+function bytesOf(events: readonly StoredRecord[]): number {
   const buffers = new Set<ArrayBufferLike>()
   let bytes = events.length * eventBytes
   let last: ArrayBufferLike | undefined

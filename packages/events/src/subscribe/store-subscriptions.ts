@@ -1,10 +1,10 @@
 /** Keeps track of the open subscriptions, and works out where each new one starts. */
-import { fingerprintOf, type EventFilter } from '@synod/event-record'
+import { fingerprintOf, type EventFilter, type StoredRecord } from '@synod/event-record'
 import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
 import { checkInteger, checkStreamName } from '../check-arguments.ts'
 import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
-import type { RecordedEvent, SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
+import type { SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
 import { PageBudget } from './page-budget.ts'
 import type { StoreParts } from '../open-event-store.ts'
@@ -157,7 +157,7 @@ class Fingerprints {
     this.#reader = reader
   }
 
-  onDelivered({ position, record }: RecordedEvent): void {
+  onDelivered({ position, record }: StoredRecord): void {
     this.#position = position
     this.#fingerprint = fingerprintOf(record)
   }

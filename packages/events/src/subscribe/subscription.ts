@@ -18,13 +18,13 @@
  * This node may lag behind when the subscription begins. So the first target is only chosen once the node has
  * everything that was acknowledged before the subscription began (`isCurrent`). Events are delivered in the meantime.
  */
-import type { EventFilter } from '@synod/event-record'
+import type { EventFilter, StoredRecord } from '@synod/event-record'
 import type { Ticket } from '../machine/wakeups.ts'
 import type { CheckpointClock } from './checkpoint-clock.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventReader, ScanResult } from '../read/event-reader.ts'
-import type { RecordedEvent, SubscriptionMessage } from '../event-store.ts'
+import type { SubscriptionMessage } from '../event-store.ts'
 import { tombstoned } from '../event-store-error.ts'
 import { PageAhead, type Delivery, type PageBudget, type PageSource } from './page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
@@ -68,7 +68,7 @@ interface End {
   readonly head: number
 }
 
-const nothing: readonly RecordedEvent[] = []
+const nothing: readonly StoredRecord[] = []
 
 export class Subscription {
   readonly #parts: SubscriptionParts
@@ -263,7 +263,7 @@ export class Subscription {
   }
 
   /** Returns the first events of the next page. */
-  async #deliver(): Promise<readonly RecordedEvent[]> {
+  async #deliver(): Promise<readonly StoredRecord[]> {
     const { index, budget, turns, limits } = this.#parts
     const { stream } = this.#range
     const turn = turns.spend(pageCost + Math.min(this.#end.last - this.#next + 1, limits.subscriptionPageEventsMax))
@@ -300,7 +300,7 @@ export class Subscription {
   }
 
   /** Returns the next events of the page, once the reader has room for them. */
-  async #more({ held }: Delivery, room: Promise<number>): Promise<readonly RecordedEvent[]> {
+  async #more({ held }: Delivery, room: Promise<number>): Promise<readonly StoredRecord[]> {
     held.finishTaken()
     const bytesMax = await untilAborted(this.#signal, room, 0)
     this.#pendingRoom = undefined
@@ -308,7 +308,7 @@ export class Subscription {
   }
 
   /** Releases the current page, and advances the cursor past it if all its events were delivered. */
-  #finish({ held, next }: Delivery): readonly RecordedEvent[] {
+  #finish({ held, next }: Delivery): readonly StoredRecord[] {
     held.release()
     this.#client.releaseRoom?.()
     this.#delivery = undefined
@@ -320,7 +320,7 @@ export class Subscription {
     return nothing
   }
 
-  #moveCursorPast(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+  #moveCursorPast(events: readonly StoredRecord[]): readonly StoredRecord[] {
     const last = events.at(-1)
     if (last === undefined) return nothing
     this.#next = (this.#range.stream === undefined ? last.position : last.revision) + 1

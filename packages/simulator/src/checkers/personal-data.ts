@@ -3,7 +3,8 @@
  * forgotten. After that, the data must be gone from all nodes, and the keys must be gone from their disks.
  */
 import type { Bytes } from '@synod/codec'
-import { KeyTree, leafOf, type RecordedEvent } from '@synod/events'
+import type { StoredRecord } from '@synod/event-record'
+import { KeyTree, leafOf } from '@synod/events'
 import { personalDataOf } from '../workload/sim-event.ts'
 import type { LogModel } from './log-model.ts'
 import type { EventSubject, SubjectModel } from './subject-model.ts'
@@ -13,7 +14,7 @@ import type { Violation } from './violation.ts'
  * Checks that the node agrees with the model on whether each event's personal data is shown or forgotten. `events` must
  * have been read from the node when it had applied the same slots as the model.
  */
-export function checkPersonalData(node: string, events: readonly RecordedEvent[], model: LogModel): Violation[] {
+export function checkPersonalData(node: string, events: readonly StoredRecord[], model: LogModel): Violation[] {
   return events.flatMap((event): Violation | readonly [] => {
     const { subject } = model.events[event.position - 1] ?? {}
     if (subject === undefined) return []

@@ -1,6 +1,6 @@
 /** Faults that wrap the event store. A planted fault's `replacement` expression calls them as `decorators.name($)`. */
-import { contentMatches, decodeRecordBody, streamMatches, type Expected } from '@synod/event-record'
-import { WrongExpectedRevisionError, type EventStore, type OpenedEventStore, type RecordedEvent } from '@synod/events'
+import { contentMatches, decodeRecordBody, streamMatches, type Expected, type StoredRecord } from '@synod/event-record'
+import { WrongExpectedRevisionError, type EventStore, type OpenedEventStore } from '@synod/events'
 
 /** Appends the first write of a request, and then the other writes in a second command. */
 export function splitsWrites(store: OpenedEventStore): OpenedEventStore {
@@ -61,7 +61,7 @@ export function filtersAfterLimit(store: OpenedEventStore): OpenedEventStore {
 
 /** Shows the first event of an append to readers of the newest events, before the append is decided. */
 export function showsUndecidedEvent(store: OpenedEventStore): OpenedEventStore {
-  let undecided: RecordedEvent | undefined
+  let undecided: StoredRecord | undefined
   return {
     ...store,
     async append(request, options) {

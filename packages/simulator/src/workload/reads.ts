@@ -1,17 +1,18 @@
 /** Generates random reads for the simulated clients. */
-import type { EventStore, RecordedEvent } from '@synod/events'
+import type { StoredRecord } from '@synod/event-record'
+import type { EventStore } from '@synod/events'
 import { revealedByAll, revealedByStream, type PageArguments, type Revealed } from '../checkers/revealed.ts'
 import type { Dice } from '../world/dice.ts'
 import { seen } from './sim-event.ts'
 
 export interface DrawnRead {
   readonly text: string
-  readonly run: (events: EventStore, signal: AbortSignal) => Promise<readonly RecordedEvent[]>
+  readonly run: (events: EventStore, signal: AbortSignal) => Promise<readonly StoredRecord[]>
   /**
    * Turns the answer into an operation for the history, or returns a message that says why the answer is wrong.
    * `events` is undefined if the stream does not exist.
    */
-  readonly operation: (events: readonly RecordedEvent[] | undefined) => Revealed | string
+  readonly operation: (events: readonly StoredRecord[] | undefined) => Revealed | string
   /**
    * The operation to record in the history if the node refuses the read's start position. For example, if a read from
    * position 10 is refused, the log has not yet reached position 9. The same holds for the revisions of a stream.

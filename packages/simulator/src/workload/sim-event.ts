@@ -4,8 +4,15 @@
  */
 import { crc32 } from 'node:zlib'
 import { bytesEqual, type Bytes } from '@synod/codec'
-import { decodeRecord, encodeRecord, parseUuid, type EventToRecord, type RecordBody, type StreamWrite } from '@synod/event-record'
-import type { RecordedEvent } from '@synod/events'
+import {
+  decodeRecord,
+  encodeRecord,
+  parseUuid,
+  type EventToRecord,
+  type RecordBody,
+  type StoredRecord,
+  type StreamWrite,
+} from '@synod/event-record'
 import type { SeenEvent } from '../checkers/history.ts'
 
 /** The properties of an event that a filter can match, apart from its stream. */
@@ -48,7 +55,7 @@ export function personalEvent(identity: string, subject: string): SimEvent {
  * Checks an event's personal data. Returns `shown` if the data is intact, `forgotten` if the event is marked as
  * forgotten and has no data, and `wrong` in any other case.
  */
-export function personalDataOf({ record }: Pick<RecordedEvent, 'record'>): 'shown' | 'forgotten' | 'wrong' {
+export function personalDataOf({ record }: Pick<StoredRecord, 'record'>): 'shown' | 'forgotten' | 'wrong' {
   const { data, metadata = data, forgotten = false } = decodeRecord(record)
   if (forgotten) return data.length === 0 ? 'forgotten' : 'wrong'
   return bytesEqual(data, secretOf(metadata)) ? 'shown' : 'wrong'
@@ -63,7 +70,7 @@ export function toWrite({ events, ...write }: SimWrite): StreamWrite {
   return { ...write, records: events.map((event) => encodeRecord(event, parseUuid(event.id ?? '') ?? new Uint8Array(16), 0)) }
 }
 
-export function seen({ record, position, stream, revision }: RecordedEvent): SeenEvent {
+export function seen({ record, position, stream, revision }: StoredRecord): SeenEvent {
   const event = decodeRecord(record)
   const { data, metadata: text = data, type, tags, id, recordedAt, principal } = event
   const [identity = '', ordinal = '0'] = Buffer.from(text.buffer, text.byteOffset + 1, Math.min(text.length - 1, 64))

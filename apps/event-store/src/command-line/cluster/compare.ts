@@ -1,4 +1,5 @@
 import { parseJsonExactly } from '@synod/codec'
+import type { Direction } from '@synod/event-record'
 import { exitCodes } from '../../exit-codes.ts'
 import type { EventJson } from '../../node/http/json/event-shapes.ts'
 import { CommandError, InputError, NoNodeError } from '../command-errors.ts'
@@ -12,7 +13,7 @@ interface Page {
 }
 
 interface PageRange {
-  readonly direction: 'forward' | 'backward'
+  readonly direction: Direction
   readonly from?: number
   readonly limit: number
 }

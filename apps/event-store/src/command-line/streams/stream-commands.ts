@@ -2,7 +2,7 @@ import { streamOrders } from '@synod/event-record'
 import type { Command } from 'commander'
 import { clusterOptions, countMax, examples, withUsageErrors } from '../command-parts.ts'
 import type { ListCommandOptions } from './list-streams.ts'
-import { expected, integer, place, wordOption } from '../option-values.ts'
+import { expectedOption, integer, place, wordOption } from '../option-values.ts'
 import type { DeleteStreamOptions, StreamInfoCommandOptions, StreamMetadataOptions } from './streams.ts'
 
 /** The commands that list streams, or that act on a stream as a whole. */
@@ -63,7 +63,7 @@ export function addStreams(program: Command): void {
     .description('Hides all events of a stream. Unless you give --hard, its name can be used again')
     .argument('<stream>', 'name of the stream')
     .option('--hard', 'leave a tombstone: the stream can never be appended to again')
-    .option('--expected <state>', 'expected state of the stream: any, noStream, streamExists, or its last revision', expected)
+    .addOption(expectedOption())
     .addHelpText('after', examples('synod streams delete course-1 --expected 7', 'synod streams delete course-1 --hard'))
     .action(
       withUsageErrors(async (stream: string, options: DeleteStreamOptions) => (await import('./streams.ts')).deleteStream(stream, options)),

@@ -1,5 +1,6 @@
 /** A caller represents the sender of a request, together with that sender's rights. */
-import { EventStoreError, type ReadOptions, type RecordedEvent } from '@synod/events'
+import type { StoredRecord } from '@synod/event-record'
+import { EventStoreError, type ReadOptions } from '@synod/events'
 import { busy, HttpError } from '../http/http-error.ts'
 import { TokenBucket } from './token-bucket.ts'
 import { covers, type Rights } from './rights.ts'
@@ -95,7 +96,7 @@ export class Caller {
    * Counts the bytes of events sent to the caller against the caller's rate limit. If that exceeds the limit, the
    * caller's next requests are refused.
    */
-  charge(events: readonly RecordedEvent[]): void {
+  charge(events: readonly StoredRecord[]): void {
     if (!this.#bytes.isLimited) return
     for (const { record } of events) this.#bytes.borrow(record.length)
   }

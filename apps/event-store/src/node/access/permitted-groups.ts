@@ -1,5 +1,5 @@
-import type { GroupStatus } from '@synod/event-record'
-import type { ConsumerGroups, GroupConsumer, GroupMessage, RecordedEvent } from '@synod/events'
+import type { GroupStatus, StoredRecord } from '@synod/event-record'
+import type { ConsumerGroups, GroupConsumer, GroupMessage } from '@synod/events'
 import type { Caller } from './caller.ts'
 import { covers, coversFilter, type Rights } from './rights.ts'
 
@@ -25,7 +25,7 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     return status
   }
   /** Checks that the caller may read the events, and counts them against its rate limit. */
-  const admitEvents = (events: readonly RecordedEvent[]): void => {
+  const admitEvents = (events: readonly StoredRecord[]): void => {
     for (const { stream } of events) caller.requireName('read', stream)
     caller.charge(events)
   }
@@ -79,7 +79,7 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
 async function* permittedMessages(
   consumer: GroupConsumer,
   requireReadable: () => Promise<unknown>,
-  admitEvents: (events: readonly RecordedEvent[]) => void,
+  admitEvents: (events: readonly StoredRecord[]) => void,
 ): AsyncGenerator<GroupMessage> {
   await requireReadable()
   for await (const message of consumer.messages()) {

@@ -3,13 +3,12 @@
  * over HTTP or over a client connection, so no check can be forgotten. Rights are checked before anything is proposed,
  * not when a command is applied. So a command has the same outcome on every node, even if their access files differ.
  */
-import type { EventFilter } from '@synod/event-record'
+import type { EventFilter, StoredRecord } from '@synod/event-record'
 import type {
   AppendRequest,
   EventStore,
   QueryOptions,
   QueryPage,
-  RecordedEvent,
   StreamRetention,
   SubscribeOptions,
   SubscriptionMessage,
@@ -32,7 +31,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     if (prefixes.length === 0) caller.requireName('read', filter.prefixes?.[0] ?? '')
     return { ...filter, prefixes }
   }
-  const charged = async <T extends readonly RecordedEvent[]>(read: Promise<T>): Promise<T> => {
+  const charged = async <T extends readonly StoredRecord[]>(read: Promise<T>): Promise<T> => {
     const events = await read
     caller.charge(events)
     return events

@@ -3,7 +3,7 @@
  * argument. Each method does the same as an HTTP route and uses the same parsers and error texts.
  * docs/client-protocol.md lists the methods.
  */
-import { streamOrders } from '@synod/event-record'
+import { consistencies, streamOrders } from '@synod/event-record'
 import { z } from 'zod'
 import { encodeList } from '../http/json/event-json.ts'
 import { encodeParked, groupShape, parkedMax, withoutPartitions } from '../http/json/group-json.ts'
@@ -15,7 +15,7 @@ import { encodeStreamInfo, metadataShape, toStreamPageJson } from '../http/json/
 
 const name = z.string('must be a string')
 const count = integerFrom(0)
-const consistency = z.literal(['linearizable', 'local'], 'must be linearizable or local')
+const consistency = z.literal(consistencies, `must be ${consistencies.join(' or ')}`)
 
 interface Method {
   /** Runs the method and returns its result as JSON text. @throws HttpError, EventStoreError */

@@ -5,7 +5,7 @@
  * and the pong shows when the page has arrived.
  */
 import type { Bytes } from '@synod/codec'
-import type { RecordedEvent } from '@synod/events'
+import type { StoredRecord } from '@synod/event-record'
 
 const firstPageBytes = 256 * 1024
 const pageBytesMin = 64 * 1024
@@ -29,7 +29,7 @@ export class PageSize {
   }
 
   /** Called when a page has been added to the outbox. */
-  onPage(events: readonly Pick<RecordedEvent, 'record'>[]): void {
+  onPage(events: readonly Pick<StoredRecord, 'record'>[]): void {
     const bytes = events.reduce((sum, { record }) => sum + record.length, 0)
     // The transfer time of a small page says little about the speed of the link.
     if (this.#measured !== undefined || bytes < pageBytesMin / 2) return

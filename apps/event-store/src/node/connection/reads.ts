@@ -166,8 +166,7 @@ class Read {
     const { signal } = this.#controller
     if (message.kind === 'call') return { kind: 'result', request, result: await call(this.#parts, message, limits.jsonDepthMax, signal) }
     const { from, direction, limit, consistency, atLeast } = message
-    const given = { ...(from !== undefined && { from }), ...(atLeast !== undefined && { atLeast }) }
-    const options: ReadOptions = { direction, limit, bytesMax: pageSize.bytesMax, consistency, signal, ...given }
+    const options: ReadOptions = { from, direction, limit, consistency, atLeast, bytesMax: pageSize.bytesMax, signal }
     return { kind: 'page', request, ...(await readPage(storeFor(this.#parts, options), message, options)) }
   }
 

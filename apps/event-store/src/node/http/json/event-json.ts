@@ -4,8 +4,8 @@
  * subscriptions use the same encoding.
  */
 import type { Bytes } from '@synod/codec'
-import { decodeRecord } from '@synod/event-record'
-import type { QueryPage, RecordedEvent } from '@synod/events'
+import { decodeRecord, type StoredRecord } from '@synod/event-record'
+import type { QueryPage } from '@synod/events'
 import { bytesMembers } from './payload-fields.ts'
 
 const lineFeed = 0x0a
@@ -18,7 +18,7 @@ const comma = Buffer.from(',')
  * without line breaks. Data or metadata that has a content type uses different JSON keys (see payload-fields.ts).
  * Forgotten data is replaced by `forgotten: true`.
  */
-export function encodeEvent({ stream, revision, position, record }: RecordedEvent): Buffer {
+export function encodeEvent({ stream, revision, position, record }: StoredRecord): Buffer {
   const event = decodeRecord(record)
   const head =
     `{"stream":${JSON.stringify(stream)},"revision":${revision},"position":${position},` +
@@ -41,7 +41,7 @@ function payload(of: 'data' | 'metadata', bytes: Bytes | undefined, contentType:
   return contentType === undefined ? [Buffer.from(`"${of}":`), oneLine(bytes)] : [Buffer.from(bytesMembers(of, bytes, contentType))]
 }
 
-export function encodePage(events: readonly RecordedEvent[]): Buffer {
+export function encodePage(events: readonly StoredRecord[]): Buffer {
   return encodeList('{"events":[', events.map(encodeEvent), ']}')
 }
 

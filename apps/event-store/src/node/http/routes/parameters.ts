@@ -1,5 +1,5 @@
 /** The path and query parameters of the routes. */
-import { expectedWords, type EventFilter } from '@synod/event-record'
+import { consistencies, directions, expectedWords, type EventFilter } from '@synod/event-record'
 import { z } from 'zod'
 import { expectedWith } from '../json/json-shapes.ts'
 import { decoded, integerParameter, listParameter, toNumber, wordParameter } from '../query.ts'
@@ -13,7 +13,7 @@ export const snapshotPath = z.object({
 })
 export const groupPath = z.object({ group: z.string().min(1).describe('The name of the group, percent-encoded.') })
 
-export const consistencyParameter = wordParameter('linearizable', 'local')
+export const consistencyParameter = wordParameter(...consistencies)
   .default('linearizable')
   .describe('`linearizable` sees every append that was acknowledged before the read. `local` reads what this node has.')
 
@@ -25,7 +25,7 @@ export const fromPosition = integerParameter(0)
   .describe('The position at which to begin, inclusive. 0 and 1 both mean the first event.')
 
 export const pageParameters = {
-  direction: wordParameter('forward', 'backward')
+  direction: wordParameter(...directions)
     .default('forward')
     .describe('The order of the events. A backward read without `from` begins at the end.'),
   limit: integerParameter(1, 4096).default(256).describe('The maximum number of events.'),
