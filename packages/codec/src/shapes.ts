@@ -130,16 +130,22 @@ export interface Codec<M> {
 
 /**
  * Encodes a message as one byte for its kind, followed by the message's fields. That byte is the kind's index in
- * `kinds`, so add new kinds only at the end. `what` is the name that error messages use for this family of messages.
+ * `kinds`, counted from `firstKind`, so add new kinds only at the end. `what` is the name that error messages use for
+ * this family of messages.
  */
 export function messages<M extends { readonly kind: string }>(
   what: string,
   kinds: { readonly [K in M['kind']]: Fields<Omit<Extract<M, { readonly kind: K }>, 'kind'>> },
+  firstKind?: number,
 ): Codec<M>
-export function messages(what: string, kinds: Readonly<Record<string, Fields<Record<string, unknown>>>>): Codec<{ readonly kind: string }> {
+export function messages(
+  what: string,
+  kinds: Readonly<Record<string, Fields<Record<string, unknown>>>>,
+  firstKind = 0,
+): Codec<{ readonly kind: string }> {
   const shapes = Object.entries(kinds).map(([kind, fields], place) => {
     // Treat `kind` as an ordinary field, so that the decoder does not have to copy each message just to add `kind`.
-    const own: Shape<unknown> = { write: (writer) => writer.u8(place), read: () => kind }
+    const own: Shape<unknown> = { write: (writer) => writer.u8(firstKind + place), read: () => kind }
     return [kind, record<Record<string, unknown>>({ kind: own, ...fields })] as const
   })
   const byKind = new Map(shapes)
@@ -147,7 +153,7 @@ export function messages(what: string, kinds: Readonly<Record<string, Fields<Rec
     encode: (message) => encode(byKind.get(message.kind)!, message),
     decode(encoded) {
       const reader = new ByteReader(encoded)
-      const shape = shapes[reader.u8()]?.[1]
+      const shape = shapes[reader.u8() - firstKind]?.[1]
       if (shape === undefined) throw new MalformedError(`a ${what} message of an unknown kind`)
       const message = shape.read(reader) as { readonly kind: string }
       reader.end()

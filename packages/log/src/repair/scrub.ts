@@ -23,7 +23,7 @@ interface ScrubOptions {
   readonly bytesPerSecond: number
 }
 
-/** The key under which the scrub saves its progress: `#last` and, optionally, `#through`, each as a u53. */
+/** The key under which the scrub saves its progress: `#last` and `#through`, each as a u53. */
 const scrubbedKey = 'scrubbed'
 /** The scrub begins this long after the node starts, so that it does not compete with the work of starting up. */
 const firstPauseMs = 10_000
@@ -62,9 +62,9 @@ export class Scrub {
 
   constructor(options: ScrubOptions) {
     this.#options = options
-    const saved = new ByteReader(logValue(options.recovered, scrubbedKey) ?? new Uint8Array(0))
-    this.#last = saved.remaining > 0 ? saved.u53() : 0
-    this.#through = saved.remaining > 0 ? saved.u53() : 0
+    const saved = new ByteReader(logValue(options.recovered, scrubbedKey) ?? new Uint8Array(16))
+    this.#last = saved.u53()
+    this.#through = saved.u53()
     this.#passBeganAt = options.scheduler.now()
     this.#end = options.bytesPerSecond > 0 ? repeat(options.scheduler, firstPauseMs, () => this.#stepOrSkip()) : () => {}
   }
