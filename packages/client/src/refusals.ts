@@ -3,7 +3,7 @@
  * (docs/http.md).
  */
 import type { NodeMessage } from '@synod/client-protocol'
-import { expectedWords } from '@synod/event-record'
+import { expectedWords, type RefusalCode } from '@synod/event-record'
 import {
   ConditionFailedError,
   ConditionTooBroadError,
@@ -32,6 +32,11 @@ export interface RequestSubject {
   readonly group?: string | undefined
 }
 
+/** The refusals whose errors need more than the node's message. */
+const detailedCodes = ['condition_failed', 'group_not_found', 'stream_not_found', 'wrong_expected_revision'] as const
+/** The client retries after the first two of these codes. It never gets the third, because it sends no such key. */
+type CodeWithoutError = 'busy' | 'unavailable' | 'idempotency_key_reused'
+
 /** The error classes that can be constructed from the node's message alone. */
 const errors = {
   condition_too_broad: ConditionTooBroadError,
@@ -44,8 +49,8 @@ const errors = {
   too_large: TooLargeError,
   unauthenticated: UnauthenticatedError,
   unknown_position: UnknownPositionError,
-} as const
-const final = [...Object.keys(errors), 'condition_failed', 'group_not_found', 'stream_not_found', 'wrong_expected_revision']
+} satisfies Record<Exclude<RefusalCode, CodeWithoutError | (typeof detailedCodes)[number]>, unknown>
+const final = [...Object.keys(errors), ...detailedCodes]
 
 /**
  * Whether another attempt, elsewhere or later, may succeed. Also true for an unknown code. The client treats an unknown

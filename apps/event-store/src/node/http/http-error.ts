@@ -1,10 +1,24 @@
+import { refusalCodes } from '@synod/event-record'
+
+export const httpErrorCodes = [
+  ...refusalCodes,
+  'change_refused',
+  'host_not_allowed',
+  'internal',
+  'method_not_allowed',
+  'not_found',
+  'operated_elsewhere',
+  'origin_not_allowed',
+] as const
+type HttpErrorCode = (typeof httpErrorCodes)[number]
+
 /** An error answer: a status and the body `{code, message, …}`. `code` is stable, and the message says what to do. */
 export class HttpError extends Error {
   readonly status: number
-  readonly code: string
+  readonly code: HttpErrorCode
   /** Additional keys of the body. */
   readonly details: Readonly<Record<string, unknown>>
-  constructor(status: number, code: string, message: string, details: Readonly<Record<string, unknown>> = {}) {
+  constructor(status: number, code: HttpErrorCode, message: string, details: Readonly<Record<string, unknown>> = {}) {
     super(message)
     this.name = 'HttpError'
     this.status = status

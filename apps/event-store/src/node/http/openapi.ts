@@ -3,7 +3,8 @@
  * zod shapes of parameters, bodies and answers, and the status codes of refusals. A test compares the generated
  * document with real answers. For a human-readable description of the API, see docs/http.md.
  */
-import { refusalCodes } from '@synod/event-record'
+import { httpErrorCodes } from './http-error.ts'
+import type { AppendViolation } from '@synod/event-record'
 import type { FastifySchema, RouteOptions } from 'fastify'
 import { z } from 'zod'
 import type { App } from './http-listener.ts'
@@ -34,20 +35,9 @@ interface Answer {
   readonly type?: string
 }
 
-const codes = [
-  ...refusalCodes,
-  'change_refused',
-  'host_not_allowed',
-  'internal',
-  'method_not_allowed',
-  'not_found',
-  'operated_elsewhere',
-  'origin_not_allowed',
-] as const
-
 const errorShape = z
   .looseObject({
-    code: z.enum(codes).describe('The error code. Codes do not change.'),
+    code: z.enum(httpErrorCodes).describe('The error code. Codes do not change.'),
     message: z.string().describe('A human-readable explanation of what is wrong and what to do.'),
   })
   .meta({ id: 'Error' })
@@ -66,7 +56,7 @@ const violatedShape = z
             actual: z.union([z.literal('noStream'), revisionShape]).describe('The last revision of the stream.'),
           }),
           z.object({ kind: z.literal('condition'), position: positionShape.describe('The position of the newest matching event.') }),
-        ]),
+        ]) satisfies z.ZodType<AppendViolation>,
       )
       .min(1)
       .describe('Every requirement that was not met.'),

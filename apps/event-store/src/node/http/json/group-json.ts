@@ -77,7 +77,7 @@ export const parkedShape = z
         partition: count,
         attempts: count,
         reason: z.string().describe('Why the event was parked. `follows` means that an earlier event with the same key was parked.'),
-      }),
+      }) satisfies z.ZodType<Omit<ParkedEvent, 'event'>>,
     ),
   })
   .meta({ id: 'Parked' })

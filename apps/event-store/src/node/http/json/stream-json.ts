@@ -40,7 +40,7 @@ export const streamInfoShape = z
     length: integerFrom(0).describe('The number of visible events.'),
     lastEvent: recordedEventShape.exactOptional().describe('The last event. Absent if no event is visible.'),
   })
-  .meta({ id: 'StreamInfo' })
+  .meta({ id: 'StreamInfo' }) satisfies z.ZodType<Omit<StreamInfo, 'lastEvent'>>
 
 /** Encodes a `streamInfoShape` as UTF-8. */
 export function encodeStreamInfo({ stream, firstRevision, lastRevision, length, lastEvent }: StreamInfo): Buffer {

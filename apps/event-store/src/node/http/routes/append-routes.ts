@@ -1,4 +1,5 @@
 import type { Bytes } from '@synod/codec'
+import type { Appended } from '@synod/event-record'
 import type { AppendRequest } from '@synod/events'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { z } from 'zod'
@@ -18,7 +19,7 @@ import { withDeadline } from './with-deadline.ts'
 const appendedShape = z.object({ position: positionShape, revision: revisionShape, revisions: z.array(revisionShape).min(1) }).meta({
   id: 'Appended',
   description: '`position` and `revision` are those of the last event. `revisions` has the revision of the last event of each write.',
-})
+}) satisfies z.ZodType<Appended>
 
 const idempotencyKey = z.object({
   'Idempotency-Key': z.string().min(1).describe('A retry with the same key writes nothing and gets the original answer.'),

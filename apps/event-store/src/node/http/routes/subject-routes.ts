@@ -1,4 +1,5 @@
 /** The route that forgets a subject (docs/personal-data.md). */
+import type { ForgottenSubject } from '@synod/event-record'
 import { z } from 'zod'
 import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
@@ -9,7 +10,7 @@ import { withDeadline } from './with-deadline.ts'
 
 const forgottenShape = z
   .object({ subject: z.string(), position: positionShape.describe("The data of the subject's events up to here is gone.") })
-  .meta({ id: 'ForgottenSubject' })
+  .meta({ id: 'ForgottenSubject' }) satisfies z.ZodType<ForgottenSubject>
 
 export function subjectRoutes(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimits): void {
   app.delete(
