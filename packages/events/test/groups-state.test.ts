@@ -4,6 +4,7 @@
  * flush and applies the later commands again has the same state. Assignments are checked by their properties, not
  * against an algorithm.
  */
+import { seededRandom } from '@synod/codec'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Cell } from '@synod/events'
@@ -226,16 +227,6 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('restart' as const) }) },
 )
 
-function diceOf(seed: number): () => number {
-  let state = seed >>> 0 || 1
-  return () => {
-    state ^= state << 13
-    state ^= state >>> 17
-    state ^= state << 5
-    return (state >>> 0) / 2 ** 32
-  }
-}
-
 test('groups say what the model says, through every command, repetition, flush and restart', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
@@ -276,7 +267,7 @@ test('groups say what the model says, through every command, repetition, flush a
             break
           }
           case 'settle': {
-            const dice = diceOf(next.dice)
+            const dice = seededRandom(String(next.dice))
             const partition = Math.floor(dice() * partitions)
             const owner = view.consumers.get(owners[partition] ?? '')
             const instance = owner?.instance ?? 'i0'

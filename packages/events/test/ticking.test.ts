@@ -1,4 +1,5 @@
 // Tests the times at which nodes propose ticks. Three nodes share one log, in virtual time.
+import { seededDice } from '@synod/codec'
 import { expect, test } from 'vitest'
 import { startTicking, type Ticking, type Verdict } from '@synod/events'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
@@ -139,8 +140,8 @@ test('nodes that do not serve or were stopped do not tick, and no node has two t
 })
 
 test('retention time is hardly slower than the clocks, even if ticks are decided late', async () => {
-  let draw = 1
-  const node = await ticked([0, 0, 0], () => 1 + ((draw = (draw * 48_271) % 2_147_483_647) % 50))
+  const dice = seededDice(1)
+  const node = await ticked([0, 0, 0], () => 1 + dice(50))
   await node.store.retention.setMetadata('s', { maxAgeSeconds: 10 })
   await node.scheduler.run(5000)
   const before = node.machine.ticks.time

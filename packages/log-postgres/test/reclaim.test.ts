@@ -1,4 +1,5 @@
 /** Tests reclaiming on a real Postgres: how much space it frees, and what happens if the connection is lost. */
+import { seededDice } from '@synod/codec'
 import { StoreError, type KeptSlot, type LogStore, type Piece, type StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase } from '@synod/local-servers'
@@ -15,11 +16,8 @@ const MiB = 2 ** 20
 /** Sixteen records of a thousand random bytes, which cannot be compressed. */
 function entryOf(index: number): Buffer {
   const entry = Buffer.alloc(slotEvents * eventBytes)
-  let state = index * 2_654_435_761
-  for (let at = 0; at < entry.length; at += 4) {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0
-    entry.writeUInt32LE(state, at)
-  }
+  const dice = seededDice(index)
+  for (let at = 0; at < entry.length; at += 4) entry.writeUInt32LE(dice(2 ** 32), at)
   return entry
 }
 

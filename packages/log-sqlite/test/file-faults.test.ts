@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
+import { seededDice } from '@synod/codec'
 import type { Genesis, LogStore, Recovered, StoreOperation } from '@synod/log'
 import { sqliteLogStore } from '@synod/log-sqlite'
 import { afterAll, beforeEach, expect, it } from 'vitest'
@@ -110,8 +111,7 @@ it('a slot whose entry has turned into text is damaged', async () => {
 })
 
 it('raises no alarm after any mix of operations on a healthy file', async () => {
-  let seed = 1
-  const below = (limit: number): number => (seed = (seed * 48_271) % 2_147_483_647) % limit
+  const below = seededDice(1)
   const through = [0, 1, 0, 0]
   const step = async (store: LogStore): Promise<void> => {
     const epoch = 1 + below(3)
