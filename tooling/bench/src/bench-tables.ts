@@ -5,7 +5,7 @@ import { spreadOf, verdictText, type Spread } from './ratios.ts'
 import type { StoreKey } from './target.ts'
 import { whole } from './whole.ts'
 
-/** The figures of one kind of work as a table of text. */
+/** A table of results for one workload, such as appends or replay. The cells are already formatted as text. */
 export interface BenchTable {
   readonly title: string
   readonly columns: readonly { readonly head: string; readonly align: 'left' | 'right' }[]

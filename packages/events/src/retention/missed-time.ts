@@ -73,8 +73,8 @@ interface Witness {
   readonly aheadMax: number
   /**
    * How far the wall clock was ahead of `time` before the node was restarted. The node's claim is measured against this
-   * value. Undefined if this process has no claim, because no claims are pending, or because it has been running since
-   * before `#absence`.
+   * value. Undefined if this process makes no claim: either no node has a claim pending, or this process was already
+   * running at the time recorded in `#absence`.
    */
   readonly aheadBefore: number | undefined
 }

@@ -56,7 +56,7 @@ export interface AnswerTimeout {
    * reported that it is working on the answer.
    */
   readonly onOverdue: (isStillWorking: boolean) => void
-  /** Called for each notice that keeps the question from becoming overdue. */
+  /** Called each time the peer reports that it is still working on the answer, until `workMs` has elapsed. */
   readonly onWorking: () => void
   /** How long the question stays open after `onOverdue`. */
   readonly lateMs: number
