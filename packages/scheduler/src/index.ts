@@ -1,4 +1,6 @@
+export { atMost } from './at-most.ts'
 export { nextTurn, pause } from './pause.ts'
 export type { Scheduler } from './scheduler.ts'
 export { systemScheduler, timerMsMax } from './system-scheduler.ts'
+export { untilAborted } from './until-aborted.ts'
 export { within } from './within.ts'

@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events'
-import { pause, within } from '@synod/scheduler'
+import { atMost, pause, untilAborted, within } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, test } from 'vitest'
 
@@ -28,4 +28,26 @@ test.each([
   const given = within(scheduler, 50, (signal) => pause(scheduler, workMs).then(() => signal))
   await scheduler.run(1000)
   expect((await given).aborted).toBe(expected)
+})
+
+test.each([
+  [10, 'done'],
+  [100, undefined],
+])('waiting at most 50 ms for work that takes %i ms gives %s', async (workMs, expected) => {
+  const scheduler = new VirtualScheduler()
+  const work = pause(scheduler, workMs).then(() => 'done')
+  const result = atMost(scheduler, 50, work)
+  await scheduler.run(1000)
+  expect(await result).toBe(expected)
+})
+
+test('untilAborted waits for the work or the signal, whichever comes first, and leaves no listener', async () => {
+  const ending = new AbortController()
+  const endless = new Promise<string>(() => {})
+  expect(await untilAborted(ending.signal, Promise.resolve('done'), 'aborted')).toBe('done')
+  const waiting = untilAborted(ending.signal, endless, 'aborted')
+  ending.abort()
+  expect(await waiting).toBe('aborted')
+  expect(await untilAborted(ending.signal, endless, 'aborted')).toBe('aborted')
+  expect(getEventListeners(ending.signal, 'abort')).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Change, Configuration, WantedProtocol } from '@synod/log'
-import { atMost } from './at-most.ts'
+import { atMost, systemScheduler } from '@synod/scheduler'
 
 /**
  * Fills in the protocol options that the operator left out of a change, before the change goes to the log. `present` is
@@ -55,7 +55,7 @@ async function askSupervisor(name: string): Promise<OptionsAnswer['options']> {
   process.on('message', onMessage)
   try {
     process.send({ optionsOf: name } satisfies OptionsQuestion)
-    return await atMost(answerMillisecondsMax, promise)
+    return await atMost(systemScheduler, answerMillisecondsMax, promise)
   } finally {
     process.off('message', onMessage)
   }

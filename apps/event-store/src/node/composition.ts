@@ -5,9 +5,8 @@
  * keeps running and reports the node's state.
  */
 import { LogError } from '@synod/log'
-import { pause, systemScheduler } from '@synod/scheduler'
+import { atMost, pause, systemScheduler } from '@synod/scheduler'
 import type { OpenNode } from './open-node.ts'
-import { atMost } from './at-most.ts'
 
 export interface CompositionOptions {
   /** Opens the node. The signal aborts if the composition is closed before the node is open. */
@@ -94,6 +93,6 @@ export class Composition {
 
 async function closeInTime(node: OpenNode): Promise<void> {
   const closed = node.close().then(() => true)
-  if (!(await atMost(closeMillisecondsMax, closed)))
+  if (!(await atMost(systemScheduler, closeMillisecondsMax, closed)))
     throw new LogError('unavailable', 'the node cannot be reopened, because closing it timed out: restart the process')
 }

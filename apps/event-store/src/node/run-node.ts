@@ -7,6 +7,7 @@ import { dirname, resolve } from 'node:path'
 import type { CertificateFiles } from '@synod/certificates'
 import { lockFolder } from '@synod/local-servers'
 import type { InstallProgress } from '@synod/log'
+import { atMost, systemScheduler } from '@synod/scheduler'
 import { openAccess, type Access } from './access/access.ts'
 import { Audit } from './access/audit.ts'
 import { AccessFile } from './access/access-file.ts'
@@ -35,7 +36,6 @@ import { StatusWatch } from './status-watch.ts'
 import type { Tracing } from './tracing/open-tracing.ts'
 import { tuneGarbageCollector } from './tune-garbage-collector.ts'
 import { version } from '../version.ts'
-import { atMost } from './at-most.ts'
 
 export interface RunNodeOptions {
   readonly configFile: string
@@ -310,7 +310,7 @@ async function stop(
 async function handOver(facade: NodeFacade, composition: Composition, log: NodeLog, elapsed: () => number): Promise<void> {
   log.event('steppingDown', {}, 'asking another node to lead')
   const stepped = composition.stepDown().catch((error: Error) => log.logger.warn({ err: error }, 'stepping down failed'))
-  await atMost(stepDownMillisecondsMax, stepped)
+  await atMost(systemScheduler, stepDownMillisecondsMax, stepped)
   const { leader } = facade.status()
   const milliseconds = elapsed()
   if (leader === null || leader === facade.id)

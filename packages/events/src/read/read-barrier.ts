@@ -12,12 +12,11 @@
  * quorum. In that case, the node waits until it reaches the place or a retry of the linearizable read succeeds.
  */
 import { LogError, type OrderedLog } from '@synod/log'
-import { pause } from '@synod/scheduler'
+import { pause, untilAborted } from '@synod/scheduler'
 import type { Consistency } from '@synod/event-record'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventMachine } from '../machine/event-machine.ts'
 import { EventStoreError, shuttingDown, unknownPosition, unknownRevision } from '../event-store-error.ts'
-import { untilAborted } from '../interruptible.ts'
 
 /** How long to wait before the next linearizable read if the last one was not possible. */
 const retryMs = 1000

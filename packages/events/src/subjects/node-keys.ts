@@ -7,7 +7,7 @@
 import { hash, randomBytes } from 'node:crypto'
 import { bytesEqual, bytesToHex, type Bytes, type NodeId } from '@synod/codec'
 import { StoreError, type MachinePeers } from '@synod/log'
-import { pause, type Scheduler } from '@synod/scheduler'
+import { atMost, pause, type Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
 import { KeyExchange } from './key-exchange.ts'
 import type { KeyStore, SavedKeys } from './key-store.ts'
@@ -156,11 +156,7 @@ export class NodeKeys {
     if (this.#trees.has(id)) return undefined
     const fetching = this.#fetching.get(id) ?? this.#fetch(id).finally(() => this.#fetching.delete(id))
     this.#fetching.set(id, fetching)
-    const { scheduler } = this.#options
-    return new Promise((resolve) => {
-      const cancel = scheduler.at(scheduler.now() + fetchTimeoutMs, resolve)
-      void Promise.race([fetching, this.#closed.promise]).then(() => (cancel(), resolve()))
-    })
+    return atMost(this.#options.scheduler, fetchTimeoutMs, Promise.race([fetching, this.#closed.promise]))
   }
 
   /** Called when the log has decided on this tree. */

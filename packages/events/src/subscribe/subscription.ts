@@ -19,6 +19,7 @@
  * everything that was acknowledged before the subscription began (`isCurrent`). Events are delivered in the meantime.
  */
 import type { EventFilter, StoredRecord } from '@synod/event-record'
+import { untilAborted } from '@synod/scheduler'
 import type { Ticket } from '../machine/wakeups.ts'
 import type { CheckpointClock } from './checkpoint-clock.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
@@ -28,7 +29,6 @@ import type { SubscriptionMessage } from '../event-store.ts'
 import { tombstoned } from '../event-store-error.ts'
 import { PageAhead, type Delivery, type PageBudget, type PageSource } from './page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
-import { untilAborted } from '../interruptible.ts'
 import { pageCost, type TurnBudget } from '../turn-budget.ts'
 
 export interface SubscriptionRange {

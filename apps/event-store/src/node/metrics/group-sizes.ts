@@ -1,6 +1,6 @@
 /** Reads the sizes of consumer groups for a scrape. The store may be slow, but a scrape must not be. */
 import type { EventStore } from '@synod/events'
-import { atMost } from '../at-most.ts'
+import { atMost, systemScheduler } from '@synod/scheduler'
 
 export interface GroupSize {
   readonly group: string
@@ -22,7 +22,7 @@ const groupsMillisecondsMax = 500
  */
 export async function groupSizes(store: () => EventStore): Promise<readonly GroupSize[]> {
   try {
-    const groups = (await atMost(groupsMillisecondsMax, store().groups.list({ consistency: 'local' }))) ?? []
+    const groups = (await atMost(systemScheduler, groupsMillisecondsMax, store().groups.list({ consistency: 'local' }))) ?? []
     return groups.slice(0, groupsShownMax).map(({ group, lag, parked, consumers }) => ({ group, lag, parked, consumers: consumers.length }))
   } catch {
     return [] // a node that is starting, wiped or stopping has no groups to report; other metrics show its state

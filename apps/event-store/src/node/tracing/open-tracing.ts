@@ -4,10 +4,10 @@ import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http'
 import { defaultResource, resourceFromAttributes } from '@opentelemetry/resources'
 import { BatchSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
 import type { EventStore } from '@synod/events'
+import { atMost, systemScheduler } from '@synod/scheduler'
 import { version } from '../../version.ts'
 import type { NodeFacade } from '../node-facade.ts'
 import { tracedStore } from './traced-store.ts'
-import { atMost } from '../at-most.ts'
 
 export interface Tracing {
   trace(store: EventStore): EventStore
@@ -30,6 +30,6 @@ export function openTracing(url: string, node: Pick<NodeFacade, 'id' | 'status'>
   const onUnsent = (error: Error): void => warn(`the last spans were not sent: ${error.message}`)
   return {
     trace: (store) => tracedStore(store, tracer, node),
-    close: () => atMost(closeMillisecondsMax, provider.shutdown().catch(onUnsent)),
+    close: () => atMost(systemScheduler, closeMillisecondsMax, provider.shutdown().catch(onUnsent)),
   }
 }

@@ -10,6 +10,7 @@ import { z } from 'zod'
 import { checkpointText, parseCheckpoint, type Checkpoint } from '@synod/client-protocol'
 import { fingerprintOf } from '@synod/event-record'
 import type { SubscribeOptions, SubscriptionMessage } from '@synod/events'
+import { atMost, systemScheduler } from '@synod/scheduler'
 import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
 import { encodeEvent } from '../json/event-json.ts'
@@ -20,7 +21,6 @@ import { filterParameters, fromPosition, fromRevision, streamPath, toFilter } fr
 import { chunksOf } from '../chunks-of.ts'
 import { requireLog, subscribedStore } from './serving.ts'
 import { toHttpError } from '../to-http-error.ts'
-import { atMost } from '../../at-most.ts'
 
 /**
  * A keep-alive comment is sent after this long without a message. This way, the client receives at least one line every
@@ -67,7 +67,7 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
     const messages = store.subscribe({ ...options, room: () => batchBytes, signal: controller.signal })[Symbol.asyncIterator]()
     try {
       const first = messages.next()
-      await atMost(refusalMilliseconds, first)
+      await atMost(systemScheduler, refusalMilliseconds, first)
       reply.hijack()
       await write(reply.raw, { messages, first, log: node.log }, controller, limits.subscriberStallMillisecondsMax)
     } catch (error) {
