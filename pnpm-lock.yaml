@@ -962,6 +962,9 @@ importers:
       '@synod/postgres-schema':
         specifier: workspace:*
         version: link:../postgres-schema
+      '@synod/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
       pg:
         specifier: 8.23.1
         version: 8.23.1

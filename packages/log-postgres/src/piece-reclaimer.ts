@@ -15,6 +15,7 @@ import { checkKept, reclaimedError } from '@synod/log/store-parts'
 import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked, splitIntoBatches } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
+import { JobQueue } from '@synod/scheduler'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces, requireBoot } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
@@ -43,7 +44,7 @@ export class PieceReclaimer {
   #unused: string[]
   /** Brings the directory up to date after a commit that was not answered. */
   readonly #reloadPieces: () => Promise<void>
-  #running: Promise<void> = Promise.resolve()
+  readonly #jobs = new JobQueue()
   #closed = false
   readonly #counters = { pieces_reclaimed: 0, parts_kept: 0, bytes_kept: 0 }
 
@@ -70,9 +71,7 @@ export class PieceReclaimer {
 
   /** Runs a job exclusively: no piece is reclaimed while the job runs. */
   alone(run: () => Promise<void>): Promise<void> {
-    const running = this.#running.then(run)
-    this.#running = running.catch(() => {}) // the caller gets the error
-    return running
+    return this.#jobs.run(run)
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -82,7 +81,7 @@ export class PieceReclaimer {
   /** Stops a running copy at its next batch, and resolves once the copy has stopped. */
   async close(): Promise<void> {
     this.#closed = true
-    await this.#running
+    await this.#jobs.settled()
   }
 
   async #reclaim(epoch: Epoch, { from, to }: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void> {

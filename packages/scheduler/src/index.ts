@@ -1,4 +1,5 @@
 export { atMost } from './at-most.ts'
+export { JobQueue } from './job-queue.ts'
 export { nextTurn, pause } from './pause.ts'
 export type { Scheduler } from './scheduler.ts'
 export { systemScheduler, timerMsMax } from './system-scheduler.ts'

@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError, type PortReservation, type PostgresServer } from '@synod/local-servers'
 import { makeFolder } from '@synod/durable-files'
+import { JobQueue } from '@synod/scheduler'
 import { NoNodeError } from '../command-line/command-errors.ts'
 import { askWith, describeCluster, isServing } from '../command-line/describe-cluster.ts'
 import { keepTrying } from '../command-line/keep-trying.ts'
@@ -66,7 +67,8 @@ export class Supervisor {
   /** Undefined if only this machine can reach the nodes, or if the transport uses no certificates. */
   #access: OwnAccess | undefined
   #sequencer: SupervisedNats | undefined
-  #sequencing: Promise<void> = Promise.resolve()
+  /** Runs the steps of setting up JetStream one at a time, because several nodes may ask for it at once. */
+  readonly #sequencerSteps = new JobQueue()
   #urls: readonly string[] = []
   #starting: Promise<void> | undefined
   #stopped: Promise<void> | undefined
@@ -208,7 +210,7 @@ export class Supervisor {
     if (this.#environment.NATS_URL) return options
     const { data } = this.#options
     const file: ClusterFile = { ...openClusterFile(data, { nodes: undefined, consensus: {} }), jetstream: true }
-    await this.#serialize(() => writeClusterFile(data, file))
+    await this.#sequencerSteps.run(() => writeClusterFile(data, file))
     await this.#runSequencer(file)
     return options
   }
@@ -217,17 +219,10 @@ export class Supervisor {
   #runSequencer(file: ClusterFile): Promise<void> {
     const { data, port, restarts, report } = this.#options
     const { signal } = this.#stopping
-    return this.#serialize(async () => {
+    return this.#sequencerSteps.run(async () => {
       if (signal.aborted) return
       this.#sequencer ??= await startSequencer({ file, port, data, restarts, report, signal, environment: this.#environment })
     })
-  }
-
-  /** Runs the steps of setting up JetStream one at a time, because several nodes may ask for it at once. */
-  #serialize(step: () => Promise<void>): Promise<void> {
-    const running = this.#sequencing.then(step)
-    this.#sequencing = running.catch(() => undefined) // the caller gets the error
-    return running
   }
 
   /**
@@ -346,7 +341,7 @@ export class Supervisor {
     await this.#starting?.catch(() => undefined)
     const { report } = this.#options
     await Promise.all(this.#nodes.map((node) => reportIfSlow(node.id, node.stopProcess(), report)))
-    await this.#sequencing
+    await this.#sequencerSteps.settled()
     await Promise.all([
       ...this.#nodes.map((node) => reportIfSlow(`the Postgres of ${node.id}`, node.stopDatabase(databases), report)),
       reportIfSlow('NATS', Promise.all([this.#places?.stop(), this.#sequencer?.stop()]), report),

@@ -120,6 +120,7 @@ export class StoreGroups implements ConsumerGroups {
     // Build only one list at a time, because a list may describe a million partitions.
     const deadline = this.#scheduler.now() + timeoutMs
     const list = this.#listed.then(() => this.#list(deadline))
+    // A `JobQueue` would start the next list one microtask earlier, before the caller has received this one.
     this.#listed = Promise.allSettled([list]).then(() => {})
     return list
   }

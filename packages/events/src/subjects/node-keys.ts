@@ -7,7 +7,7 @@
 import { hash, randomBytes } from 'node:crypto'
 import { bytesEqual, bytesToHex, type Bytes, type NodeId } from '@synod/codec'
 import { StoreError, type MachinePeers } from '@synod/log'
-import { atMost, pause, type Scheduler } from '@synod/scheduler'
+import { atMost, JobQueue, pause, type Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
 import { KeyExchange } from './key-exchange.ts'
 import type { KeyStore, SavedKeys } from './key-store.ts'
@@ -52,8 +52,8 @@ export class NodeKeys {
   /** The parts of the current tree that have changed since they were last saved. */
   readonly #unsaved = new Set<number>()
   #saving: Promise<void> | undefined
-  /** Resolves when all calls of `#keep` so far have ended. */
-  #keeping: Promise<void> = Promise.resolve()
+  /** Runs the calls of `#keep` one at a time. */
+  readonly #keeping = new JobQueue()
   /** The removals of the trees that the log did not choose. */
   readonly #removals: (Promise<void> | undefined)[] = []
   /** The id of the tree that the log has decided on. */
@@ -225,7 +225,7 @@ export class NodeKeys {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#closed.resolve()
-    await this.#keeping
+    await this.#keeping.settled()
     await this.#saving
     for (const removal of this.#removals) await removal
   }
@@ -243,7 +243,7 @@ export class NodeKeys {
    * already removed from the first copy.
    */
   #keep(id: string, tree: KeyTree, { replaces = false } = {}): Promise<void> {
-    const keeping = this.#keeping.then(async () => {
+    return this.#keeping.run(async () => {
       if (this.#trees.has(id) && !replaces) return
       // Save the trunk last. Until the trunk is on disk, the saved tree counts as incomplete.
       for (const part of [...tree.parts.keys()].toSorted((one, other) => other - one)) await this.#savePart(id, tree, part)
@@ -252,8 +252,6 @@ export class NodeKeys {
       // Subjects may have been forgotten while this node did not have the tree.
       if (this.#used === id) this.use(id)
     })
-    this.#keeping = keeping.catch(() => {}) // the caller gets the error
-    return keeping
   }
 
   /**

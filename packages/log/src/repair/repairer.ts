@@ -2,6 +2,7 @@
  * Replaces damaged slots, and the damaged kept parts of reclaimed pieces, with copies from the peers. Repairs run one
  * at a time, because one repair may also fix the slots that the next repair is meant to fix.
  */
+import { JobQueue } from '@synod/scheduler'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, isReclaimed, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
@@ -28,8 +29,7 @@ export class IrreparableError extends StoreError {}
 
 export class Repairer {
   readonly #options: RepairerOptions
-  /** Resolves when the last queued repair has ended. */
-  #repairing: Promise<void> = Promise.resolve()
+  readonly #repairs = new JobQueue()
   /** The repairs that are waiting or running, by the name of the damaged part. */
   readonly #queued = new Map<string, Promise<void>>()
 
@@ -91,9 +91,8 @@ export class Repairer {
   #enqueue({ name }: Pick<DamagedPart, 'name'>, run: () => Promise<void>): Promise<void> {
     const queued = this.#queued.get(name)
     if (queued !== undefined) return queued
-    const repairing = this.#repairing.then(run).finally(() => this.#queued.delete(name))
+    const repairing = this.#repairs.run(run).finally(() => this.#queued.delete(name))
     this.#queued.set(name, repairing)
-    this.#repairing = repairing.catch(() => {}) // the caller gets the error
     return repairing
   }
 
