@@ -1,6 +1,7 @@
+import { bytesEqual } from '@synod/codec'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { Cluster, counter, dropped, isProbe } from './cluster.ts'
-import { numberedFrame, sameBytes } from './frames.ts'
+import { numberedFrame } from './frames.ts'
 import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
 
@@ -20,7 +21,7 @@ export function deliveryCases(tested: TransportConformance): void {
           if (at === other) continue
           const frame = new TextEncoder().encode(`from ${members[at]} to ${members[other]}`)
           const { from } = await inbox.first(
-            (received) => sameBytes(received.frame, frame),
+            (received) => bytesEqual(received.frame, frame),
             () => node.send(members[other]!, frame),
             cluster.reachedMsMax,
           )
@@ -47,7 +48,7 @@ export function deliveryCases(tested: TransportConformance): void {
         numberedFrame(3, 5000).subarray(1000, 3000),
       ]) {
         const { from } = await inbox.first(
-          (received) => sameBytes(received.frame, frame),
+          (received) => bytesEqual(received.frame, frame),
           () => n1.send('n2', frame),
           cluster.reachedMsMax,
         )
@@ -82,7 +83,7 @@ export function deliveryCases(tested: TransportConformance): void {
         const number = numberOf(frame)
         expect(number).toBeLessThan(count)
         expect(from).toBe(ownerOf(number))
-        if (!sameBytes(frame, numberedFrame(number, lengthOf(number)))) expect.fail(`frame ${number} was altered`)
+        if (!bytesEqual(frame, numberedFrame(number, lengthOf(number)))) expect.fail(`frame ${number} was altered`)
       }
     })
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '@synod/codec'
+import { drawRandom, type Bytes } from '@synod/codec'
 
 /**
  * Returns a frame whose bytes are all derived from `number`, so that a test notices if parts of two frames get mixed
@@ -6,15 +6,8 @@ import type { Bytes } from '@synod/codec'
  */
 export function numberedFrame(number: number, length: number): Bytes {
   const frame = new Uint8Array(length)
-  let state = (number + 1) * 0x9e37_79b1
-  for (let at = 0; at < length; at++) {
-    state = (Math.imul(state, 0x0019_660d) + 0x3c6e_f35f) | 0
-    frame[at] = state >>> 24
-  }
+  const random = { state: number }
+  for (let at = 0; at < length; at++) frame[at] = Math.floor(drawRandom(random) * 256)
   if (length >= 4) new DataView(frame.buffer).setUint32(0, number)
   return frame
-}
-
-export function sameBytes(left: Bytes, right: Bytes): boolean {
-  return Buffer.compare(left, right) === 0
 }
