@@ -19,6 +19,8 @@ export {
   messages,
   optional,
   record,
+  shortAscii,
+  shortNodeId,
   string,
   text,
   u32,

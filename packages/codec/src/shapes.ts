@@ -6,6 +6,7 @@ import { ByteReader } from './byte-reader.ts'
 import { ByteWriter } from './byte-writer.ts'
 import { bytesToHex, hexToBytes, type Bytes } from './bytes.ts'
 import { MalformedError } from './malformed-error.ts'
+import { isNodeId, type NodeId } from './node-id.ts'
 
 export interface Shape<T> {
   readonly write: (writer: ByteWriter, value: T) => void
@@ -27,6 +28,18 @@ export const string: Shape<string> = { write: (writer, value) => writer.string(v
 export function text(bytesMax?: number): Shape<string> {
   return { write: (writer, value) => writer.string(value), read: (reader) => reader.string(bytesMax), size: (value) => value.length * 3 }
 }
+
+/** A string of at most 255 ASCII characters, written after one byte for its length. The characters are not validated. */
+export const shortAscii: Shape<string> = {
+  write(writer, value) {
+    writer.u8(value.length)
+    for (let at = 0; at < value.length; at++) writer.u8(value.charCodeAt(at))
+  },
+  read: (reader) => String.fromCharCode(...reader.raw(reader.u8())),
+}
+
+/** A node id, written as `shortAscii`. The id is validated only when reading. */
+export const shortNodeId: Shape<NodeId> = /* @__PURE__ */ checked(shortAscii, (id) => (isNodeId(id) ? undefined : 'an invalid node id'))
 
 /** A string of hexadecimal digits, written as `length` bytes. */
 export function hex(length: number): Shape<string> {

@@ -1,4 +1,4 @@
-import { bool, bytes, checked, list, MalformedError, messages, optional, record, u53 } from '@synod/codec'
+import { bool, bytes, checked, decode, encode, list, MalformedError, messages, optional, record, shortNodeId, u53 } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -61,4 +61,10 @@ test('hostile bytes are refused, or decode to a possible message', () => {
   })
   expect(accepted).toBeGreaterThan(100)
   expect(refused).toBeGreaterThan(1_000)
+})
+
+test('a node id is written as its length and its characters, and an invalid id is refused', () => {
+  expect([...encode(shortNodeId, 'n1')]).toEqual([2, 0x6e, 0x31])
+  expect(decode(shortNodeId, Uint8Array.of(2, 0x6e, 0x31))).toBe('n1')
+  for (const id of ['', 'N1', 'n'.repeat(65)]) expect(() => decode(shortNodeId, encode(shortNodeId, id))).toThrow('an invalid node id')
 })

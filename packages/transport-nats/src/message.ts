@@ -16,7 +16,18 @@
  * connections to a server. A frame is stale if it arrives after a frame from a later connection. Without certificates,
  * anybody who may publish on the subject can claim to be any node.
  */
-import { ByteReader, type Bytes, bytesToHex, ByteWriter, hexToBytes, isNodeId, MalformedError, plainBytes, type NodeId } from '@synod/codec'
+import {
+  ByteReader,
+  type Bytes,
+  bytesToHex,
+  ByteWriter,
+  hexToBytes,
+  MalformedError,
+  plainBytes,
+  shortAscii,
+  shortNodeId,
+  type NodeId,
+} from '@synod/codec'
 import { isSubject } from './address.ts'
 import { encryptionOverheadBytes, sessionBytes } from './session.ts'
 
@@ -110,7 +121,7 @@ export function decodeMessage(bytes: Bytes): Message {
   if (reader.u8() !== version) return { kind: 'otherVersion' }
   const kind = kinds[reader.u8()]
   if (kind === undefined) throw new MalformedError('an unknown kind of message')
-  const head = { from: readId(reader), to: readId(reader), instance: reader.u53(), link: reader.u32() }
+  const head = { from: shortNodeId.read(reader), to: shortNodeId.read(reader), instance: reader.u53(), link: reader.u32() }
   const message = readBody(kind, head, reader)
   reader.end()
   return message
@@ -121,20 +132,20 @@ function readBody(kind: (typeof kinds)[number], head: Head, reader: ByteReader):
     case 'frames':
       return { ...head, kind, frames: readFrames(reader) }
     case 'hello': {
-      const answerTo = readText(reader)
+      const answerTo = shortAscii.read(reader)
       if (!isSubject(answerTo)) throw new MalformedError('an invalid subject for the answer')
       return { ...head, kind, answerTo }
     }
     case 'answer': {
       const verdict = verdicts[reader.u8()]
       if (verdict === undefined) throw new MalformedError('an unknown verdict')
-      return { ...head, kind, verdict, wanted: readId(reader) }
+      return { ...head, kind, verdict, wanted: shortNodeId.read(reader) }
     }
     case 'bye':
       return { ...head, kind }
     case 'handshake': {
       const id = bytesToHex(reader.raw(sessionBytes))
-      const answerTo = readText(reader)
+      const answerTo = shortAscii.read(reader)
       if (answerTo !== '' && !isSubject(answerTo)) throw new MalformedError('an invalid subject for the answer')
       return { ...head, kind, id, answerTo, part: reader.bytes() }
     }
@@ -155,17 +166,7 @@ function headOf(kind: (typeof kinds)[number], { from, to, instance, link }: Head
   return text(text(writer, from), to).u53(instance).u32(link)
 }
 
-/** Node ids and subjects are ASCII, so each character is one byte. */
 function text(writer: ByteWriter, characters: string): ByteWriter {
-  return writer.u8(characters.length).raw(Buffer.from(characters, 'latin1'))
-}
-
-function readText(reader: ByteReader): string {
-  return String.fromCharCode(...reader.raw(reader.u8()))
-}
-
-function readId(reader: ByteReader): NodeId {
-  const id = readText(reader)
-  if (!isNodeId(id)) throw new MalformedError('an invalid node id')
-  return id
+  shortAscii.write(writer, characters)
+  return writer
 }

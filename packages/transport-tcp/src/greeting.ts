@@ -12,7 +12,7 @@
  * The three messages begin with different bytes, so that a node cannot mistake its own hello for an answer. A node may
  * receive its own hello because TCP allows a socket to connect to itself. call-back.ts explains the question.
  */
-import { ByteReader, type Bytes, bytesEqual, ByteWriter, isNodeId, MalformedError, type NodeId } from '@synod/codec'
+import { ByteReader, type Bytes, bytesEqual, ByteWriter, MalformedError, shortNodeId, type NodeId } from '@synod/codec'
 
 const version = 1
 const magics = { hello: 0x5359_4e68, question: 0x5359_4e71, answer: 0x5359_4e61 } as const
@@ -70,14 +70,14 @@ export function isSameLog(one: Bytes, other: Bytes): boolean {
 
 export function encodeHello({ kind, from, to, logIdentity, linkId, pingMs }: Omit<Hello, 'known'>): Bytes {
   const rest = new ByteWriter().u8(version)
-  writeId(rest, from)
-  writeId(rest, to)
+  shortNodeId.write(rest, from)
+  shortNodeId.write(rest, to)
   return withPrefix(magics[kind], rest.u8(logIdentity.length).raw(logIdentity).u53(linkId).u32(pingMs).finish())
 }
 
 export function encodeAnswer({ verdict, self, frameBytesMax }: Answer): Bytes {
   const rest = new ByteWriter().u8(version).u8(verdicts.indexOf(verdict))
-  writeId(rest, self)
+  shortNodeId.write(rest, self)
   return withPrefix(magics.answer, rest.u32(frameBytesMax).finish())
 }
 
@@ -90,7 +90,7 @@ export function decodeHello(bytes: Bytes): DecodedGreeting<Hello | { readonly kn
   const kind = bytes[3] === (magics.question & 0xff) ? 'question' : 'hello'
   return decode(bytes, magics[kind], (rest) => {
     if (rest.u8() !== version) return { known: false }
-    const [from, to] = [readId(rest), readId(rest)]
+    const [from, to] = [shortNodeId.read(rest), shortNodeId.read(rest)]
     const length = rest.u8()
     if (length > identityBytesMax) throw new MalformedError('the identity of the log is too long')
     const hello = { known: true, kind, from, to, logIdentity: rest.raw(length).slice(), linkId: rest.u53(), pingMs: rest.u32() } as const
@@ -106,7 +106,7 @@ export function decodeAnswer(bytes: Bytes): DecodedGreeting<Answer> | undefined 
     if (theirs !== version) throw new MalformedError(`the answer has version ${theirs}, but this node only knows version ${version}`)
     const verdict = verdicts[rest.u8()]
     if (verdict === undefined) throw new MalformedError('an unknown verdict')
-    const answer = { verdict, self: readId(rest), frameBytesMax: rest.u32() }
+    const answer = { verdict, self: shortNodeId.read(rest), frameBytesMax: rest.u32() }
     rest.end()
     return answer
   })
@@ -122,15 +122,4 @@ function decode<T>(bytes: Bytes, magic: number, read: (rest: ByteReader) => T): 
 
 function withPrefix(magic: number, rest: Bytes): Bytes {
   return new ByteWriter(greetingBytesMax).u32(magic).u8(rest.length).raw(rest).finish()
-}
-
-/** Node ids consist of a-z, 0-9 and `-`, so each character is one byte. */
-function writeId(writer: ByteWriter, id: NodeId): void {
-  writer.u8(id.length).raw(Uint8Array.from(id, (character) => character.charCodeAt(0)))
-}
-
-function readId(reader: ByteReader): NodeId {
-  const id = String.fromCharCode(...reader.raw(reader.u8()))
-  if (!isNodeId(id)) throw new MalformedError('an invalid node id')
-  return id
 }
