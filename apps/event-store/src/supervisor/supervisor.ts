@@ -26,12 +26,16 @@ import { jetstreamPackage, sequencerOptions, sequencerUrl, startSequencer } from
 import { StartError } from './start-error.ts'
 import type { SupervisedNats } from './supervised-nats.ts'
 import { SupervisedNode } from './supervised-node.ts'
-import { reportIfSlow } from './report-if-slow.ts'
 import { setUpTransport, type TransportSetup } from './transport-setup.ts'
 import { waitUntilReady } from './wait-until-ready.ts'
 
 /** How long to keep asking nodes that are ready, but too busy to describe their cluster. */
 const describeSecondsMax = 60
+/**
+ * How long a stop may take before it is reported as slow. A node needs about a second to stop, and up to 1.5 s more
+ * if it has to hand over leadership.
+ */
+const slowStopMilliseconds = 3_000
 
 export interface SupervisorOptions extends WantedCluster {
   readonly data: string
@@ -358,5 +362,15 @@ async function makeDataFolder(path: string): Promise<void> {
     const { code } = cause as NodeJS.ErrnoException
     const what = code === 'EEXIST' || code === 'ENOTDIR' ? 'is not a folder, or part of its path is a file' : `cannot be created (${code})`
     throw new StartError(`the data folder ${path} ${what}: choose another one with SYNOD_DATA`, { cause })
+  }
+}
+
+/** Waits for something to stop. If that takes a long time, tells the user what is still stopping. */
+async function reportIfSlow(what: string, stopped: Promise<unknown>, report: (message: string) => void): Promise<void> {
+  const timer = setTimeout(() => report(`still waiting for ${what} to stop`), slowStopMilliseconds)
+  try {
+    await stopped
+  } finally {
+    clearTimeout(timer)
   }
 }

@@ -1,4 +1,7 @@
 import type { IncomingMessage } from 'node:http'
+import type { Socket } from 'node:net'
+import { TLSSocket } from 'node:tls'
+import { clientNameIn } from '@synod/certificates'
 import { tokenSubprotocol } from '@synod/client-protocol'
 
 /**
@@ -12,4 +15,9 @@ export function tokenOf({ headers }: Pick<IncomingMessage, 'headers'>): string |
   if (scheme !== '') return /:(.+)$/s.exec(Buffer.from(value, 'base64').toString())?.[1]
   const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim())
   return offered.find((name) => name.startsWith(tokenSubprotocol))?.slice(tokenSubprotocol.length)
+}
+
+/** Returns the name in the certificate that a client has presented, if this cluster's authority signed it. */
+export function clientOf(socket: Socket, cluster: string): string | undefined {
+  return socket instanceof TLSSocket && socket.authorized ? clientNameIn(socket.getPeerCertificate().subjectaltname, cluster) : undefined
 }
