@@ -11,10 +11,9 @@ const expectedExits = new Set([0, 70, 'SIGKILL', 'SIGTERM'])
 const expectedFailure = /"code":"(disk_full|unavailable)"/
 /**
  * A failure that a node may log after Postgres has crashed. If Postgres comes back while the node is still running, the
- * node may find that the crash has lost its last flushes. An earlier build (`--upgrade-from`) may log this as
- * `set_back`.
+ * node may find that the crash has lost its last flushes.
  */
-const expectedAfterCrash = /"code":"(flushes_lost|set_back)"/
+const expectedAfterCrash = /"code":"flushes_lost"/
 /** These log lines mean that a request has hit a bug. `unforeseen` is for requests on client connections. */
 const unexpectedError = /"event":"(requestFailed|subscriptionFailed)"|"kind":"unforeseen"/
 

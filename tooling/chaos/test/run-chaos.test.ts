@@ -97,7 +97,6 @@ test.each([
   { what: 'a full disk', code: 70, line: { event: 'failed', code: 'disk_full' }, found: [] },
   { what: 'a database that is down', code: 70, line: { event: 'failed', code: 'unavailable' }, found: [] },
   { what: 'a crash of its database', code: 70, line: { event: 'failed', code: 'flushes_lost' }, mayHaveLostFlushes: true, found: [] },
-  { what: 'a crash under an earlier build', code: 70, line: { event: 'failed', code: 'set_back' }, mayHaveLostFlushes: true, found: [] },
   { what: 'lost flushes without a crash', code: 70, line: { event: 'failed', code: 'flushes_lost' }, found: ['n1 logged'] },
   { what: 'a takeover of its store', code: 70, line: { event: 'failed', code: 'fenced' }, mayHaveLostFlushes: true, found: ['n1 logged'] },
   { what: 'a kill', code: 'SIGKILL', line: { event: 'starting' }, found: [] },
