@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { makeFolder, syncFolder, writeWhole } from '@synod/durable-files'
-import { decodeManifest, digestOf, nameOf, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
+import { decodeManifest, hasHash, nameOf, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
 
 export interface Backup {
@@ -75,7 +75,7 @@ export class BackupFolder {
       if (error.code === 'ENOENT') throw new SnapshotError('damaged', `the backup needs the file ${path}, which is missing`)
       throw error
     })
-    if (Buffer.compare(digestOf(bytes).sha256, digest.sha256) !== 0) throw damaged(path)
+    if (!hasHash(bytes, digest)) throw damaged(path)
     return bytes
   }
 

@@ -4,11 +4,11 @@
  */
 import { open, readdir, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { bytesEqual, type Bytes } from '@synod/codec'
+import type { Bytes } from '@synod/codec'
 import { makeFolder, syncFolder } from '@synod/durable-files'
 import type { Slot } from '../slot.ts'
 import type { MachineRestoration, MachineSnapshots } from './machine-snapshots.ts'
-import { digestOf, type PageDigest } from './manifest.ts'
+import { hasHash, type PageDigest } from './manifest.ts'
 
 export interface FileSnapshotsOptions {
   /**
@@ -74,9 +74,9 @@ async function restoreFile(
   const { size } = await handle.stat()
   // Keep the pages up to the first one that is incomplete, damaged or unreadable. The rest are fetched again.
   let pages = 0
-  for (const { sha256 } of digests) {
+  for (const digest of digests) {
     const page = await readPage(handle, pages, pageBytes).catch(() => undefined)
-    if (page === undefined || !bytesEqual(digestOf(page).sha256, sha256)) break
+    if (page === undefined || !hasHash(page, digest)) break
     pages++
   }
   await handle.truncate(Math.min(size, pages * pageBytes))

@@ -4,7 +4,7 @@
  * has about 70 bytes per page, which is 70 MB for a log of a terabyte.
  */
 import { hash } from 'node:crypto'
-import { bytes, ByteReader, ByteWriter, bytesToHex, list, MalformedError, record, u53, type Bytes, hex } from '@synod/codec'
+import { bytes, ByteReader, ByteWriter, bytesEqual, bytesToHex, list, MalformedError, record, u53, type Bytes, hex } from '@synod/codec'
 import { EpochChain } from '../epochs/epoch-chain.ts'
 import { chainKey } from '../store/log-values.ts'
 import { fixed, map, text } from '../shapes.ts'
@@ -63,6 +63,11 @@ export interface Manifest {
 
 export function digestOf(page: Bytes): PageDigest {
   return { size: page.length, sha256: hash('sha256', page, 'buffer') }
+}
+
+/** Whether the page has the hash that its digest lists. */
+export function hasHash(page: Bytes, { sha256 }: PageDigest): boolean {
+  return bytesEqual(digestOf(page).sha256, sha256)
 }
 
 /** Returns the name of a snapshot: 64 hexadecimal digits. */

@@ -1,6 +1,6 @@
 /** Fetches a snapshot from peers, and checks everything that they send. */
-import { bytesEqual, MalformedError, type Bytes } from '@synod/codec'
-import { decodeManifest, digestOf, nameOf, type Manifest, type PageDigest } from './manifest.ts'
+import { MalformedError, type Bytes } from '@synod/codec'
+import { decodeManifest, hasHash, nameOf, type Manifest, type PageDigest } from './manifest.ts'
 import {
   decodeReply,
   encodeRequest,
@@ -58,9 +58,9 @@ export class PeerSnapshot {
   }
 
   /** Fetches one page of the snapshot. Rejects with a SnapshotError, for example if the page has the wrong hash. */
-  async page(kind: SnapshotPart, place: number, { size, sha256 }: PageDigest): Promise<Bytes> {
+  async page(kind: SnapshotPart, place: number, digest: PageDigest): Promise<Bytes> {
     const bytes = await this.#part({ kind, name: this.name, place })
-    if (bytes.length !== size || /* @fault snapshot-page-unchecked */ !bytesEqual(digestOf(bytes).sha256, sha256)) throw wrong(kind, place)
+    if (bytes.length !== digest.size || /* @fault snapshot-page-unchecked */ !hasHash(bytes, digest)) throw wrong(kind, place)
     return bytes
   }
 

@@ -20,7 +20,16 @@ import { encodeLogPage } from './log-page.ts'
 import { LogPageHashes } from './log-page-hashes.ts'
 import { readLogPage, type ReadableStore } from './log-pages.ts'
 import type { MachineSnapshot, MachineSnapshots } from './machine-snapshots.ts'
-import { digestOf, encodeManifest, nameOf, type LogPageDigest, type Manifest, type ManifestEpoch, type PageDigest } from './manifest.ts'
+import {
+  digestOf,
+  encodeManifest,
+  hasHash,
+  nameOf,
+  type LogPageDigest,
+  type Manifest,
+  type ManifestEpoch,
+  type PageDigest,
+} from './manifest.ts'
 import { decodeRequest, encodeReply, manifestPartBytes, type SnapshotReply, type SnapshotRequest } from './snapshot-messages.ts'
 
 /** A snapshot is dropped after this time, however often it is requested. */
@@ -221,7 +230,7 @@ export class SnapshotSource {
     if (digest === undefined) return undefined
     const page = await readLogPage(this.#options.store, digest)
     const bytes = page && encodeLogPage(page)
-    if (bytes !== undefined && Buffer.compare(digestOf(bytes).sha256, digest.sha256) === 0) return bytes
+    if (bytes !== undefined && hasHash(bytes, digest)) return bytes
     this.#hashes.forget()
     if (this.#taken?.name === name) await this.#release()
     return undefined
