@@ -20,7 +20,7 @@ test('nodes of two clusters do not connect, even if their names match, and both 
   expect(warned.join('\n')).toMatch(/n2 refused a connection from .* by n1, which belongs to another cluster/)
 })
 
-test('a node without a cluster connects to nodes of any cluster', async () => {
+test('a node without a log identity connects to nodes of any cluster', async () => {
   nodes = await Nodes.create('n1', 'n2')
   const n1 = await nodes.open('n1', { logIdentity: new Uint8Array(16).fill(1) })
   const n2 = await nodes.open('n2')
