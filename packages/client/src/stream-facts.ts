@@ -40,12 +40,7 @@ export interface ListStreamsOptions extends StreamInfoOptions {
 
 export type StreamMetadata = shared.StreamMetadata<bigint>
 export type StreamMetadataState = shared.StreamMetadataState<bigint>
-
-export interface ForgottenSubject {
-  readonly subject: string
-  /** The data of the subject's events up to this position is gone. */
-  readonly position: bigint
-}
+export type ForgottenSubject = shared.ForgottenSubject<bigint>
 
 export interface DeleteStreamOptions {
   /** Leaves a tombstone: the stream can never be appended to again. */

@@ -175,6 +175,12 @@ export interface Fingerprinted {
   readonly fingerprint?: string | undefined
 }
 
+export interface ForgottenSubject<N extends number | bigint = number> {
+  readonly subject: string
+  /** The data of the subject's events up to this position is gone. */
+  readonly position: N
+}
+
 /** Why a node refuses an operation, in HTTP answers, messages and errors. These codes do not change. */
 export const refusalCodes = [
   'busy',

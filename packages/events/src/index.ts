@@ -17,7 +17,6 @@ export { ConditionFailedError, EventStoreError, UnfinishedReadError, WrongExpect
 export type { ConsumeOptions, ConsumerGroups, GroupConsumer, GroupMessage, ParkedEvent } from './groups/consumer-groups.ts'
 export type { ClusterLimits } from './limits/cluster-limits.ts'
 export { clusterLimitsMax, eventLimits, type EventLimits } from './limits/event-limits.ts'
-export type { ForgottenData } from './subjects/store-subjects.ts'
 
 // The parts of a node.
 export { createEventMachine, type EventMachine } from './machine/event-machine.ts'

@@ -3,14 +3,13 @@
  * healthy cluster does not show on demand.
  */
 import { pino } from 'pino'
-import { encodeRecord, parseUuid, type Appended, type EventPayload, type StoredRecord } from '@synod/event-record'
+import { encodeRecord, parseUuid, type Appended, type EventPayload, type ForgottenSubject, type StoredRecord } from '@synod/event-record'
 import { firstFormats, LogError, type Change } from '@synod/log'
 import {
   clusterLimitsMax,
   type AppendRequest,
   type ClusterLimits,
   type EventStore,
-  type ForgottenData,
   type ListStreamsOptions,
   type QueryOptions,
   type QueryPage,
@@ -51,7 +50,7 @@ export class ScriptedStore implements EventStore {
   readonly retention = new ScriptedRetention()
   readonly groups = new ScriptedGroups()
   onLimits: (this: void) => Promise<ClusterLimits> = async () => clusterLimitsMax
-  onForget: (this: void, subject: string) => Promise<ForgottenData> = async (subject) => ({ subject, position: 42 })
+  onForget: (this: void, subject: string) => Promise<ForgottenSubject> = async (subject) => ({ subject, position: 42 })
   readonly subjects = { forget: (subject: string) => this.onForget(subject) }
   readonly limits = { get: () => this.onLimits(), set: () => this.onLimits() }
   onQuery: (this: void, options: QueryOptions) => Promise<QueryPage> = async () => ({ events: [stored], considered: 42, isEnd: true })

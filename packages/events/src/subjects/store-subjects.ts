@@ -16,6 +16,7 @@ import {
   subjectOf,
   withDecryptedData,
   withEncryptedData,
+  type ForgottenSubject,
   type StoredRecord,
 } from '@synod/event-record'
 import { within } from '@synod/scheduler'
@@ -38,12 +39,6 @@ const timeoutMs = 3000
  */
 const eventsPerTurn = 256
 
-export interface ForgottenData {
-  readonly subject: string
-  /** The data of the subject's events up to this position is gone. */
-  readonly position: number
-}
-
 /** Operations on subjects. They reject with an EventStoreError. */
 export interface Subjects {
   /**
@@ -51,7 +46,7 @@ export interface Subjects {
    * key. Does nothing if the subject has had no new events since it was last forgotten. A subject that never had events
    * is recorded as forgotten like any other.
    */
-  forget(subject: string, options?: ChangeOptions): Promise<ForgottenData>
+  forget(subject: string, options?: ChangeOptions): Promise<ForgottenSubject>
 }
 
 export class StoreSubjects implements Subjects {
@@ -67,7 +62,7 @@ export class StoreSubjects implements Subjects {
     this.#decrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
   }
 
-  async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenData> {
+  async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenSubject> {
     this.#parts.proposer.checkOpen()
     checkPrincipal(options.principal ?? '')
     checkText('subject', subject, formatLimits.subjectBytesMax)

@@ -9,6 +9,7 @@
  */
 import { MalformedError, plainBytes, type Bytes } from '@synod/codec'
 import { readClientFrame, unauthenticatedCode, type ClientMessage, type RequestNumber } from '@synod/client-protocol'
+import { atMost, systemScheduler } from '@synod/scheduler'
 import type { WebSocket } from 'ws'
 import type { Caller } from '../access/caller.ts'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
@@ -25,7 +26,6 @@ import { Reads } from './reads.ts'
 import { refusalOf } from './refusal.ts'
 import type { SendBudget } from './send-budget.ts'
 import { Subscriptions } from './subscriptions.ts'
-import { atMost } from '../at-most.ts'
 
 /** Why the node ended a connection. */
 export type EndKind = 'malformed' | 'violation' | 'silent' | 'stalled' | 'overloaded' | 'slowFrame' | 'unauthenticated'
@@ -186,7 +186,7 @@ export class Connection {
    * client accepts no data.
    */
   async #answered(): Promise<void> {
-    await atMost(this.#options.shared.limits.answerMillisecondsMax + answerGraceMilliseconds, this.#requests.empty())
+    await atMost(systemScheduler, this.#options.shared.limits.answerMillisecondsMax + answerGraceMilliseconds, this.#requests.empty())
   }
 
   #onFrame(frame: Bytes, isBinary: boolean): void {

@@ -4,6 +4,7 @@
  */
 import type { ClientMessage, NodeMessage, Page, Selection } from '@synod/client-protocol'
 import type { EventStore, ReadOptions } from '@synod/events'
+import { untilAborted } from '@synod/scheduler'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { busy, tooLarge, unavailable } from '../http/http-error.ts'
 import { storeFor } from '../http/routes/serving.ts'
@@ -135,12 +136,7 @@ class Read {
    */
   async run(): Promise<void> {
     this.#isBegun = true
-    const { signal } = this.#controller
-    const ended = new Promise<void>((resolve) => {
-      if (signal.aborted) resolve()
-      else signal.addEventListener('abort', () => resolve(), { once: true })
-    })
-    await Promise.race([this.#read(), ended])
+    await untilAborted(this.#controller.signal, this.#read(), undefined)
   }
 
   async #read(): Promise<void> {

@@ -29,13 +29,10 @@ const statusOf: Readonly<Record<EventStoreError['code'], number>> = {
  */
 export function toHttpError(error: unknown): HttpError | undefined {
   if (error instanceof HttpError) return error
-  if (error instanceof WrongExpectedRevisionError || error instanceof ConditionFailedError)
-    return new HttpError(409, error.code, error.message, { violations: error.violations })
-  if (error instanceof UnfinishedReadError) return new HttpError(503, 'unavailable', error.message, { considered: error.considered })
   if (error instanceof EventStoreError) {
     // An operation is aborted if the client is gone or the deadline has passed. In both cases, this node has no answer.
     const code = error.code === 'aborted' ? 'unavailable' : error.code
-    return new HttpError(statusOf[error.code], code, error.message)
+    return new HttpError(statusOf[error.code], code, error.message, detailsOf(error))
   }
   if (error instanceof StoreError)
     return unavailable(
@@ -44,6 +41,11 @@ export function toHttpError(error: unknown): HttpError | undefined {
         : `the store of this node has failed: ${error.message}`,
     )
   return fromFramework(error)
+}
+
+function detailsOf(error: EventStoreError): HttpError['details'] {
+  if (error instanceof WrongExpectedRevisionError || error instanceof ConditionFailedError) return { violations: error.violations }
+  return error instanceof UnfinishedReadError ? { considered: error.considered } : {}
 }
 
 /** Converts the errors of fastify and its plugins to the form of this API. */
