@@ -83,7 +83,7 @@ export function deliveryCases(tested: TransportConformance): void {
         const number = numberOf(frame)
         expect(number).toBeLessThan(count)
         expect(from).toBe(ownerOf(number))
-        if (!bytesEqual(frame, numberedFrame(number, lengthOf(number)))) expect.fail(`frame ${number} was altered`)
+        if (Buffer.compare(frame, numberedFrame(number, lengthOf(number))) !== 0) expect.fail(`frame ${number} was altered`)
       }
     })
 
