@@ -129,6 +129,16 @@ test("the last event in a stream's description counts towards bytesPerSecond", a
   await expect(permitted.streamInfo('s', { consistency: 'local' })).rejects.toMatchObject({ code: 'busy' })
 })
 
+test('each step of a search past the events of others counts towards requestsPerSecond', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const store = new ScriptedStore()
+  store.onQuery = async () => ({ events: [], considered: store.queries.length * 100, isEnd: store.queries.length === 50 })
+  const caller = new Caller({ name: 'orders', rights: { ...everything, read: ['order-'] }, requestsPerSecond: 3 })
+  const read = permittedStore(store, caller).readAll({ limit: 1, consistency: 'local' })
+  await expect(read).rejects.toMatchObject({ code: 'busy', details: { considered: 300 } })
+})
+
 test('a group with a category is refused with advice that works, if the caller may only read a prefix', async () => {
   const rights = { ...everything, read: ['order-'] }
   const { groups } = permittedStore(new ScriptedStore(), new Caller({ name: 'orders', rights }))

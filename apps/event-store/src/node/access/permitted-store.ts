@@ -37,6 +37,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     return events
   }
   const query = async (options: QueryOptions): Promise<QueryPage> => {
+    caller.spend(0)
     const page = await store.query({
       ...caller.limitPage(options),
       filter: /* @fault filter-not-narrowed */ narrowedFilter(options.filter),
@@ -56,15 +57,11 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
       return charged(store.readStream(stream, caller.limitPage(options)))
     },
     async readAll(options) {
+      if (!readsAll) return (await filteredPage({ query }, { ...options, filter: {} })).events
       caller.spend(0)
-      return readsAll
-        ? charged(store.readAll(caller.limitPage(options)))
-        : (await filteredPage({ query }, { ...options, filter: {} })).events
+      return charged(store.readAll(caller.limitPage(options)))
     },
-    async query(options) {
-      caller.spend(0)
-      return query(options)
-    },
+    query,
     async streamInfo(stream, options) {
       caller.requireName('read', stream)
       caller.spend(0)
