@@ -2,8 +2,8 @@
  * Asks nodes for their own state with `GET /node`. A node with access control answers only authenticated requests, so a
  * request can carry a `token`. This is either a caller's token or a node's pass (see node-passes.ts).
  */
+import type { Member } from '@synod/client-protocol'
 import { nodeShape, type NodeAnswer } from './http/json/cluster-json.ts'
-import type { Member } from './node-view.ts'
 
 /** How long to wait for a node's answer. On a busy machine, opening a TLS connection takes most of a second. */
 const answerMilliseconds = 1500

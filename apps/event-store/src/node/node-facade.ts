@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Member } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
 import { firstFormats, LogError, type Change, type Configuration, type InstallProgress } from '@synod/log'
 import type { EventStore } from '@synod/events'
@@ -15,7 +16,7 @@ import type { NodePasses } from './access/node-passes.ts'
 import { permittedStore } from './access/permitted-store.ts'
 import { askNode } from './ask-node.ts'
 import { completeChange } from './complete-change.ts'
-import type { Member, NodeStatus, NodeView } from './node-view.ts'
+import type { NodeStatus, NodeView } from './node-view.ts'
 import { readAudit, type AuditPage, type AuditQuery } from './read-audit.ts'
 
 /** The pause before retrying a cluster change that has not finished. */

@@ -1,3 +1,4 @@
+import type { Member } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
 import type { EventStore } from '@synod/events'
 import type { Change, Formats } from '@synod/log'
@@ -5,11 +6,6 @@ import type { Caller } from './access/caller.ts'
 import type { Checkup } from './http/json/checkup-json.ts'
 import type { ClusterConfiguration, NodeAnswer } from './http/json/cluster-json.ts'
 import type { AuditPage, AuditQuery } from './read-audit.ts'
-
-export interface Member {
-  readonly id: string
-  readonly url: string
-}
 
 /** The HTTP layer's view of its node, in every phase of the node's life. */
 export interface NodeView {

@@ -58,6 +58,17 @@ describe('a read', () => {
   })
 
   test.each([
+    [{ stream: 's', direction: 'backward' }, 0, true],
+    [{ stream: 's', direction: 'backward' }, 1, false],
+    [{ stream: 's', direction: 'forward' }, 0, false],
+    [{ direction: 'backward' }, 0, false],
+  ] as const)('with %o whose page stops at revision %i has reached the end: %s', async (asked, revision, isEnd) => {
+    served.store.onRead = async () => [{ ...stored, revision }]
+    client.send(read(1, asked))
+    expect(await client.next('page')).toMatchObject({ isEnd })
+  })
+
+  test.each([
     ['runs out of time', new UnfinishedReadError(7, false)],
     ['reaches a rate limit', new HttpError(503, 'busy', 'too many bytes', { considered: 7 })],
   ])('says where to continue if its search %s', async (_, error) => {

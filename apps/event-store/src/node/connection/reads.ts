@@ -85,7 +85,7 @@ export class Reads {
   }
 }
 
-/** Returns the number of characters in a request. @throws HttpError 413 */
+/** Returns the number of characters in a request. @throws HttpError 400 or 413 */
 function checkedLength(message: ReadMessage): number {
   if (message.kind === 'read') return checkSelection(message)
   const { length } = message.argument
@@ -97,7 +97,9 @@ async function readPage(store: EventStore, { stream, filter }: Selection, option
   if (filter !== undefined) return store.query({ ...options, filter })
   try {
     const events = await (stream === undefined ? store.readAll(options) : store.readStream(stream, options))
-    return { events, isEnd: events.length === 0 }
+    // A client cannot ask for the page before revision 0, because revisions are never negative.
+    const isAtStart = stream !== undefined && options.direction === 'backward' && events.at(-1)?.revision === 0
+    return { events, isEnd: events.length === 0 || isAtStart }
   } catch (error) {
     // A read may run out of time or reach a rate limit while it skips events that the client cannot see. A retry would
     // stop at the same position again, so answer with an empty page that says where to continue.

@@ -1,8 +1,9 @@
 /** Routes that describe this node and the cluster. They also work without a quorum. */
+import type { Member } from '@synod/client-protocol'
 import { z } from 'zod'
 import { anyone } from '../../access/caller.ts'
 import type { NodeMetrics } from '../../metrics/node-metrics.ts'
-import type { Member, NodeView } from '../../node-view.ts'
+import type { NodeView } from '../../node-view.ts'
 import { auditRoute } from './audit-route.ts'
 import { checkupShape } from '../json/checkup-json.ts'
 import { clusterShape, nodeShape, type ClusterNode, type NodeAnswer } from '../json/cluster-json.ts'
