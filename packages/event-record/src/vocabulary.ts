@@ -4,8 +4,8 @@
  *
  * Messages encode a direction or a consistency as its index in the list of words, so add new words only at the end.
  */
-import type { Expected } from './expected.ts'
 import type { Bytes } from '@synod/codec'
+import type { Expected } from './expected.ts'
 
 export const directions = ['forward', 'backward'] as const
 export type Direction = (typeof directions)[number]
