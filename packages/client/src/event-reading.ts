@@ -87,7 +87,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     return this.#considered
   }
 
-  /** For a filtered read: whether everything available has been received. */
+  /** Whether everything available has been received. */
   get isAtEnd(): boolean {
     return this.#isAtEnd
   }

@@ -20,8 +20,7 @@ export class ScriptedSubscription {
     this.#connection = connection
     this.#store = store
     this.#credit = message.creditBytes
-    const { start } = message
-    const { stream } = message
+    const { stream, start } = message
     const before = start.kind === 'afterPosition' ? start.position : stream === undefined && start.kind === 'from' ? start.from - 1 : 0
     this.#sent = Math.max(0, before)
     store.onAppended(() => this.#push())
@@ -38,8 +37,7 @@ export class ScriptedSubscription {
   }
 
   #push(): void {
-    const { request, start } = this.#message
-    const { stream, filter = {} } = this.#message
+    const { request, stream, filter = {}, start } = this.#message
     if (this.#isOver || this.#store.events.length < this.#sent) return
     const first = stream !== undefined && start.kind === 'from' ? start.from : 0
     const batch: StoredRecord[] = []

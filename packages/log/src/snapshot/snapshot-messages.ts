@@ -80,7 +80,9 @@ export function decodeRequest(bytes: Bytes): SnapshotRequest {
   return requests.decode(bytes.subarray(1))
 }
 
+const beginningRequests = [encodeRequest({ kind: 'latest' }), encodeRequest({ kind: 'fresh' })]
+
 /** Whether this request can make the node take a snapshot. */
 export function mayBeginSnapshot(request: Bytes): boolean {
-  return (['latest', 'fresh'] as const).some((kind) => bytesEqual(request, encodeRequest({ kind })))
+  return beginningRequests.some((beginning) => bytesEqual(request, beginning))
 }
