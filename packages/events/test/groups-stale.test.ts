@@ -1,5 +1,4 @@
-// Tests a late acknowledgement: it belongs to an earlier delivery, and the event has since been redelivered in a new
-// generation.
+// Tests when an acknowledgement is stale, which means that a new generation has begun since its event was delivered.
 import type { GroupRecord } from '@synod/event-record'
 import type { GroupMessage } from '@synod/events'
 import { expect, test } from 'vitest'
@@ -36,5 +35,22 @@ test('an acknowledgement of an earlier delivery says nothing of the present one'
   expect(answer).toEqual({ kind: 'settled', generation: again.generation, positions: [again.event.position] })
   await messages.return?.()
   await other.return?.()
+  await store.close()
+})
+
+// A node that is busy for a moment reads a client's `cancel` and its next `consume` together. If the join came before the
+// leave, the leave would end the new consumer's first generation, and its first events would be delivered twice.
+test('a consumer leaves before its successor joins, even if both happen in the same tick', async () => {
+  const { store } = await openNode()
+  await store.groups.put('g', { partitions: 2 })
+  const leaving = new AbortController()
+  const first = store.groups.consume('g', { signal: leaving.signal }).messages()[Symbol.asyncIterator]()
+  await first.next()
+  const ended = first.next()
+  leaving.abort()
+  const second = store.groups.consume('g', {}).messages()[Symbol.asyncIterator]()
+  expect((await second.next()).value).toMatchObject({ kind: 'assigned', partitions: [0, 1] })
+  expect(await ended).toMatchObject({ done: true })
+  await second.return?.()
   await store.close()
 })

@@ -243,7 +243,8 @@ export class StoreGroups implements ConsumerGroups {
     this.#consumers++
     const dispatcher = this.#dispatcher(group)
     const consumer = dispatcher.add(name, options)
-    const abort = (): void => consumer.end(signal?.reason instanceof EventStoreError ? signal.reason : undefined)
+    // Remove the consumer at once, so that it leaves before a consumer that is added in the same tick joins.
+    const abort = (): void => dispatcher.remove(consumer, signal?.reason instanceof EventStoreError ? signal.reason : undefined)
     signal?.addEventListener('abort', abort)
     onJoin({ dispatcher, consumer })
     try {
