@@ -16,6 +16,7 @@ import {
 } from '@synod/event-record'
 import { InvalidArgumentError, TooLargeError } from './client-error.ts'
 import { messageBytesMax } from './node-connection.ts'
+import type { SignalOption } from './signal-option.ts'
 
 export function toStream(stream: unknown): string {
   return toName(stream, 'a stream')
@@ -26,9 +27,7 @@ export function toExpected(expected: unknown): ExpectedMessage {
   if (typeof expected === 'bigint' && isPlace(expected)) return Number(expected)
   const word = expectedWords.find((candidate) => candidate === expected)
   if (word === undefined) {
-    throw new InvalidArgumentError(
-      `expected must be ${expectedWords.join(', ')} or a revision as a bigint from 0n to 2n**53n-1n, not ${show(expected)}`,
-    )
+    throw wrongArgument('expected', `${expectedWords.join(', ')} or a revision as a bigint from 0n to 2n**53n-1n`, expected)
   }
   return word
 }
@@ -37,7 +36,7 @@ export function toExpected(expected: unknown): ExpectedMessage {
 export function toPlace(from: unknown, name: string): number | undefined {
   if (from === undefined) return undefined
   if (typeof from === 'bigint' && isPlace(from)) return Number(from)
-  throw new InvalidArgumentError(`${name} must be a bigint from 0n to 2n**53n-1n, not ${show(from)}`)
+  throw wrongArgument(name, 'a bigint from 0n to 2n**53n-1n', from)
 }
 
 /**
@@ -65,30 +64,33 @@ function toAfter(after: unknown): SubscriptionStart | undefined {
   }
   const [, text = after, parts = '0'] = /^(.*)\+(\d{1,9})$/.exec(after) ?? []
   const checkpoint = parseCheckpoint(text)
-  if (checkpoint === undefined)
-    throw new InvalidArgumentError(`after must be the checkpoint of a message, or a position as a bigint, not ${show(after)}`)
+  if (checkpoint === undefined) throw wrongArgument('after', 'the checkpoint of a message, or a position as a bigint', after)
   return { start: { kind: 'afterPosition', ...checkpoint }, partsTaken: Number(parts) }
 }
 
 /** Checks a limit. Returns Infinity if no limit is given. */
 export function toLimit(limit: unknown): number {
   if (limit === undefined || limit === Infinity) return Infinity
-  if (Number.isSafeInteger(limit) && (limit as number) > 0) return limit as number
-  throw new InvalidArgumentError(`limit must be a positive integer, not ${show(limit)}`)
+  return toCount(limit, 'limit')
 }
 
-/** Checks that the value is one of the allowed words. If no value is given, returns the first allowed word. */
-export function toChoice<W extends string>(value: unknown, name: string, allowed: readonly [W, ...W[]]): W {
+/** Checks that the value is an integer from 1 to `max`. */
+export function toCount(given: unknown, name: string, max = Number.MAX_SAFE_INTEGER): number {
+  if (typeof given === 'number' && Number.isInteger(given) && given > 0 && given <= max) return given
+  throw wrongArgument(name, `an integer from 1 to ${max}`, given)
+}
+
+/** Checks that the value is one of `allowed`. If no value is given, returns the first of them. */
+export function toChoice<W extends string | boolean>(value: unknown, name: string, allowed: readonly [W, ...W[]]): W {
   if (value === undefined) return allowed[0]
   const word = allowed.find((candidate) => candidate === value)
-  if (word === undefined) throw new InvalidArgumentError(`${name} must be ${allowed.join(' or ')}, not ${show(value)}`)
+  if (word === undefined) throw wrongArgument(name, allowed.join(' or '), value)
   return word
 }
 
 /** Checks a query. Its only key must be `items`, with at least one entry. */
 export function toQuery(query: unknown): EventQuery {
-  const { items, ...rest } = toObject(query, 'a query', '{ items: [{ types, tags }] }')
-  rejectUnknownKeys(rest, 'a query', 'items')
+  const { items } = toStrictObject(query, 'a query', ['items'])
   const list = toItems(items)
   if (list === undefined)
     throw new InvalidArgumentError('a query needs at least one item: { items: [{ types, tags }] }. The item {} matches every event')
@@ -99,8 +101,7 @@ export function toQuery(query: unknown): EventQuery {
 /** Checks a filter. Returns undefined if no filter is given. */
 export function toFilter(filter: unknown): EventFilter | undefined {
   if (filter === undefined) return undefined
-  const { items, prefixes, categories, ...rest } = toObject(filter, 'filter', '{ items, prefixes, categories }')
-  rejectUnknownKeys(rest, 'filter', 'items, prefixes and categories')
+  const { items, prefixes, categories } = toStrictObject(filter, 'filter', ['items', 'prefixes', 'categories'])
   const parts = { items: toItems(items), prefixes: toTexts(prefixes, 'prefixes'), categories: toTexts(categories, 'categories') }
   checkEntryCount('filter', [parts.prefixes, parts.categories], parts.items)
   checkByteSize('the filter', 3 * JSON.stringify(parts).length)
@@ -108,8 +109,7 @@ export function toFilter(filter: unknown): EventFilter | undefined {
 }
 
 export function toCondition(condition: unknown): AppendCondition {
-  const { failIfEventsMatch, after, ...rest } = toObject(condition, 'condition', '{ failIfEventsMatch, after }')
-  rejectUnknownKeys(rest, 'condition', 'failIfEventsMatch and after')
+  const { failIfEventsMatch, after } = toStrictObject(condition, 'condition', ['failIfEventsMatch', 'after'])
   return { after: toPlace(after, 'after'), failIfEventsMatch: toQuery(failIfEventsMatch) }
 }
 
@@ -133,39 +133,59 @@ export function toVisible(visible: unknown): readonly EventPlace[] {
 
 /** Checks the name of a stream, a group or a consumer. */
 export function toName(given: unknown, thing: string): string {
-  if (typeof given !== 'string' || given === '' || !given.isWellFormed())
-    throw new InvalidArgumentError(`the name of ${thing} must be a non-empty, well-formed string, not ${show(given)}`)
-  checkByteSize('the name', 3 * given.length)
-  return given
+  const name = toNonEmptyText(given, `the name of ${thing}`)
+  checkByteSize('the name', 3 * name.length)
+  return name
+}
+
+export function toNonEmptyText(given: unknown, name: string): string {
+  if (given === '') throw new InvalidArgumentError(`${name} must not be empty`)
+  return toText(given, name)
 }
 
 /** Checks a string argument. The empty string is allowed. */
 export function toText(given: unknown, name: string): string {
   if (typeof given === 'string' && given.isWellFormed()) return given
-  throw new InvalidArgumentError(`${name} must be a well-formed string, not ${show(given)}`)
+  throw wrongArgument(name, 'a well-formed string', given)
 }
 
 export function toArray(given: unknown, name: string): readonly unknown[] {
   if (Array.isArray(given)) return given as readonly unknown[]
-  throw new InvalidArgumentError(`${name} must be a list, not ${show(given)}`)
+  throw wrongArgument(name, 'a list', given)
 }
 
 export function toObject(given: unknown, name: string, like: string): Readonly<Record<string, unknown>> {
   if (typeof given === 'object' && given !== null && !Array.isArray(given)) return given as Readonly<Record<string, unknown>>
-  throw new InvalidArgumentError(`${name} must be an object such as ${like}, not ${show(given)}`)
+  throw wrongArgument(name, `an object such as ${like}`, given)
 }
 
-/** Rejects unknown keys. Otherwise a filter with a misspelt key would let every event pass. */
-export function rejectUnknownKeys(rest: object, name: string, allowed: string): void {
-  const [key] = Object.entries(rest).find(([, value]) => value !== undefined) ?? []
-  if (key !== undefined) throw new InvalidArgumentError(`${name} has an unknown key ${show(key)}: the allowed keys are ${allowed}`)
+/**
+ * Checks that the value is an object with no other keys than `allowed`. Otherwise a filter with a misspelt key would
+ * let every event pass. A key whose value is undefined counts as absent.
+ */
+export function toStrictObject<K extends string>(given: unknown, name: string, allowed: readonly K[]): Readonly<Record<K, unknown>> {
+  const keys = allowed.join(', ')
+  const object = toObject(given, name, `{ ${keys} }`)
+  const unknown = Object.keys(object).find((key) => object[key] !== undefined && !allowed.includes(key as K))
+  if (unknown === undefined) return object
+  throw new InvalidArgumentError(`${name} has an unknown key ${show(unknown)} (allowed: ${keys})`)
+}
+
+/**
+ * Checks the options of a method, which may only have `signal` and the given keys. Otherwise an append with a misspelt
+ * `expected` would be stored without any check. Returns the options.
+ */
+export function toOptions<O extends SignalOption>(options: O, ...keys: readonly (keyof O & string)[]): O {
+  toStrictObject(options, 'options', [...keys, 'signal'])
+  // `instanceof` would refuse a signal from another realm, for example in Jest.
+  if (options.signal === undefined || typeof options.signal?.aborted === 'boolean') return options
+  throw wrongArgument('signal', 'an AbortSignal', options.signal)
 }
 
 function toItems(items: unknown): readonly QueryItem[] | undefined {
   if (items === undefined) return undefined
   const list = toArray(items, 'items').map((item) => {
-    const { types, tags, ...rest } = toObject(item, 'an item of a query', '{ types, tags }')
-    rejectUnknownKeys(rest, 'an item of a query', 'types and tags')
+    const { types, tags } = toStrictObject(item, 'an item of a query', ['types', 'tags'])
     return { types: toTexts(types, 'types'), tags: toTexts(tags, 'tags') }
   })
   return list.length === 0 ? undefined : list
@@ -199,21 +219,24 @@ export function checkByteSize(what: string, bytes: number): void {
     throw new TooLargeError(`${what} has up to ${bytes} bytes, but a message holds at most ${messageBytesMax}: make it smaller`)
 }
 
-function toTexts(texts: unknown, name: string): readonly string[] | undefined {
+/** Checks a list of strings. Returns undefined if the list is absent or empty. */
+export function toTexts(texts: unknown, name: string): readonly string[] | undefined {
   if (texts === undefined) return undefined
-  const list = toArray(texts, name)
-  if (!list.every((text) => typeof text === 'string' && text.isWellFormed())) {
-    throw new InvalidArgumentError(`${name} must be a list of well-formed strings`)
-  }
-  return list.length === 0 ? undefined : (list as readonly string[])
+  const list = [...toArray(texts, name)].map((text, index) => toText(text, `${name}[${index}]`))
+  return list.length === 0 ? undefined : list
 }
 
 function isPlace(value: bigint): boolean {
   return value >= 0 && value <= Number.MAX_SAFE_INTEGER
 }
 
+/** Returns an error that says what an argument must be, and what the caller gave instead. */
+export function wrongArgument(name: string, wanted: string, given: unknown): InvalidArgumentError {
+  return new InvalidArgumentError(`${name} must be ${wanted}, not ${show(given)}`)
+}
+
 /** Describes a wrong value in an error message. Unlike JSON.stringify, this never throws. */
-export function show(value: unknown): string {
+function show(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.slice(0, 64))
   if (typeof value === 'bigint') return `${value}n`
   if (typeof value === 'function') return 'a function'

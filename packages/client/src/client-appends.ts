@@ -5,13 +5,13 @@ import { abortable } from './abortable.ts'
 import {
   checkByteSize,
   checkEntryCount,
-  rejectUnknownKeys,
   toArray,
   toChecks,
   toCondition,
   toExpected,
-  toObject,
+  toOptions,
   toStream,
+  toStrictObject,
   toVisible,
 } from './arguments.ts'
 import type { AppendOptions, AppendRequest } from './client.ts'
@@ -24,6 +24,7 @@ import type { NewEvent, RecordedEvent } from './event-types.ts'
 import { hasTelemetry } from './observe-operation.ts'
 import { PendingAppend, type AppendMessage } from './pending-append.ts'
 import type { PendingRequest } from './pending-request.ts'
+import type { SignalOption } from './signal-option.ts'
 import { traceAppend } from './trace-append.ts'
 import type { Appended } from './vocabulary.ts'
 import { addedMetadata, type AddedMetadata } from './with-metadata.ts'
@@ -53,12 +54,12 @@ export class ClientAppends {
     this.#context = context
   }
 
-  toStream(stream: string, events: Events, { expected, signal }: AppendOptions): Promise<Appended> {
-    return this.#append(() => ({ writes: [toWrite(stream, events, expected, 'an append')] }), signal)
+  toStream(stream: string, events: Events, options: AppendOptions): Promise<Appended> {
+    return this.#append(() => ({ writes: [toWrite(stream, events, toOptions(options, 'expected').expected, 'an append')] }), options)
   }
 
-  append(request: AppendRequest, signal: AbortSignal | undefined): Promise<Appended> {
-    return this.#append(() => toMessage(request), signal)
+  async append(request: AppendRequest, options: SignalOption = {}): Promise<Appended> {
+    return this.#append(() => toMessage(request), toOptions(options))
   }
 
   /** Like `append`, but also returns the new events. */
@@ -66,7 +67,7 @@ export class ClientAppends {
     const sent: AppendMessage[] = []
     const appended = await this.#append(
       () => toMessage(request),
-      signal,
+      { signal },
       (message) => sent.push(message),
     )
     const events: RecordedEvent[] = []
@@ -76,14 +77,11 @@ export class ClientAppends {
     return { appended, events }
   }
 
-  #append(
-    check: () => UnencodedAppend,
-    signal: AbortSignal | undefined,
-    onEncoded: (message: AppendMessage) => void = () => {},
-  ): Promise<Appended> {
+  #append(check: () => UnencodedAppend, options: SignalOption, onEncoded: (message: AppendMessage) => void = () => {}): Promise<Appended> {
     try {
       const given = check()
       const { writes } = given
+      const { signal } = options
       signal?.throwIfAborted()
       if (this.#context.isClosed()) throw new ClientClosedError()
       const submit = (records: readonly Bytes[]): Promise<Appended> => {
@@ -143,11 +141,9 @@ export class ClientAppends {
 type UnencodedAppend = Omit<AppendMessage, 'writes'> & { readonly writes: readonly UnencodedWrite[] }
 
 function toMessage(given: AppendRequest): UnencodedAppend {
-  const { writes, checks, condition, visible, ...rest } = toObject(given, 'an append', '{ writes, checks, condition }')
-  rejectUnknownKeys(rest, 'an append', 'writes, checks, condition and visible')
+  const { writes, checks, condition, visible } = toStrictObject(given, 'an append', ['writes', 'checks', 'condition', 'visible'])
   const list = toArray(writes, 'writes').map((write) => {
-    const { stream, events, expected, ...others } = toObject(write, 'a write', '{ stream, events, expected }')
-    rejectUnknownKeys(others, 'a write', 'stream, events and expected')
+    const { stream, events, expected } = toStrictObject(write, 'a write', ['stream', 'events', 'expected'])
     return toWrite(stream, events as Events, expected, `the write to stream ${JSON.stringify(stream)}`)
   })
   if (list.length === 0) throw new InvalidArgumentError('an append needs at least one write')

@@ -1,9 +1,8 @@
 /** Checks the arguments of reads, and fetches the events page by page. */
 import type { PageParameters } from '@synod/client-protocol'
 import { consistencies, directions } from '@synod/event-record'
-import { toFilter, toPlace, toLimit, toQuery, toStream, toChoice } from './arguments.ts'
+import { toChoice, toCount, toFilter, toLimit, toOptions, toPlace, toQuery, toStream } from './arguments.ts'
 import type { QueryOptions, QueryResult, ReadAllOptions } from './client.ts'
-import { InvalidArgumentError } from './client-error.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { EventFilter, EventQuery } from './vocabulary.ts'
 import { EventReading, type ReadRange } from './event-reading.ts'
@@ -13,6 +12,8 @@ import type { PageRequest } from './page-request.ts'
 /** The maximum number of events that one query returns. The limit exists because the whole result is held in memory. */
 const queryEventsMax = 65_536
 const queryEventsDefault = 4096
+/** The options that queries share with other reads. */
+const queryKeys = ['from', 'limit', 'consistency', 'atLeast'] as const
 
 type RequestPage = (parameters: PageParameters, signal: AbortSignal | undefined) => PageRequest
 
@@ -27,13 +28,13 @@ export class ClientReads {
 
   /** @throws InvalidArgumentError immediately; every other error is thrown during iteration */
   events(stream: string | undefined, options: ReadAllOptions): AsyncIterable<RecordedEvent> {
-    const range = toRange(stream, options)
+    const keys = stream === undefined ? (['direction', 'filter'] as const) : (['direction'] as const)
+    const range = toRange(stream, toOptions(options, ...queryKeys, ...keys))
     return this.#codec.iterable(() => this.#begin(range))
   }
 
   async query(filter: EventFilter, options: QueryOptions): Promise<QueryResult> {
-    const limit = toLimit(options.limit ?? queryEventsDefault)
-    if (limit > queryEventsMax) throw new InvalidArgumentError(`limit is ${limit}, but a query returns at most ${queryEventsMax} events`)
+    const limit = toCount(toOptions(options, ...queryKeys).limit ?? queryEventsDefault, 'limit', queryEventsMax)
     const reading = this.#begin(toRange(undefined, { ...options, limit, direction: 'forward', filter: toFilter(filter) ?? {} }))
     const events: RecordedEvent[] = []
     await takeAll(reading, (event) => events.push(event))
@@ -69,11 +70,9 @@ async function takeAll(reading: EventReading, take: (event: RecordedEvent) => vo
 }
 
 function toRange(stream: string | undefined, options: ReadAllOptions): ReadRange {
-  const filter = toFilter(options.filter)
-  if (stream !== undefined && filter !== undefined) throw new InvalidArgumentError('a read of one stream takes no filter: use readAll')
   return {
     stream,
-    filter,
+    filter: toFilter(options.filter),
     from: toPlace(options.from, 'from'),
     direction: toChoice(options.direction, 'direction', directions),
     consistency: toChoice(options.consistency, 'consistency', consistencies),

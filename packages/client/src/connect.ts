@@ -3,8 +3,16 @@ import { InvalidArgumentError } from './client-error.ts'
 import { EventCodec } from './event-codec.ts'
 import { EventStoreClient } from './event-store-client.ts'
 import type { EventSchemas, EventType, InputsOf, OutputsOf, Stored } from './event-types.ts'
-import { toLimits, toNodes, toTokenSource, type ConnectOptions, type SchemaOptions, type UpcastOptions } from './options.ts'
-import { toChoice } from './arguments.ts'
+import {
+  checkConnectOptions,
+  toLimits,
+  toNodes,
+  toTokenSource,
+  type ConnectOptions,
+  type SchemaOptions,
+  type UpcastOptions,
+} from './options.ts'
+import { toChoice, wrongArgument } from './arguments.ts'
 
 /**
  * Creates a client for a cluster. It connects when it is first used. One client is enough for a whole process; close it
@@ -26,6 +34,7 @@ export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSch
   if ((globalThis as { readonly WebSocket?: unknown }).WebSocket === undefined) {
     throw new InvalidArgumentError('this platform has no WebSocket: use Node 22 or newer, or a browser')
   }
+  checkConnectOptions(options)
   const { events, parseJson, warn = console.warn } = options
   if (
     events !== undefined &&
@@ -35,10 +44,9 @@ export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSch
       'events must be a map of Standard Schemas by type, such as { CourseOpened: z.object({ seats: z.number() }) }',
     )
   }
-  if (parseJson !== undefined && typeof parseJson !== 'function') {
-    throw new InvalidArgumentError('parseJson must be a function that takes JSON text, such as JSON.parse')
-  }
-  if (typeof warn !== 'function') throw new InvalidArgumentError('warn must be a function that takes a message, such as console.warn')
+  if (parseJson !== undefined && typeof parseJson !== 'function')
+    throw wrongArgument('parseJson', 'a function such as JSON.parse', parseJson)
+  if (typeof warn !== 'function') throw wrongArgument('warn', 'a function such as console.warn', warn)
   const codec = new EventCodec(events, toChoice(options.undeclared, 'undeclared', ['refuse', 'skip']), parseJson, options.upcast)
   return new EventStoreClient({ nodes: toNodes(options.nodes), token: toTokenSource(options.token), warn }, toLimits(options), codec)
 }

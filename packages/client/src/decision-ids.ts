@@ -1,6 +1,6 @@
 import type { Bytes } from '@synod/codec'
 import { drawUuid, formatUuid, parseUuid } from '@synod/event-record'
-import { show } from './arguments.ts'
+import { wrongArgument } from './arguments.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { NewEvent } from './event-types.ts'
 
@@ -19,7 +19,7 @@ export class DecisionIds {
   /** Throws an InvalidArgumentError if `id` is not a UUID. */
   constructor(id: string) {
     const bytes = typeof id === 'string' ? parseUuid(id) : undefined
-    if (bytes === undefined) throw new InvalidArgumentError(`the id of a decision must be a UUID, not ${show(id)}`)
+    if (bytes === undefined) throw wrongArgument('the id of a decision', 'a UUID', id)
     const length = bytes.length - randomBytes
     for (let at = 0; at < randomBytes; at++) bytes[at]! ^= bytes[length + at]!
     // Version 8 is for UUIDs whose content is defined by the application.

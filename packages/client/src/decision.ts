@@ -10,6 +10,7 @@
  *
  * After a conflict the decision waits for a random time that grows with each attempt, and starts again.
  */
+import { toCount } from './arguments.ts'
 import { contentMatches } from '@synod/event-record'
 import type { AppendRequest, StreamWrite } from './client.ts'
 import {
@@ -116,8 +117,7 @@ export async function runDecision<S>(
   { initialState, evolve, decide }: StreamDecider<S> | QueryDecider<S>,
   { id, attemptsMax, signal }: DecideOptions,
 ): Promise<Decided<S>> {
-  if (attemptsMax !== undefined && (!Number.isSafeInteger(attemptsMax) || attemptsMax < 1))
-    throw new InvalidArgumentError('attemptsMax must be a positive integer')
+  if (attemptsMax !== undefined) toCount(attemptsMax, 'attemptsMax')
   const ids = id === undefined ? undefined : new DecisionIds(id)
   const isStream = typeof source === 'string'
   const end = performance.now() + store.timeoutMs

@@ -8,7 +8,7 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { decodeText, type Bytes } from '@synod/codec'
 import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, type EventPlace, type StoredRecord } from '@synod/event-record'
-import { show } from './arguments.ts'
+import { toNonEmptyText, toObject, toText, toTexts, wrongArgument } from './arguments.ts'
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { EventUpcasting } from './event-upcasting.ts'
@@ -185,46 +185,34 @@ function checkAll<E>(events: readonly E[], check: (event: E, index: number) => u
 }
 
 function toRecord(event: UncheckedEvent, index: number, added: AddedMetadata | undefined): Bytes {
-  if (typeof event !== 'object' || event === null)
-    throw new InvalidArgumentError(`event ${index} must be an object { type, data }, not ${String(event)}`)
-  const { id, type, data, contentType, metadataContentType, tags, subject } = event
+  const { id, type, data, contentType, metadataContentType, tags, subject } = toObject(event, `event ${index}`, '{ type, data }')
   const metadata = mergeMetadata(event.metadata, added)
-  if (typeof type !== 'string' || type === '') throw new InvalidArgumentError(`event ${index}: type must be a non-empty string`)
   const idBytes = id === undefined ? drawUuid() : typeof id === 'string' ? parseUuid(id) : undefined
   // Reject an all-zero id. A node would replace it with a new random id on each attempt, so a retry would look like a
   // different append.
-  if (!idBytes?.some((byte) => byte !== 0))
-    throw new InvalidArgumentError(`event ${index}: id must be a UUID that is not all zeros, not ${show(id)}`)
-  if (tags !== undefined && !(Array.isArray(tags) && tags.every((tag) => typeof tag === 'string'))) {
-    throw new InvalidArgumentError(`event ${index}: tags must be a list of strings`)
-  }
-  if (subject !== undefined && (typeof subject !== 'string' || subject === ''))
-    throw new InvalidArgumentError(`event ${index}: subject must be a non-empty string such as customer-7`)
+  if (!idBytes?.some((byte) => byte !== 0)) throw wrongArgument(`event ${index}: id`, 'a UUID that is not all zeros', id)
   const record = {
-    type,
+    type: toNonEmptyText(type, `event ${index}: type`),
     data: toPayload(data, index, 'data'),
     contentType: contentTypeOf(data, contentType, index, 'data'),
     // If `metadata` is null, the event has no metadata.
     metadata: metadata === undefined || metadata === null ? undefined : toPayload(metadata, index, 'metadata'),
     metadataContentType: contentTypeOf(metadata, metadataContentType, index, 'metadata'),
-    tags: tags as readonly string[] | undefined,
-    subject,
+    tags: toTexts(tags, `event ${index}: tags`),
+    subject: subject === undefined ? undefined : toNonEmptyText(subject, `event ${index}: subject`),
   }
   try {
     return encodeRecord(record, idBytes, 0)
   } catch (cause) {
-    throw new InvalidArgumentError(`event ${index}: its type and tags must be well-formed text (${(cause as Error).message})`, { cause })
+    // Data that was made with `JSON.rawJSON` may contain a lone surrogate.
+    throw new InvalidArgumentError(`event ${index}: ${(cause as Error).message}`, { cause })
   }
 }
 
 /** Returns the content type of an event's data or metadata. Returns undefined for JSON, which has no content type. */
 function contentTypeOf(value: unknown, contentType: unknown, index: number, field: string): string | undefined {
   const name = field === 'data' ? 'contentType' : 'metadataContentType'
-  if (isBytes(value)) {
-    if (contentType === undefined) return 'application/octet-stream'
-    if (typeof contentType === 'string') return contentType
-    throw new InvalidArgumentError(`event ${index}: ${name} must be a string such as image/png`)
-  }
+  if (isBytes(value)) return contentType === undefined ? 'application/octet-stream' : toText(contentType, `event ${index}: ${name}`)
   if (contentType === undefined) return undefined
   throw new InvalidArgumentError(`event ${index}: ${name} is only allowed if ${field} is a Uint8Array; other values are stored as JSON`)
 }

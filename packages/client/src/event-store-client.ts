@@ -6,7 +6,7 @@
  */
 import type { PageParameters } from '@synod/client-protocol'
 import { abortable } from './abortable.ts'
-import { toStart, toStream, toFilter } from './arguments.ts'
+import { toFilter, toOptions, toStart, toStream } from './arguments.ts'
 import { CallRequest, type Call } from './call-request.ts'
 import type {
   AppendOptions,
@@ -136,11 +136,16 @@ export class EventStoreClient extends StreamCalls implements Client {
   append(target: string | AppendRequest, second: unknown, options: AppendOptions = {}): Promise<Appended> {
     // The casts are safe, because the overloads allow only matching combinations of arguments.
     return typeof target === 'object'
-      ? this.#appends.append(target, (second as SignalOption | undefined)?.signal)
+      ? this.#appends.append(target, second as SignalOption | undefined)
       : this.#appends.toStream(target, second as NewEvent | readonly NewEvent[], options)
   }
 
-  decide<S>(source: string | EventQuery, decider: StreamDecider<S> | QueryDecider<S>, options: DecideOptions = {}): Promise<Decided<S>> {
+  async decide<S>(
+    source: string | EventQuery,
+    decider: StreamDecider<S> | QueryDecider<S>,
+    options: DecideOptions = {},
+  ): Promise<Decided<S>> {
+    const { signal } = toOptions(options, 'id', 'attemptsMax')
     const store = {
       timeoutMs: this.#limits.appendTimeout,
       append: this.#appends.appendAndRead.bind(this.#appends),
@@ -148,7 +153,7 @@ export class EventStoreClient extends StreamCalls implements Client {
       readStream: this.#reads.readStream.bind(this.#reads),
       readQuery: this.#reads.readQuery.bind(this.#reads),
     }
-    return withCorrelation(() => abortable(runDecision(store, source, decider, options), options.signal))
+    return withCorrelation(() => abortable(runDecision(store, source, decider, options), signal))
   }
 
   readStream(stream: string, options: ReadOptions = {}): AsyncIterable<RecordedEvent> {
@@ -164,7 +169,7 @@ export class EventStoreClient extends StreamCalls implements Client {
   }
 
   subscribe(options: SubscribeOptions = {}): AsyncIterable<SubscriptionMessage> {
-    const { stream, from, after, signal } = options
+    const { stream, from, after, signal } = toOptions(options, 'stream', 'filter', 'from', 'after')
     if (stream !== undefined) toStream(stream)
     const filter = toFilter(options.filter)
     if (stream !== undefined && filter !== undefined) {

@@ -5,7 +5,7 @@
 import { parseJsonExactly } from '@synod/codec'
 import type * as shared from '@synod/event-record'
 import type { SendCall, Call } from './call-request.ts'
-import { InvalidArgumentError, ProtocolViolationError } from './client-error.ts'
+import { ProtocolViolationError } from './client-error.ts'
 import type {
   ConsumeOptions,
   ConsumerGroups,
@@ -25,7 +25,7 @@ import type { RecordedEvent } from './event-types.ts'
 import { GroupHandling } from './group-handling.ts'
 import { GroupIteration } from './group-iteration.ts'
 import type { WaitingDelivery } from './group-membership.ts'
-import { toArray, toFilter, toPlace, toLimit, toName, toObject } from './arguments.ts'
+import { toArray, toCount, toFilter, toLimit, toName, toObject, toOptions, toPlace } from './arguments.ts'
 import type { SignalOption } from './signal-option.ts'
 import type { EventFilter } from './vocabulary.ts'
 
@@ -38,6 +38,8 @@ type Join = (
 /** The number of parked events requested per page. */
 const parkedPageEvents = 256
 const concurrencyLimit = 1024
+/** The options that `consume` and `handle` share. */
+const consumeKeys = ['consumer', 'onFailure'] as const
 
 export class GroupClient implements ConsumerGroups {
   readonly #codec: EventCodec
@@ -56,7 +58,8 @@ export class GroupClient implements ConsumerGroups {
     this.#join = join
   }
 
-  async put(group: string, definition: GroupDefinition = {}, { signal }: SignalOption = {}): Promise<GroupStatus> {
+  async put(group: string, definition: GroupDefinition = {}, options: SignalOption = {}): Promise<GroupStatus> {
+    const { signal } = toOptions(options)
     const { from, ...rest } = toObject(definition, 'definition', '{ filter, partitionBy }')
     const filter = toFilter(rest['filter'])
     const start = from === 'end' ? from : toPlace(from, 'from')
@@ -67,37 +70,42 @@ export class GroupClient implements ConsumerGroups {
     return toStatus(JSON.parse(status) as shared.GroupStatus)
   }
 
-  async get(group: string, { signal }: SignalOption = {}): Promise<GroupStatus> {
+  async get(group: string, options: SignalOption = {}): Promise<GroupStatus> {
+    const { signal } = toOptions(options)
     return toStatus(JSON.parse(await this.#askGroup('getGroup', group, {}, 'none', signal)) as shared.GroupStatus)
   }
 
-  async list({ signal }: SignalOption = {}): Promise<readonly GroupSummary[]> {
+  async list(options: SignalOption = {}): Promise<readonly GroupSummary[]> {
+    const { signal } = toOptions(options)
     const json = await this.#ask({ method: 'listGroups', argument: {}, effect: 'none' }, signal)
     return (JSON.parse(json) as readonly shared.GroupSummary[]).map(toSummary)
   }
 
-  async delete(group: string, { signal }: SignalOption = {}): Promise<void> {
+  async delete(group: string, options: SignalOption = {}): Promise<void> {
+    const { signal } = toOptions(options)
     await this.#askGroup('deleteGroup', group, {}, 'once', signal)
   }
 
   parked(group: string, options: ParkedOptions = {}): AsyncIterable<ParkedEvent> {
     toName(group, 'a group')
+    const { signal } = toOptions(options, 'after', 'limit')
     const after = toPlace(options.after, 'after')
     const limit = toLimit(options.limit)
-    return { [Symbol.asyncIterator]: () => this.#parked(group, after, limit, options.signal) }
+    return { [Symbol.asyncIterator]: () => this.#parked(group, after, limit, signal) }
   }
 
   async replay(
     group: string,
     options: SignalOption & { readonly positions?: readonly bigint[] } = {},
   ): Promise<{ readonly replayed: number }> {
-    const positions = options.positions && toArray(options.positions, 'positions').map((position) => toPlace(position, 'a position'))
-    const json = await this.#askGroup('replayParked', group, { positions }, 'once', options.signal)
+    const { positions: given, signal } = toOptions(options, 'positions')
+    const positions = given === undefined ? undefined : toArray(given, 'positions').map((position) => toPlace(position, 'a position'))
+    const json = await this.#askGroup('replayParked', group, { positions }, 'once', signal)
     return { replayed: (JSON.parse(json) as { readonly replayed: number }).replayed }
   }
 
   consume(group: string, options: ConsumeOptions = {}): GroupConsumption {
-    checkNames(group, options)
+    checkNames(group, toOptions(options, ...consumeKeys))
     return this.#codec.iterable(() => new GroupIteration(this.#join(group, this.#filters.get(group), options), options.onFailure))
   }
 
@@ -106,10 +114,14 @@ export class GroupClient implements ConsumerGroups {
     handler: (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void,
     options: HandleOptions = {},
   ): Promise<void> {
-    const { concurrencyMax = 1, onFailure, retryDelay, signal, ...rest } = options
-    if (!Number.isInteger(concurrencyMax) || concurrencyMax < 1 || concurrencyMax > concurrencyLimit) {
-      throw new InvalidArgumentError(`concurrencyMax must be an integer from 1 to ${concurrencyLimit}`)
-    }
+    const {
+      concurrencyMax = 1,
+      onFailure,
+      retryDelay,
+      signal,
+      ...rest
+    } = toOptions(options, ...consumeKeys, 'concurrencyMax', 'retryDelay')
+    toCount(concurrencyMax, 'concurrencyMax', concurrencyLimit)
     checkNames(group, rest)
     // The membership does not get the signal, because it must stay open until the running handlers have finished.
     const membership = this.#join(group, this.#filters.get(group), rest)

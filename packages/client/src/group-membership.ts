@@ -9,10 +9,10 @@
  * reports the outcome for that position. If the connection is lost first, the promise resolves to false, because the
  * event may be delivered again.
  */
+import { wrongArgument } from './arguments.ts'
 import { frameBytesMax, type ClientMessage } from '@synod/client-protocol'
 import { rejections, type GroupRecord } from '@synod/event-record'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'
-import { InvalidArgumentError } from './client-error.ts'
 import { deliveryParts } from './delivery-parts.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
@@ -308,7 +308,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
 
   #reject(assignment: Assignment, position: number, rejection: Rejection, reason: string): void {
     if (!rejections.includes(rejection)) {
-      throw new InvalidArgumentError(`a rejection must be one of ${rejections.join(', ')}, not ${JSON.stringify(rejection)}`)
+      throw wrongArgument('a rejection', `one of ${rejections.join(', ')}`, rejection)
     }
     if (this.#assignment !== assignment) return
     if (rejection !== 'retry') this.#answer(position)

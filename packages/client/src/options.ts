@@ -1,4 +1,4 @@
-import { show } from './arguments.ts'
+import { toCount, toStrictObject } from './arguments.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventSchemas, EventType, Upcasters } from './event-types.ts'
 
@@ -89,15 +89,19 @@ const defaults: { -readonly [name in keyof ClientLimits]: number } = {
  */
 export const optionValueMax = 2 ** 31 - 1
 
+/** Checks that the argument of `connect` is an object without unknown keys. @throws InvalidArgumentError */
+export function checkConnectOptions(options: unknown): void {
+  // The error must not repeat a string, because a connection string may contain a password.
+  if (typeof options === 'string') throw new InvalidArgumentError("options must be an object such as { nodes: ['http://127.0.0.1:2113'] }")
+  toStrictObject(options, 'options', ['nodes', 'token', 'events', 'undeclared', 'upcast', 'parseJson', 'warn', ...Object.keys(defaults)])
+}
+
 /** @throws InvalidArgumentError that names the option */
 export function toLimits(options: ConnectOptions): ClientLimits {
   const limits = { ...defaults }
   for (const name of Object.keys(defaults) as (keyof ClientLimits)[]) {
     const { [name]: value = defaults[name] } = options
-    if (!Number.isInteger(value) || value < 1 || value > optionValueMax) {
-      throw new InvalidArgumentError(`${name} must be an integer from 1 to ${optionValueMax}, not ${show(value)}`)
-    }
-    limits[name] = value
+    limits[name] = toCount(value, name, optionValueMax)
   }
   return limits
 }

@@ -7,9 +7,8 @@ import { consistencies, streamOrders } from '@synod/event-record'
 import type * as shared from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import type { Call } from './call-request.ts'
-import { InvalidArgumentError } from './client-error.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
-import { rejectUnknownKeys, toChoice, toExpected, toLimit, toObject, toPlace, toStream, toText } from './arguments.ts'
+import { toChoice, toExpected, toLimit, toNonEmptyText, toOptions, toPlace, toStream, toStrictObject, toText } from './arguments.ts'
 import type { SignalOption } from './signal-option.ts'
 import type {
   DeleteStreamOptions,
@@ -36,7 +35,8 @@ export abstract class StreamCalls {
   protected abstract ask(call: Call, signal: AbortSignal | undefined): Promise<string>
 
   async streamInfo(stream: string, options: StreamInfoOptions = {}): Promise<StreamInfo> {
-    const argument = { stream: toStream(stream), atLeast: toPlace(options.atLeast, 'atLeast') }
+    const { atLeast, signal } = toOptions(options, 'consistency', 'atLeast')
+    const argument = { stream: toStream(stream), atLeast: toPlace(atLeast, 'atLeast') }
     const answer = await this.#read('streamInfo', argument, options)
     const { lastEvent, ...json } = parseJsonExactly(answer) as shared.StreamInfo<EventJson | null>
     return {
@@ -44,18 +44,18 @@ export abstract class StreamCalls {
       firstRevision: BigInt(json.firstRevision),
       lastRevision: BigInt(json.lastRevision),
       length: json.length,
-      lastEvent: lastEvent ? (await abortable(this.codec.decodeJson(lastEvent), options.signal)).at(-1) : undefined,
+      lastEvent: lastEvent ? (await abortable(this.codec.decodeJson(lastEvent), signal)).at(-1) : undefined,
     }
   }
 
   async listStreams(options: ListStreamsOptions = {}): Promise<StreamPage> {
-    const { prefix, order, cursor, limit } = options
+    const { prefix, order, cursor, limit, atLeast } = toOptions(options, 'prefix', 'order', 'cursor', 'limit', 'consistency', 'atLeast')
     const argument = {
       prefix: prefix === undefined ? undefined : toText(prefix, 'prefix'),
       order: order === undefined ? undefined : toChoice(order, 'order', streamOrders),
       cursor: cursor === undefined ? undefined : toText(cursor, 'cursor'),
       limit: toLimit(limit ?? listedStreamsDefault),
-      atLeast: toPlace(options.atLeast, 'atLeast'),
+      atLeast: toPlace(atLeast, 'atLeast'),
     }
     const { streams, ...rest } = JSON.parse(await this.#read('listStreams', argument, options)) as shared.StreamPage<string>
     return {
@@ -70,26 +70,32 @@ export abstract class StreamCalls {
   }
 
   async streamMetadata(stream: string, options: MetadataOptions = {}): Promise<StreamMetadataState> {
-    return toMetadataState(await this.#read('streamMetadata', { stream: toStream(stream) }, options))
+    return toMetadataState(await this.#read('streamMetadata', { stream: toStream(stream) }, toOptions(options, 'consistency')))
   }
 
-  async setStreamMetadata(stream: string, metadata: StreamMetadata, { signal }: SignalOption = {}): Promise<StreamMetadataState> {
-    const { maxCount, maxAgeSeconds, truncateBefore, custom, ...rest } = toObject(metadata, 'metadata', '{ maxCount: 100 }')
-    rejectUnknownKeys(rest, 'metadata', 'maxCount, maxAgeSeconds, truncateBefore and custom')
+  async setStreamMetadata(stream: string, metadata: StreamMetadata, options: SignalOption = {}): Promise<StreamMetadataState> {
+    const { signal } = toOptions(options)
+    const { maxCount, maxAgeSeconds, truncateBefore, custom } = toStrictObject(metadata, 'metadata', [
+      'maxCount',
+      'maxAgeSeconds',
+      'truncateBefore',
+      'custom',
+    ])
     const given = { maxCount, maxAgeSeconds, truncateBefore: toPlace(truncateBefore, 'truncateBefore'), custom }
     return this.#change('setStreamMetadata', stream, { metadata: given }, signal)
   }
 
-  async forgetSubject(subject: string, { signal }: SignalOption = {}): Promise<ForgottenSubject> {
-    if (toText(subject, 'subject') === '') throw new InvalidArgumentError('subject must not be empty')
-    const call: Call = { method: 'forgetSubject', argument: { subject }, effect: 'repeatable' }
+  async forgetSubject(subject: string, options: SignalOption = {}): Promise<ForgottenSubject> {
+    const { signal } = toOptions(options)
+    const call: Call = { method: 'forgetSubject', argument: { subject: toNonEmptyText(subject, 'subject') }, effect: 'repeatable' }
     const { position } = JSON.parse(await this.ask(call, signal)) as { readonly position: number }
     return { subject, position: BigInt(position) }
   }
 
   async deleteStream(stream: string, options: DeleteStreamOptions = {}): Promise<StreamMetadataState> {
-    const argument = { ...(options.isHard === true && { hard: true }), expected: toExpected(options.expected) }
-    return this.#change('deleteStream', stream, argument, options.signal)
+    const { isHard, expected, signal } = toOptions(options, 'isHard', 'expected')
+    const argument = { ...(toChoice(isHard, 'isHard', [false, true]) && { hard: true }), expected: toExpected(expected) }
+    return this.#change('deleteStream', stream, argument, signal)
   }
 
   /** Makes a call that changes nothing, with the consistency that the caller chose. */

@@ -114,18 +114,18 @@ describe('an append to several streams', { concurrent: true }, () => {
   })
 
   it.for([
-    [[{ stream: 'a', events: event }], /an append must be an object such as { writes, checks, condition }, not a list$/],
+    [[{ stream: 'a', events: event }], /an append must be an object such as { writes, checks, condition, visible }, not a list$/],
     [{}, /writes must be a list/],
     [{ writes: [] }, /at least one write/],
     [{ writes: [{ stream: 'a', events: [] }] }, /the write to stream "a" needs at least one event/],
     [{ writes: [{ stream: '', events: event }] }, /name of a stream/],
-    [{ writes: [{ stream: 'a', event }] }, /a write has an unknown key "event": the allowed keys are stream, events and expected/],
+    [{ writes: [{ stream: 'a', event }] }, /a write has an unknown key "event" \(allowed: stream, events, expected\)/],
     [{ writes: [{ stream: 'a', events: event }], check: [] }, /has an unknown key "check"/],
     [{ writes: [{ stream: 'a', events: event }], checks: [{ stream: 'b' }] }, /needs an expected revision/],
     [{ writes: [{ stream: 'a', events: event }], condition: { failIfEventsMatch: { items: [] } } }, /at least one item/],
     [
       { writes: [{ stream: 'a', events: event }], condition: { failIfEventsMatch: { items: [{ tag: ['x'] }] } } },
-      /has an unknown key "tag": the allowed keys are types and tags/,
+      /has an unknown key "tag" \(allowed: types, tags\)/,
     ],
     [{ writes: [{ stream: 'a', events: event }], condition: { failIfEventsMatch: { items: [{}] }, after: 7 } }, /after must be a bigint/],
   ] as const)('refuses %j', async ([given, message], { world }) => {
