@@ -48,7 +48,7 @@ const stopMillisecondsMax = 12_000
 const logBytesMax = 16 * 1024 * 1024
 /**
  * Limits the size of V8's young generation, the part of the heap that holds new objects. A larger one would use more
- * memory without making the node faster.
+ * memory, and would only save a few percent of processor time.
  */
 const nodeFlags = ['--max-semi-space-size=8']
 /** The entry point of the CLI: `main.ts` in a clone of the repository, and `main.js` in the installed package. */

@@ -8,7 +8,7 @@ import type { HttpLimits } from '../../config/node-config.ts'
 export class UnreadAnswers {
   readonly #limits: HttpLimits
   /** The size of each answer, with the oldest answer first. */
-  readonly #sizes = new Map<ServerResponse, number>()
+  #sizes = new Map<ServerResponse, number>()
   #bytes = 0
 
   constructor(limits: HttpLimits) {
@@ -38,5 +38,8 @@ export class UnreadAnswers {
   #remove(response: ServerResponse): void {
     this.#bytes -= this.#sizes.get(response) ?? 0
     this.#sizes.delete(response)
+    // Replace the map when it is empty. V8 keeps the deleted entries of a long-lived map alive until the next full
+    // garbage collection (docs/decisions/0079-less-work-for-the-garbage-collector.md).
+    if (this.#sizes.size === 0) this.#sizes = new Map()
   }
 }

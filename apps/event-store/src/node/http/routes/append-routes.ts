@@ -79,10 +79,10 @@ export function appendRoutes(app: App, node: NodeView, limits: HttpLimits, bodie
  * which would look like a valid key.
  * @throws HttpError 400
  */
-function idempotencyKeyOf({ raw: { headers, headersDistinct } }: FastifyRequest): string | undefined {
-  const key = headers['idempotency-key']
+function idempotencyKeyOf({ raw }: FastifyRequest): string | undefined {
+  const key = raw.headers['idempotency-key']
   if (key === undefined) return undefined
-  const given = headersDistinct['idempotency-key']?.length ?? 0
+  const given = raw.headersDistinct['idempotency-key']?.length ?? 0
   if (typeof key !== 'string' || key === '' || given !== 1) {
     throw invalidArgument(`Idempotency-Key must be one value that is not empty${given > 1 ? `: there are ${given}` : ''}`)
   }
