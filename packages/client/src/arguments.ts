@@ -164,11 +164,13 @@ export function toObject(given: unknown, name: string, like: string): Readonly<R
  * let every event pass. A key whose value is undefined counts as absent.
  */
 export function toStrictObject<K extends string>(given: unknown, name: string, allowed: readonly K[]): Readonly<Record<K, unknown>> {
-  const keys = allowed.join(', ')
-  const object = toObject(given, name, `{ ${keys} }`)
+  // A promise or a signal has no keys of its own, so it has to be recognised by its tag.
+  if (Object.prototype.toString.call(given) !== '[object Object]')
+    throw wrongArgument(name, `an object such as { ${allowed.join(', ')} }`, given)
+  const object = given as Readonly<Record<string, unknown>>
   const unknown = Object.keys(object).find((key) => object[key] !== undefined && !allowed.includes(key as K))
   if (unknown === undefined) return object
-  throw new InvalidArgumentError(`${name} has an unknown key ${show(unknown)} (allowed: ${keys})`)
+  throw new InvalidArgumentError(`${name} has an unknown key ${show(unknown)} (allowed: ${allowed.join(', ')})`)
 }
 
 /**
@@ -237,9 +239,10 @@ export function wrongArgument(name: string, wanted: string, given: unknown): Inv
 
 /** Describes a wrong value in an error message. Unlike JSON.stringify, this never throws. */
 function show(value: unknown): string {
-  if (typeof value === 'string') return JSON.stringify(value.slice(0, 64))
+  // Leave out the text before an `@`, because a connection string has its password there.
+  if (typeof value === 'string') return JSON.stringify(value.replace(/^.+@/s, '…@').slice(0, 64))
   if (typeof value === 'bigint') return `${value}n`
   if (typeof value === 'function') return 'a function'
   if (typeof value !== 'object' || value === null) return String(value).slice(0, 64)
-  return Array.isArray(value) ? 'a list' : 'an object'
+  return Array.isArray(value) ? 'a list' : ((value as { readonly [Symbol.toStringTag]?: string })[Symbol.toStringTag] ?? 'an object')
 }

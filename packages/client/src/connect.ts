@@ -3,16 +3,8 @@ import { InvalidArgumentError } from './client-error.ts'
 import { EventCodec } from './event-codec.ts'
 import { EventStoreClient } from './event-store-client.ts'
 import type { EventSchemas, EventType, InputsOf, OutputsOf, Stored } from './event-types.ts'
-import {
-  checkConnectOptions,
-  toLimits,
-  toNodes,
-  toTokenSource,
-  type ConnectOptions,
-  type SchemaOptions,
-  type UpcastOptions,
-} from './options.ts'
-import { toChoice, wrongArgument } from './arguments.ts'
+import { connectKeys, toLimits, toNodes, toTokenSource, type ConnectOptions, type SchemaOptions, type UpcastOptions } from './options.ts'
+import { toChoice, toStrictObject, wrongArgument } from './arguments.ts'
 
 /**
  * Creates a client for a cluster. It connects when it is first used. One client is enough for a whole process; close it
@@ -34,7 +26,7 @@ export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSch
   if ((globalThis as { readonly WebSocket?: unknown }).WebSocket === undefined) {
     throw new InvalidArgumentError('this platform has no WebSocket: use Node 22 or newer, or a browser')
   }
-  checkConnectOptions(options)
+  toStrictObject(options, 'options', connectKeys)
   const { events, parseJson, warn = console.warn } = options
   if (
     events !== undefined &&

@@ -8,7 +8,7 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { decodeText, type Bytes } from '@synod/codec'
 import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, type EventPlace, type StoredRecord } from '@synod/event-record'
-import { toNonEmptyText, toObject, toText, toTexts, wrongArgument } from './arguments.ts'
+import { toNonEmptyText, toStrictObject, toText, toTexts, wrongArgument } from './arguments.ts'
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { EventUpcasting } from './event-upcasting.ts'
@@ -16,17 +16,28 @@ import { isBytes, isPlainJson, toJson } from './json.ts'
 import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
+/**
+ * The keys that a new event may have. The last five are ignored. They are allowed so that an event that was read can be
+ * appended again.
+ */
+const eventKeys = [
+  'id',
+  'type',
+  'data',
+  'contentType',
+  'metadata',
+  'metadataContentType',
+  'tags',
+  'subject',
+  'stream',
+  'revision',
+  'position',
+  'principal',
+  'recordedAt',
+] as const
+
 /** An event that has not been checked yet. The caller may use plain JavaScript, so the fields can hold anything. */
-interface UncheckedEvent {
-  readonly id?: unknown
-  readonly type?: unknown
-  readonly data?: unknown
-  readonly contentType?: unknown
-  readonly metadata?: unknown
-  readonly metadataContentType?: unknown
-  readonly tags?: unknown
-  readonly subject?: unknown
-}
+type UncheckedEvent = { readonly [key in (typeof eventKeys)[number]]?: unknown }
 
 /** An event in the JSON form of the HTTP API, parsed without rounding its numbers (see `parseJsonExactly`). */
 export interface EventJson {
@@ -185,7 +196,7 @@ function checkAll<E>(events: readonly E[], check: (event: E, index: number) => u
 }
 
 function toRecord(event: UncheckedEvent, index: number, added: AddedMetadata | undefined): Bytes {
-  const { id, type, data, contentType, metadataContentType, tags, subject } = toObject(event, `event ${index}`, '{ type, data }')
+  const { id, type, data, contentType, metadataContentType, tags, subject } = toStrictObject(event, `event ${index}`, eventKeys)
   const metadata = mergeMetadata(event.metadata, added)
   const idBytes = id === undefined ? drawUuid() : typeof id === 'string' ? parseUuid(id) : undefined
   // Reject an all-zero id. A node would replace it with a new random id on each attempt, so a retry would look like a

@@ -1,4 +1,4 @@
-import { toCount, toStrictObject } from './arguments.ts'
+import { toCount, wrongArgument } from './arguments.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventSchemas, EventType, Upcasters } from './event-types.ts'
 
@@ -89,12 +89,8 @@ const defaults: { -readonly [name in keyof ClientLimits]: number } = {
  */
 export const optionValueMax = 2 ** 31 - 1
 
-/** Checks that the argument of `connect` is an object without unknown keys. @throws InvalidArgumentError */
-export function checkConnectOptions(options: unknown): void {
-  // The error must not repeat a string, because a connection string may contain a password.
-  if (typeof options === 'string') throw new InvalidArgumentError("options must be an object such as { nodes: ['http://127.0.0.1:2113'] }")
-  toStrictObject(options, 'options', ['nodes', 'token', 'events', 'undeclared', 'upcast', 'parseJson', 'warn', ...Object.keys(defaults)])
-}
+/** All options that `connect` accepts. */
+export const connectKeys = ['nodes', 'token', 'events', 'undeclared', 'upcast', 'parseJson', 'warn', ...Object.keys(defaults)]
 
 /** @throws InvalidArgumentError that names the option */
 export function toLimits(options: ConnectOptions): ClientLimits {
@@ -134,7 +130,7 @@ export function toNodes(nodes: unknown): readonly string[] {
 export function toNode(node: unknown): string {
   const url = typeof node === 'string' ? URL.parse(node) : null
   if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:')) {
-    throw new InvalidArgumentError(`a node is an http or https URL such as http://127.0.0.1:2113, not ${JSON.stringify(node)}`)
+    throw wrongArgument('a node', 'an http or https URL such as http://127.0.0.1:2113', node)
   }
   // These credentials would not reach the other nodes, whose addresses the client learns from the cluster.
   if (url.username !== '' || url.password !== '') {

@@ -42,7 +42,8 @@ async function expectRefusal(method: string, options: unknown, message: string):
 describe('the client refuses', () => {
   it.for(Object.keys(methods))('malformed options of %s', async (method) => {
     await expectRefusal(method, { unknown: 1 }, 'options has an unknown key "unknown"')
-    for (const options of [null, 3n, 'noStream', [1n]]) await expectRefusal(method, options, 'options must be an object')
+    for (const options of [null, 3n, 'noStream', [1n], AbortSignal.abort(), Promise.resolve({})])
+      await expectRefusal(method, options, 'options must be an object')
     await expectRefusal(method, { signal: new AbortController() }, 'signal must be an AbortSignal')
   })
 
@@ -56,6 +57,12 @@ describe('the client refuses', () => {
     ['groups.replay', { positions: 0n }, 'positions must be a list'],
   ] as const)('%s with %o, which would silently do something else', ([method, options, message]) => expectRefusal(method, options, message))
 
+  // For example, an event with a misspelt `subject` would be stored unencrypted, and could never be forgotten.
+  it.for(['subjectId', 'tag', 'eventId', 'expected'])('an event with the key %s', async (key, { world }) => {
+    const client = world.client(await world.nodes(1))
+    await expect(client.append('a', [event, { ...event, [key]: 'x' }])).rejects.toThrow(`event 1 has an unknown key "${key}"`)
+  })
+
   it('an unknown option of connect', () => {
     expect(() => connect({ nodes: ['http://127.0.0.1:1'], schemas: {} } as never)).toThrow('unknown key "schemas"')
     expect(() => connect(undefined as never)).toThrow(InvalidArgumentError)
@@ -64,6 +71,15 @@ describe('the client refuses', () => {
 
 it('connect does not repeat a connection string, which may contain a password', () => {
   expect(() => connect('esdb://admin:secret@host' as never)).toThrow(/^(?!.*secret).*nodes/)
+  for (const node of ['esdb://admin:secret@host', 'esdb://admin:secret@a:2113,b:2113', 'admin:secret@host'])
+    expect(() => connect({ nodes: [node] })).toThrow(/^(?!.*secret).*http or https URL/)
+})
+
+it('an event that was read can be appended again', async ({ world }) => {
+  const client = world.client(await world.nodes(1))
+  await client.append('a', event)
+  const [read] = await Array.fromAsync(client.readStream('a'))
+  expect(await client.append('a', { ...read!, id: crypto.randomUUID() })).toMatchObject({ revision: 1n })
 })
 
 it('a key whose value is undefined counts as absent', async ({ world }) => {

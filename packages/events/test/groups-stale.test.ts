@@ -40,14 +40,15 @@ test('an acknowledgement of an earlier delivery says nothing of the present one'
 
 // A node that is busy for a moment reads a client's `cancel` and its next `consume` together. If the join came before the
 // leave, the leave would end the new consumer's first generation, and its first events would be delivered twice.
-test('a consumer leaves before its successor joins, even if both happen in the same tick', async () => {
+test.for(['abort', 'return'])('after %s, a consumer leaves before a successor of the same tick joins', async (ending) => {
   const { store } = await openNode()
   await store.groups.put('g', { partitions: 2 })
   const leaving = new AbortController()
   const first = store.groups.consume('g', { signal: leaving.signal }).messages()[Symbol.asyncIterator]()
   await first.next()
   const ended = first.next()
-  leaving.abort()
+  if (ending === 'abort') leaving.abort()
+  else void first.return?.()
   const second = store.groups.consume('g', {}).messages()[Symbol.asyncIterator]()
   expect((await second.next()).value).toMatchObject({ kind: 'assigned', partitions: [0, 1] })
   expect(await ended).toMatchObject({ done: true })

@@ -20,6 +20,7 @@ import {
   type RecordedEvent,
   type StreamWrite,
 } from '@synod/client'
+import { EventCodec, toStream } from '@synod/client/internal'
 import { idempotencyKey } from './idempotency-key.ts'
 import { MessageQueue } from './message-queue.ts'
 import { OpenFollowUps, postpone, type FollowUp, type FollowUpEvent } from './open-follow-ups.ts'
@@ -61,6 +62,9 @@ export class FollowUps {
     // object.
     if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
       throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
+    // Check the stream name and the event now. A malformed follow-up would otherwise fail forever once it is due.
+    toStream(stream)
+    void new EventCodec(undefined, 'refuse').encode([event])
     const tags = [tagOf(id)]
     const { subject } = event
     const data = { due: due.toISOString(), stream, event }

@@ -159,7 +159,7 @@ test('a client with schemas can schedule follow-ups', async () => {
 test('a follow-up that keeps failing leaves no subscriptions open', async () => {
   await using own = connect<OrderEvent>({ nodes: [node.url] })
   const subscriptions: number[] = []
-  const options = orders(({ data }, { followUp }) => followUp('', { type: 'PaymentOverdue', data }, { after: 0 }), {
+  const options = orders(({ data }, { followUp }) => followUp('$reserved', { type: 'PaymentOverdue', data }, { after: 0 }), {
     client: own,
     onError: () => void subscriptions.push(own.status().subscriptions),
   })

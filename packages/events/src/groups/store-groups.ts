@@ -183,7 +183,7 @@ export class StoreGroups implements ConsumerGroups {
         if (isAsked) throw invalid('the messages of a consumer can only be read once: call consume again')
         isAsked = true
         const messages = this.#messages(group, name, options, (joined) => (place = joined))
-        return interruptible(messages, () => place?.consumer.end())
+        return interruptible(messages, () => place?.dispatcher.remove(place.consumer))
       },
       begin: (generation, positions) => place?.dispatcher.begin(place.consumer, generation, positions),
       acknowledge: (generation, positions) => place?.dispatcher.acknowledge(place.consumer, generation, positions),
