@@ -131,7 +131,10 @@ export class PartitionFeed {
     return this.#unreadReplayed[0]
   }
 
-  /** Every event of the partition up to this position is settled, acknowledged or replayed. */
+  /**
+   * Every event of the partition up to this position is settled or acknowledged, except for replayed events, which may
+   * still be open.
+   */
   get through(): number {
     for (const [position, { replayedIn }] of /* @fault settled-skips-an-open-one */ this.#held)
       if (replayedIn === undefined) return position - 1

@@ -178,9 +178,9 @@ export class Epochs {
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    // Stop at `flushed`, or earlier at the seal that gives this node its vote. That seal was decided after the state
-    // machine's last flush, so its slot should be above `flushed`. If it is below, the flushed state was built from
-    // another log.
+    // Normally, fetch up to `flushed`. The seal that gives this node its vote should come later, because it was
+    // decided after the state machine's last flush. If that seal comes before `flushed`, stop there: the flushed state
+    // was built from another log.
     const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
     if (isDone(stored)) return stored
     let filled = (this.#filled = stored)
@@ -400,9 +400,10 @@ export class Epochs {
     const { self, store, exchange, scheduler, peers, halted, onFailure } = this.#options
     const { epoch } = record.configuration
     const first = this.#provenEnd?.peer
-    // This node has stopped voting because a peer has proved that the epoch has ended. If that peer stops answering,
-    // this node's vote may be needed to end the epoch. To vote again, the node must restart, because its promises are
-    // loaded only when the store is opened.
+    // This is used only if this node stopped voting because a peer proved that the epoch has ended. This node still has
+    // to fetch the epoch's last slots. If that peer stops answering, the nodes that are still in the epoch may need
+    // this node's vote to recover those slots. To vote again, the node must restart, because its promises are loaded
+    // only when the store is opened.
     const onSilent = (): void =>
       onFailure(
         new LogError(
