@@ -182,9 +182,10 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    */
   deleteStream(stream: string, options?: DeleteStreamOptions): Promise<StreamMetadataState>
   /**
-   * Destroys the key that encrypts the data of a subject's events. From now on, reads at every node return these events
-   * with `forgotten: true` and without data. This cannot be undone. The subject's later events get a new key. If the
-   * subject has no events, the call still succeeds and records the subject as forgotten.
+   * Destroys the key that encrypts the data of a subject's events. From now on, reads return these events with
+   * `forgotten: true` and without data (docs/personal-data.md lists the exceptions, such as local reads). This cannot
+   * be undone. The subject's later events get a new key. If the subject has no events, the call still succeeds and
+   * records the subject as forgotten.
    * @throws UnavailableError, BusyError: try again, because the key may not have been destroyed
    */
   forgetSubject(subject: string, options?: SignalOption): Promise<ForgottenSubject>

@@ -3,7 +3,8 @@ import { decodeRecord, encodeRecord, parseUuid } from '@synod/event-record'
 import { createEventMachine, memoryKeyStore, type OpenedEventStore } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
 import type { Bytes } from '@synod/codec'
-import { expect, test, vi } from 'vitest'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
+import { describe, expect, test, vi } from 'vitest'
 import { encodeAppendCommand } from '../src/append/append-command.ts'
 import type { SubjectsPart } from '../src/subjects/subjects-part.ts'
 import { appendEvents, event, eventsOf, openNode, take, uuid, type TestNode } from './node.ts'
@@ -213,4 +214,49 @@ test('at the limit of forgotten subjects, a new one is refused, and a known one 
   await expect(store.subjects.forget('customer-8')).rejects.toMatchObject({ code: 'too_large' })
   await store.subjects.forget(subject)
   expect(await read(node)).toEqual(['gone', { name: 'Bob' }])
+})
+
+describe.for([{}, { stream: 's' }, { filter: { prefixes: ['s'] } }])('a new subscription to %j at a node that may lag behind', (range) => {
+  /** Subscribes while the node cannot reach a quorum. A page has two events. */
+  async function subscribe(plainEvents: number) {
+    const scheduler = new VirtualScheduler()
+    const limits = { subscriptionPageEventsMax: 2 }
+    const { store, log, machine } = await openNode({ scheduler, limits })
+    await appendEvents(store, { stream: 's', events: [...Array.from({ length: plainEvents }, () => event('Seen')), personal('Ada')] })
+    await appendEvents(store, { stream: 's', events: [event('Seen')] })
+    await machine.flush()
+    Object.assign(log, { isolated: true, state: 'unavailable' })
+    const ending = new AbortController()
+    const delivered: string[] = []
+    const done = take(store.subscribe({ ...range, signal: ending.signal }), (message) => {
+      for (const { record } of eventsOf([message])) delivered.push(decodeRecord(record).forgotten ? 'gone' : decodeRecord(record).type)
+      return message.kind === 'caughtUp'
+    })
+    await scheduler.run(5000)
+    expect(delivered.splice(0)).toEqual(Array.from({ length: plainEvents }, () => 'Seen'))
+    return { store, log, scheduler, ending, delivered, done }
+  }
+
+  test.for([0, 1, 2, 3])('delivers %i plain events, but no data that was forgotten before it began', async (plainEvents) => {
+    const { store, log, scheduler, delivered } = await subscribe(plainEvents)
+    Object.assign(log, { isolated: false, state: 'serving' })
+    // This stands for a request that another node acknowledged earlier, and that is only now applied here.
+    await store.subjects.forget(subject)
+    await scheduler.run(2000)
+    expect(delivered).toEqual(['gone', 'Seen'])
+  })
+
+  test('delivers the data once the node counts as cut off', async () => {
+    const { scheduler, delivered } = await subscribe(1)
+    await scheduler.run(7000)
+    expect(delivered).toEqual(['Registered', 'Seen'])
+  })
+
+  test('can be aborted while it waits', async () => {
+    const { store, ending, delivered, done } = await subscribe(1)
+    ending.abort()
+    await done
+    expect(delivered).toEqual([])
+    expect((store as OpenedEventStore).counters()).toMatchObject({ subscriptions: 0 })
+  })
 })

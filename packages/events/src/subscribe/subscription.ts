@@ -16,9 +16,10 @@
  * subscription counts as caught up while no more than `fellBehindEvents` events are waiting for it.
  *
  * This node may lag behind when the subscription begins. So the first target is only chosen once the node has
- * everything that was acknowledged before the subscription began (`isCurrent`). Events are delivered in the meantime.
+ * everything that was acknowledged before the subscription began (`isCurrent`). Events are delivered in the meantime,
+ * but only up to the first event with personal data, because its subject may already have been forgotten.
  */
-import type { EventFilter, StoredRecord } from '@synod/event-record'
+import { hasSubject, type EventFilter, type StoredRecord } from '@synod/event-record'
 import { untilAborted } from '@synod/scheduler'
 import type { Ticket } from '../machine/wakeups.ts'
 import type { CheckpointClock } from './checkpoint-clock.ts'
@@ -115,6 +116,8 @@ export class Subscription {
    */
   #target: number | undefined = Infinity
   #isCurrent = false
+  /** The revision or position of the first event with personal data that was read before `isCurrent` resolved. */
+  #withheldFrom = Infinity
 
   /**
    * `isCurrent` resolves when this node has applied everything that was acknowledged before the subscription began. It
@@ -266,6 +269,7 @@ export class Subscription {
   async #deliver(): Promise<readonly StoredRecord[]> {
     const { index, budget, turns, limits } = this.#parts
     const { stream } = this.#range
+    while (!this.#isCurrent && this.#next >= this.#withheldFrom && !this.#signal.aborted) await this.#sleep()
     const turn = turns.spend(pageCost + Math.min(this.#end.last - this.#next + 1, limits.subscriptionPageEventsMax))
     if (turn !== undefined) await turn
     if (this.#signal.aborted) return nothing
@@ -323,9 +327,13 @@ export class Subscription {
   #moveCursorPast(events: readonly StoredRecord[]): readonly StoredRecord[] {
     const last = events.at(-1)
     if (last === undefined) return nothing
-    this.#next = (this.#range.stream === undefined ? last.position : last.revision) + 1
+    this.#next = this.#placeOf(last) + 1
     this.#considered = last.position
     return events
+  }
+
+  #placeOf({ position, revision }: StoredRecord): number {
+    return this.#range.stream === undefined ? position : revision
   }
 
   /** Puts the notices that are due at the end of a round into the outbox. */
@@ -357,12 +365,7 @@ export class Subscription {
    * resolves, because the subscription can then choose the position at which it will send `caughtUp`.
    */
   async #wait(): Promise<void> {
-    if (!this.#hasFired && !this.#mustChooseFirst && !(this.#isIdle && this.#isCheckpointDue)) {
-      const { promise, resolve } = Promise.withResolvers<void>()
-      this.#wake = resolve
-      await promise
-      this.#wake = undefined
-    }
+    if (!this.#hasFired && !this.#mustChooseFirst && !(this.#isIdle && this.#isCheckpointDue)) await this.#sleep()
     if (this.#isIdle && this.#isCheckpointDue) {
       // The subscription can skip all events before the one that fired the ticket, because none of them is for it.
       // @fault checkpoint-beyond-a-match
@@ -373,6 +376,11 @@ export class Subscription {
     if (this.#hasFired || this.#mustChooseFirst) this.#phase = 'findEnd'
   }
 
+  /** Resolves at the next call of `#resume`. */
+  #sleep(): Promise<void> {
+    return new Promise((resolve) => (this.#wake = resolve))
+  }
+
   /** Returns whether the page that starts at `from` is read from memory or from storage. */
   #source(state: StreamState | undefined, from: number): PageSource {
     const { tail, postings } = this.#parts.index
@@ -381,11 +389,20 @@ export class Subscription {
     return from >= first ? 'memory' : 'store'
   }
 
+  /** Reads a page. While this node may lag behind, the page ends before the first event with personal data. */
+  async #page(state: StreamState | undefined, from: number): Promise<ScanResult> {
+    const page = await this.#scan(state, from)
+    const at = this.#isCurrent ? -1 : page.events.findIndex(({ record }) => hasSubject(record))
+    if (at < 0) return page
+    this.#withheldFrom = this.#placeOf(page.events[at]!)
+    return { events: page.events.slice(0, at), next: this.#withheldFrom }
+  }
+
   /**
    * Reads a page, going no further than the end that `#findEnd` last found. Depending on the subscription, the page
    * contains the events of one stream, all events, or the events that pass the filter.
    */
-  #page(state: StreamState | undefined, from: number): ScanResult | Promise<ScanResult> {
+  #scan(state: StreamState | undefined, from: number): ScanResult | Promise<ScanResult> {
     const { limits, budget, reader } = this.#parts
     const { subscriptionPageEventsMax: limit, subscriptionPageBytesMax, scanEventsMax: scanMax } = limits
     const { filter, stream } = this.#range
