@@ -17,8 +17,8 @@ import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
 /**
- * The keys that a new event may have. The last five are ignored. They are allowed so that an event that was read can be
- * appended again.
+ * The keys that a new event may have. The keys after `subject` are ignored. Emmett's events have `kind`. The others
+ * are allowed so that an event that was read can be appended again.
  */
 const eventKeys = [
   'id',
@@ -34,6 +34,7 @@ const eventKeys = [
   'position',
   'principal',
   'recordedAt',
+  'kind',
 ] as const
 
 /** An event that has not been checked yet. The caller may use plain JavaScript, so the fields can hold anything. */

@@ -82,6 +82,11 @@ it('an event that was read can be appended again', async ({ world }) => {
   expect(await client.append('a', { ...read!, id: crypto.randomUUID() })).toMatchObject({ revision: 1n })
 })
 
+it('an event may have the `kind` that Emmett adds', async ({ world }) => {
+  const ofEmmett = { ...event, kind: 'Event' }
+  expect(await world.client(await world.nodes(1)).append('a', ofEmmett)).toMatchObject({ revision: 0n })
+})
+
 it('a key whose value is undefined counts as absent', async ({ world }) => {
   const client = world.client(await world.nodes(1))
   expect(await client.append('a', event, { unknown: undefined, signal: undefined } as never)).toMatchObject({ revision: 0n })

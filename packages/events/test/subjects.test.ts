@@ -252,6 +252,16 @@ describe.for([{}, { stream: 's' }, { filter: { prefixes: ['s'] } }])('a new subs
     expect(delivered).toEqual(['Registered', 'Seen'])
   })
 
+  test('ends with an error if the node can neither ask a quorum nor count as cut off', async () => {
+    const { log, scheduler, delivered, done } = await subscribe(1)
+    log.state = 'recovering'
+    let failure: unknown
+    done.catch((error: unknown) => (failure = error))
+    await scheduler.run(30_000)
+    expect(failure).toMatchObject({ code: 'unavailable', message: expect.stringContaining('subscribe at another node') })
+    expect(delivered).toEqual([])
+  })
+
   test('can be aborted while it waits', async () => {
     const { store, ending, delivered, done } = await subscribe(1)
     ending.abort()

@@ -113,3 +113,8 @@ test.each<object>([{ types: ['StudentEnrolled'] }, { categories: 'course' }, { i
     await expect(given<CourseEvent>(enrolled).react(handlers)).rejects.toThrow(InvalidArgumentError)
   },
 )
+
+test('a follow-up without a stream is refused, as it is by a real reactor', async () => {
+  const event = { type: 'T', data: 1 }
+  await expect(given(event).react({ handle: (_, { followUp }) => followUp('', event, { after: 0 }) })).rejects.toThrow('must not be empty')
+})

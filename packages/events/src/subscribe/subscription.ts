@@ -20,14 +20,14 @@
  * but only up to the first event with personal data, because its subject may already have been forgotten.
  */
 import { hasSubject, type EventFilter, type StoredRecord } from '@synod/event-record'
-import { untilAborted } from '@synod/scheduler'
+import { untilAborted, within } from '@synod/scheduler'
 import type { Ticket } from '../machine/wakeups.ts'
 import type { CheckpointClock } from './checkpoint-clock.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventReader, ScanResult } from '../read/event-reader.ts'
 import type { SubscriptionMessage } from '../event-store.ts'
-import { tombstoned } from '../event-store-error.ts'
+import { EventStoreError, tombstoned } from '../event-store-error.ts'
 import { PageAhead, type Delivery, type PageBudget, type PageSource } from './page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { pageCost, type TurnBudget } from '../turn-budget.ts'
@@ -70,6 +70,8 @@ interface End {
 }
 
 const nothing: readonly StoredRecord[] = []
+/** How long personal data is withheld before the subscription fails. It is longer than `cutOffMs` (read-barrier.ts). */
+const withheldMsMax = 30_000
 
 export class Subscription {
   readonly #parts: SubscriptionParts
@@ -269,7 +271,7 @@ export class Subscription {
   async #deliver(): Promise<readonly StoredRecord[]> {
     const { index, budget, turns, limits } = this.#parts
     const { stream } = this.#range
-    while (!this.#isCurrent && this.#next >= this.#withheldFrom && !this.#signal.aborted) await this.#sleep()
+    if (this.#isWithheld(this.#next)) await this.#waitUntilCurrent()
     const turn = turns.spend(pageCost + Math.min(this.#end.last - this.#next + 1, limits.subscriptionPageEventsMax))
     if (turn !== undefined) await turn
     if (this.#signal.aborted) return nothing
@@ -300,7 +302,8 @@ export class Subscription {
 
   /** Starts reading ahead the page that begins at `from`, but only if that page has to be read from storage. */
   #readAhead(state: StreamState | undefined, from: number): void {
-    if (from <= this.#end.last && this.#source(state, from) === 'store') this.#ahead.begin(from, () => this.#page(state, from))
+    if (from > this.#end.last || this.#isWithheld(from)) return
+    if (this.#source(state, from) === 'store') this.#ahead.begin(from, () => this.#page(state, from))
   }
 
   /** Returns the next events of the page, once the reader has room for them. */
@@ -374,6 +377,25 @@ export class Subscription {
       this.#reportCheckpoint()
     }
     if (this.#hasFired || this.#mustChooseFirst) this.#phase = 'findEnd'
+  }
+
+  #isWithheld(place: number): boolean {
+    return !this.#isCurrent && place >= this.#withheldFrom
+  }
+
+  /** The wait is limited, because a node without a vote may never find out whether it is up to date. */
+  async #waitUntilCurrent(): Promise<void> {
+    const { scheduler } = this.#parts.index
+    await within(scheduler, withheldMsMax, async (late) => {
+      while (!this.#isCurrent && !this.#signal.aborted) {
+        if (late.aborted)
+          throw new EventStoreError(
+            'unavailable',
+            'this node may lag behind, so it cannot deliver personal data: subscribe at another node',
+          )
+        await untilAborted(late, this.#sleep(), undefined)
+      }
+    })
   }
 
   /** Resolves at the next call of `#resume`. */
