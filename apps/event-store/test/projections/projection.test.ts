@@ -33,13 +33,12 @@ let projections = 0
  * Returns the options for a new projection that lists booked amounts. Each such projection reads its own category of
  * streams.
  */
-function booked(more: Partial<Options> = {}): Options & { readonly stream: string } {
+function booked(more: Partial<Options> = {}): Options {
   const name = `booked_${++projections}`
   return {
     client,
     store: postgresStore(pool),
     name,
-    stream: `${name}-1`,
     filter: { categories: [name] },
     create: ({ db, table }) => db.query(`create table ${table} (position bigint primary key, amount integer not null)`),
     handle: ({ position, data }, { db, table }) => db.query(`insert into ${table} values ($1, $2)`, [position, data.amount]),
@@ -48,9 +47,9 @@ function booked(more: Partial<Options> = {}): Options & { readonly stream: strin
   }
 }
 
-async function book(stream: string, ...amounts: readonly number[]): Promise<bigint> {
+async function book({ name }: Pick<Options, 'name'>, ...amounts: readonly number[]): Promise<bigint> {
   const { position } = await client.append(
-    stream,
+    `${name}-1`,
     amounts.map((amount) => ({ type: 'Booked', data: { amount } })),
   )
   return position
@@ -72,11 +71,11 @@ test('reads see what was just written, from any instance', async () => {
   await using writer = project(options)
   const reader = project(options)
   writer.start()
-  await reader.waitFor(await book(options.stream, 1, 2))
+  await reader.waitFor(await book(options, 1, 2))
   expect(await amounts(await reader.table())).toEqual([1, 2])
   // This position belongs to an event that does not pass the filter.
-  await reader.waitFor(await book('other-1', 3))
-  await reader.waitFor(await book(options.stream, 4))
+  await reader.waitFor(await book({ name: 'other' }, 3))
+  await reader.waitFor(await book(options, 4))
   expect(await amounts(await reader.table())).toEqual([1, 2, 4])
   await expect.poll(() => reader.progress()).toMatchObject({ lag: 0, active: 0, live: 1, failures: 0 })
   expect(await writer.progress()).toMatchObject({ active: 1, live: 1 })
@@ -84,7 +83,7 @@ test('reads see what was just written, from any instance', async () => {
 
 test('waiting ends when the time is over', async () => {
   const options = booked()
-  const position = await book(options.stream, 1)
+  const position = await book(options, 1)
   await expect(project(options).waitFor(position, { signal: AbortSignal.timeout(50) })).rejects.toMatchObject({ name: 'TimeoutError' })
 })
 
@@ -102,7 +101,7 @@ test('stopping gives up while the database hangs, and can be repeated', async ()
   const options = booked()
   await using projection = project(options)
   projection.start()
-  await projection.waitFor(await book(options.stream, 1))
+  await projection.waitFor(await book(options, 1))
   await using _ = await lockProjections()
   using timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
   const message = expect.stringContaining(`${options.name} has not stopped within 30 s`) as string
@@ -112,7 +111,7 @@ test('stopping gives up while the database hangs, and can be repeated', async ()
 
 test('waiting leaves nothing in memory, even in an instance that never saves', async () => {
   const options = booked()
-  const position = await book(options.stream, 1)
+  const position = await book(options, 1)
   let polls = 0
   // Each call of `waitFor` has to wait once.
   const versions = async () => [{ version: 1, isLive: true, position: polls++ % 2 === 0 ? 0n : position }]
@@ -129,7 +128,7 @@ test('one instance is active, and another one takes over when it stops', async (
   const options = booked({ leaseMs: 4000 })
   await using instances = new Instances(options, 3)
   for (let round = 1; round <= 3; round++) {
-    await instances.all[0]!.waitFor(await book(options.stream, round))
+    await instances.all[0]!.waitFor(await book(options, round))
     const active = await instances.active()
     expect(active.length).toBe(1)
     await active[0]!.stop()
@@ -149,13 +148,13 @@ test('a projection that is started while it is stopping runs again, after its tr
     },
   })
   projection.start()
-  await book(options.stream, 1)
+  await book(options, 1)
   await begun.promise
   const stopping = projection.stop()
   projection.start()
   gate.resolve()
   await stopping
-  await book(options.stream, 2)
+  await book(options, 2)
   await expect.poll(async () => amounts(await projection.table())).toEqual([1, 2])
   expect(await projection.progress()).toMatchObject({ active: 1, failures: 0 })
 })
@@ -170,7 +169,7 @@ test('an event that cannot be handled is tried again, and those before it are sa
       return db.query(`insert into ${table} values ($1, $2)`, [position, amount])
     },
   })
-  const last = await book(options.stream, 1, 2, 3, 4, 5, 6, 7, 8, 9)
+  const last = await book(options, 1, 2, 3, 4, 5, 6, 7, 8, 9)
   await using projection = project(options)
   projection.start()
   await expect.poll(async () => amounts(await projection.table())).toEqual([1, 2, 3, 4, 5, 6])
@@ -190,7 +189,7 @@ test('a new version is built beside the old one, and replaces it when it has cau
   const options = booked()
   await using old = project(options)
   old.start()
-  await old.waitFor(await book(options.stream, 1, 2, 3))
+  await old.waitFor(await book(options, 1, 2, 3))
   const gate = Promise.withResolvers<void>()
   await using next = project({
     ...options,
@@ -202,19 +201,19 @@ test('a new version is built beside the old one, and replaces it when it has cau
   })
   next.start()
   await expect.poll(() => next.progress()).toMatchObject({ active: 1, live: 0 })
-  await next.waitFor(await book(options.stream, 4))
+  await next.waitFor(await book(options, 4))
   expect(await amounts(await next.table())).toEqual([1, 2, 3, 4])
   gate.resolve()
   await expect.poll(() => next.table()).toBe(`${options.name}_v2`)
   expect(await old.table()).toBe(`${options.name}_v2`)
   expect([await old.progress(), await next.progress()]).toMatchObject([{ live: 0 }, { live: 1 }])
-  await old.waitFor(await book(options.stream, 5))
+  await old.waitFor(await book(options, 5))
   expect(await amounts(await next.table())).toEqual([100, 200, 300, 400, 500])
 })
 
 test('a new version with another filter waits for the live version to handle the events that it selects', async () => {
   const options = booked()
-  const position = await book(options.stream, 1)
+  const position = await book(options, 1)
   // The live version reaches the position at the third poll.
   let polls = 0
   const versions = async () => [{ version: 1, isLive: true, position: ++polls < 3 ? 0n : position }]
@@ -227,11 +226,11 @@ test('a new version replaces one that is further ahead in another log', async ()
   const options = booked()
   await using old = project(options)
   old.start()
-  await old.waitFor(await book(options.stream, 1, 2, 3))
+  await old.waitFor(await book(options, 1, 2, 3))
   await old.stop()
   await using otherNode = await openSoloNode({ cluster: 'd40b7f92c6e1483a95f0e27b8c1a6d35' })
   await using other = connect<Booked>({ nodes: [otherNode.url] })
-  await other.append(options.stream, { type: 'Booked', data: { amount: 9 } })
+  await other.append(`${options.name}-1`, { type: 'Booked', data: { amount: 9 } })
   await using next = project({ ...options, client: other, version: 2 })
   next.start()
   await expect.poll(() => next.table()).toBe(`${options.name}_v2`)
@@ -243,7 +242,7 @@ test('a projection that has seen lost events does not continue when the log grow
   const options = booked({ onError: (error) => void errors.push(error) })
   await using projection = project(options)
   projection.start()
-  const position = await book(options.stream, 1)
+  const position = await book(options, 1)
   await projection.waitFor(position)
   await projection.stop()
   // This is what a forced end leaves behind: the projection has seen two events that the log no longer has.
@@ -253,7 +252,7 @@ test('a projection that has seen lost events does not continue when the log grow
   await expect.poll(() => errors.length).toBeGreaterThan(0)
   await projection.stop()
 
-  await book(options.stream, 2, 3, 4)
+  await book(options, 2, 3, 4)
   errors.length = 0
   await using restarted = project(options)
   restarted.start()
@@ -267,7 +266,7 @@ test('a projection that was connected to another cluster by mistake can continue
   const options = booked({ onError: (error) => void errors.push(error) })
   await using projection = project(options)
   projection.start()
-  await projection.waitFor(await book(options.stream, 1))
+  await projection.waitFor(await book(options, 1))
   await projection.stop()
   await using otherNode = await openSoloNode({ cluster: 'd40b7f92c6e1483a95f0e27b8c1a6d35' })
   await using other = connect<Booked>({ nodes: [otherNode.url] })
@@ -276,14 +275,14 @@ test('a projection that was connected to another cluster by mistake can continue
   await expect.poll(() => errors.length).toBeGreaterThan(0)
   await astray.stop()
   projection.start()
-  await projection.waitFor(await book(options.stream, 2))
+  await projection.waitFor(await book(options, 2))
   expect(await amounts(await projection.table())).toEqual([1, 2])
 })
 
 test('a projection that is behind handles many events in one transaction', async () => {
   const options = booked()
   const count = 400
-  await book(options.stream, ...Array.from({ length: count }, (_, at) => at))
+  await book(options, ...Array.from({ length: count }, (_, at) => at))
   const transactions = new Set<string>()
   await using projection = project({
     ...options,
@@ -299,7 +298,7 @@ test('a projection that is behind handles many events in one transaction', async
   await expect.poll(async () => (await amounts(await projection.table())).length).toBe(count)
   expect(transactions.size).toBeLessThan(count / 2)
   transactions.clear()
-  for (let amount = 0; amount < 5; amount++) await projection.waitFor(await book(options.stream, amount))
+  for (let amount = 0; amount < 5; amount++) await projection.waitFor(await book(options, amount))
   expect(transactions.size).toBe(5)
 })
 
