@@ -10,8 +10,8 @@
  *
  * After a conflict the decision waits for a random time that grows with each attempt, and starts again.
  */
-import { toCount } from './arguments.ts'
 import { contentMatches } from '@synod/event-record'
+import { toCount } from './arguments.ts'
 import type { AppendRequest, StreamWrite } from './client.ts'
 import {
   ConditionFailedError,

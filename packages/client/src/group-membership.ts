@@ -9,9 +9,9 @@
  * reports the outcome for that position. If the connection is lost first, the promise resolves to false, because the
  * event may be delivered again.
  */
-import { wrongArgument } from './arguments.ts'
 import { frameBytesMax, type ClientMessage } from '@synod/client-protocol'
 import { rejections, type GroupRecord } from '@synod/event-record'
+import { wrongArgument } from './arguments.ts'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'
 import { deliveryParts } from './delivery-parts.ts'
 import type { EventCodec } from './event-codec.ts'

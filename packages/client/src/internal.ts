@@ -1,4 +1,5 @@
 /** Other Synod packages share these functions with the client. They are not part of the public API. */
 export { abortable } from './abortable.ts'
-export { toFilter, toStream, toStrictObject } from './arguments.ts'
+export { toFilter, toStrictObject } from './arguments.ts'
+export { checkFollowUp } from './check-follow-up.ts'
 export { EventCodec, type EventJson } from './event-codec.ts'

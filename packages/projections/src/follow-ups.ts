@@ -11,7 +11,6 @@ import {
   EventIdConflictError,
   ForbiddenError,
   handleEvent,
-  InvalidArgumentError,
   StreamTombstonedError,
   withMetadata,
   type Client,
@@ -20,7 +19,7 @@ import {
   type RecordedEvent,
   type StreamWrite,
 } from '@synod/client'
-import { EventCodec, toStream } from '@synod/client/internal'
+import { checkFollowUp } from '@synod/client/internal'
 import { idempotencyKey } from './idempotency-key.ts'
 import { MessageQueue } from './message-queue.ts'
 import { OpenFollowUps, postpone, type FollowUp, type FollowUpEvent } from './open-follow-ups.ts'
@@ -58,13 +57,7 @@ export class FollowUps {
 
   /** Schedules a follow-up. Has no effect if a follow-up with this id was scheduled before. */
   async schedule(id: string, due: Date, stream: string, event: NewEvent): Promise<void> {
-    // Reject binary data, because the follow-up is stored as JSON, which would silently turn a Buffer into a plain
-    // object.
-    if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
-      throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
-    // Check the stream name and the event now. A malformed follow-up would otherwise fail forever once it is due.
-    toStream(stream)
-    void new EventCodec(undefined, 'refuse').encode([event])
+    checkFollowUp(stream, event, due)
     const tags = [tagOf(id)]
     const { subject } = event
     const data = { due: due.toISOString(), stream, event }

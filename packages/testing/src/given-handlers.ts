@@ -1,6 +1,6 @@
 /** Runs the handlers of projections and reactors with given events, without a store. */
-import { InvalidArgumentError, type EventFilter, type EventType, type NewEvent, type RecordedEvent } from '@synod/client'
-import { EventCodec, toFilter, toStream } from '@synod/client/internal'
+import type { EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
+import { checkFollowUp, toFilter } from '@synod/client/internal'
 import { contentMatches, streamMatches } from '@synod/event-record'
 
 /** Where a projection writes: the database, and the name of the projection's table. */
@@ -54,23 +54,12 @@ export async function reactToEvents<E extends EventType>(
   const followUps: FollowUp<E>[] = []
   for (const event of matching(events, reactor.filter)) {
     const followUp: TestedReaction<E>['followUp'] = async (stream, next, time) => {
-      check(stream, next, 'at' in time ? time.at : new Date(time.after))
+      checkFollowUp(stream, next, 'at' in time ? time.at : new Date(time.after))
       followUps.push({ stream, event: next, ...time })
     }
     await reactor.handle(event, { key: event.id, attempt: 1, followUp })
   }
   return followUps
-}
-
-/**
- * Throws if a real reactor could not schedule the follow-up. A real reactor stores the event and its due time as JSON.
- */
-function check(stream: string, event: NewEvent, due: Date): void {
-  if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
-    throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
-  toStream(stream)
-  due.toISOString() // throws if the time is invalid
-  void new EventCodec(undefined, 'refuse').encode([event])
 }
 
 function matching<E extends EventType>(events: readonly RecordedEvent<E>[], given: EventFilter | undefined): readonly RecordedEvent<E>[] {

@@ -1,0 +1,19 @@
+import { toStream } from './arguments.ts'
+import { InvalidArgumentError } from './client-error.ts'
+import { EventCodec } from './event-codec.ts'
+import type { NewEvent } from './event-types.ts'
+
+/**
+ * Checks a reactor's follow-up before it is scheduled. A malformed one would otherwise fail forever once it is due.
+ * `@synod/projections` and `@synod/testing` share this check, so that a test refuses what a real reactor refuses.
+ * @throws InvalidArgumentError, or a RangeError if the time is invalid
+ */
+export function checkFollowUp(stream: string, event: NewEvent, due: Date): void {
+  // Reject binary data, because the follow-up is stored as JSON, which would silently turn a Buffer into a plain
+  // object.
+  if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
+    throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
+  toStream(stream)
+  void new EventCodec(undefined, 'refuse').encode([event])
+  due.toISOString() // throws if the time is invalid
+}
