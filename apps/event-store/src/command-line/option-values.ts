@@ -67,12 +67,12 @@ export function nodeUrl(value: string): string {
 
 /** Parses a list of URLs, and removes their trailing slashes, because the commands append paths to them. */
 export function nodeUrls(value: string): readonly string[] {
+  // Check this before splitting the list, because a password may contain a comma.
+  if (value.includes('@')) throw new InvalidArgumentError('A URL must have no user name or password: use SYNOD_TOKEN or --token-file.')
   const urls = value.split(/[\s,]+/).filter((url) => url !== '')
   if (urls.length === 0 || urls.length > 64) throw new InvalidArgumentError('It must be 1 to 64 URLs, separated by commas.')
   for (const text of urls) {
-    const { protocol, host, username = '', password = '' } = URL.parse(text) ?? {}
-    if (username !== '' || password !== '')
-      throw new InvalidArgumentError(`The URL of ${host} must have no user name or password: use SYNOD_TOKEN or --token-file.`)
+    const protocol = URL.parse(text)?.protocol
     if (protocol !== 'http:' && protocol !== 'https:') {
       throw new InvalidArgumentError(`${JSON.stringify(text)} is not an http or https URL such as http://127.0.0.1:2113.`)
     }

@@ -34,6 +34,7 @@ import type { ClusterOptions } from './run-command.ts'
 import type { StatusCommandOptions } from './cluster/status.ts'
 import { addStreams } from './streams/stream-commands.ts'
 import { addSubjects } from './streams/subject-commands.ts'
+import { hideCredentials } from './terminal/hide-credentials.ts'
 import { version } from '../version.ts'
 import type { SubscribeCommandOptions } from './read/subscribe.ts'
 
@@ -63,6 +64,7 @@ export function createProgram(): Command {
     .description('A replicated, append-only event store: a cluster of nodes, each with its own Postgres')
     .version(version, '--version', 'print the version')
     .exitOverride()
+    .configureOutput({ outputError: (message, write) => write(hideCredentials(message)) })
     .showHelpAfterError('(see synod --help)')
     .addHelpText(
       'after',

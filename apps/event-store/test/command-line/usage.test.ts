@@ -44,6 +44,21 @@ describe('usage errors', () => {
     expect({ code, out }).toEqual({ code: 2, out: '' })
   })
 
+  test.each([
+    [['status', '--nodes', 'http://ada:hunter2@n1:2113'], "'http://…@n1:2113' is invalid. A URL must have no user name"],
+    [['status', '--nodes', 'http://ada:hunter2, hunter2/@hunter2@n1'], 'must have no user name'],
+    [['status', '--nodes', 'ada:hunter2@n1'], 'must have no user name'],
+    [['streams', 'list', '--node=http://ada:hunter2@n1'], "unknown option '--node=…'"],
+    [['status', '--token=hunter2'], "unknown option '--token=…'"],
+    [['status', 'postgres://ada:hunter2@db/synod'], 'postgres://…@db/synod'],
+    [['status', '@synod/consensus-raft'], 'got 1: @synod/consensus-raft'],
+  ])('the error for %j shows no password', async (given, message) => {
+    const { code, err } = await runSynodHere(given, nowhere)
+    expect(err).not.toContain('hunter2')
+    expect(err).toContain(message)
+    expect(code).toBe(2)
+  })
+
   test('a command has --help', async () => {
     const { code, out } = await runSynodHere(['groups', 'create', '--help'], nowhere)
     expect(out).toMatch(/Usage: synod groups create[^]*Examples:\n.*synod/)
