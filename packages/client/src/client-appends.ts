@@ -59,14 +59,14 @@ export class ClientAppends {
   }
 
   async append(request: AppendRequest, options: SignalOption = {}): Promise<Appended> {
-    return this.#append(() => toMessage(request), toOptions(options))
+    return this.#append(() => toUnencodedAppend(request), toOptions(options))
   }
 
   /** Like `append`, but also returns the new events. */
   async appendAndRead(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents> {
     const sent: AppendMessage[] = []
     const appended = await this.#append(
-      () => toMessage(request),
+      () => toUnencodedAppend(request),
       { signal },
       (message) => sent.push(message),
     )
@@ -140,7 +140,8 @@ export class ClientAppends {
 
 type UnencodedAppend = Omit<AppendMessage, 'writes'> & { readonly writes: readonly UnencodedWrite[] }
 
-function toMessage(given: AppendRequest): UnencodedAppend {
+/** Checks everything about an append except the contents of its events. */
+export function toUnencodedAppend(given: AppendRequest): UnencodedAppend {
   const { writes, checks, condition, visible } = toStrictObject(given, 'an append', ['writes', 'checks', 'condition', 'visible'])
   const list = toArray(writes, 'writes').map((write) => {
     const { stream, events, expected } = toStrictObject(write, 'a write', ['stream', 'events', 'expected'])

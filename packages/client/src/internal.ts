@@ -2,4 +2,5 @@
 export { abortable } from './abortable.ts'
 export { toFilter, toStrictObject } from './arguments.ts'
 export { checkFollowUp } from './check-follow-up.ts'
+export { toUnencodedAppend } from './client-appends.ts'
 export { EventCodec, type EventJson } from './event-codec.ts'

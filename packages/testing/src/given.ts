@@ -5,7 +5,7 @@
  */
 import { deepStrictEqual, throws } from 'node:assert/strict'
 import type { EventType, Fold, NewEvent, RecordedEvent, StreamWrite } from '@synod/client'
-import { EventCodec } from '@synod/client/internal'
+import { EventCodec, toUnencodedAppend } from '@synod/client/internal'
 import {
   projectEvents,
   reactToEvents,
@@ -109,7 +109,10 @@ function recorded(events: readonly GivenEvent[]): readonly RecordedEvent[] {
 
 /** Returns what would be stored, without the events' positions, revisions and ids. */
 function comparable(decision: Decision): object {
-  if ('events' in decision) return { ...decision, events: [decision.events].flat().map((event) => comparable(event as NewEvent)) }
+  if ('events' in decision) {
+    const { events } = toUnencodedAppend({ writes: [decision] }).writes[0]!
+    return { ...decision, events: events.map(comparable) }
+  }
   const [event] = recorded([decision])
   const { type, data, metadata, tags, subject, contentType, metadataContentType } = event!
   const given = { metadata, tags: tags.length === 0 ? undefined : tags, subject, contentType, metadataContentType }

@@ -1,6 +1,6 @@
 import { AssertionError } from 'node:assert'
 import { describe, expect, test } from 'vitest'
-import type { QueryDecider, RecordedEvent, StreamDecider } from '@synod/client'
+import { InvalidArgumentError, type QueryDecider, type RecordedEvent, type StreamDecider } from '@synod/client'
 import { given } from '@synod/testing'
 
 type CourseEvent =
@@ -91,6 +91,15 @@ describe('given events,', () => {
       .when(decider)
       .thenAppends({ stream: 'notes', events: [{ type: 'Noted', data: ' a@0/1 b@0/2 a@1/3', tags: ['note'] }], expected: 'any' })
   })
+
+  test.for([{ expectedRevision: 1n }, { expected: 1 }, { stream: '' }, { events: [] }])(
+    'a write with %o is refused, as by the client',
+    (wrong) => {
+      const write = { stream: 'notes', events: opened, ...(wrong as object) }
+      const outcome = given().when({ initialState: () => 0, evolve: () => 0, decide: () => write })
+      expect(() => outcome.thenAppends(write)).toThrow(InvalidArgumentError)
+    },
+  )
 
   test('a decider may have the type that the client declares, but must be synchronous', () => {
     const decider: StreamDecider<number> = { initialState: () => 0, evolve: (count) => count + 1, decide: () => undefined }
