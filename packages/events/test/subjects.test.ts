@@ -218,10 +218,10 @@ test('at the limit of forgotten subjects, a new one is refused, and a known one 
 
 describe.for([{}, { stream: 's' }, { filter: { prefixes: ['s'] } }])('a new subscription to %j at a node that may lag behind', (range) => {
   /** Subscribes while the node cannot reach a quorum. A page has two events. */
-  async function subscribe(plainEvents: number) {
+  async function subscribe(plainEvents: number, source = 'memory') {
     const scheduler = new VirtualScheduler()
     const limits = { subscriptionPageEventsMax: 2 }
-    const { store, log, machine } = await openNode({ scheduler, limits })
+    const { store, log, machine } = await openNode({ scheduler, limits, machine: source === 'storage' ? { tailBytesMax: 1 } : {} })
     await appendEvents(store, { stream: 's', events: [...Array.from({ length: plainEvents }, () => event('Seen')), personal('Ada')] })
     await appendEvents(store, { stream: 's', events: [event('Seen')] })
     await machine.flush()
@@ -237,8 +237,10 @@ describe.for([{}, { stream: 's' }, { filter: { prefixes: ['s'] } }])('a new subs
     return { store, log, scheduler, ending, delivered, done }
   }
 
-  test.for([0, 1, 2, 3])('delivers %i plain events, but no data that was forgotten before it began', async (plainEvents) => {
-    const { store, log, scheduler, delivered } = await subscribe(plainEvents)
+  // Only pages from storage are read ahead.
+  const cases = ['memory', 'storage'].flatMap((source) => [0, 1, 2, 3].map((plainEvents) => [plainEvents, source] as const))
+  test.for(cases)('delivers %i plain events from %s, but no data that was already forgotten', async ([plainEvents, source]) => {
+    const { store, log, scheduler, delivered } = await subscribe(plainEvents, source)
     Object.assign(log, { isolated: false, state: 'serving' })
     // This stands for a request that another node acknowledged earlier, and that is only now applied here.
     await store.subjects.forget(subject)

@@ -303,7 +303,7 @@ export class Subscription {
   /** Starts reading ahead the page that begins at `from`, but only if that page has to be read from storage. */
   #readAhead(state: StreamState | undefined, from: number): void {
     if (from > this.#end.last || this.#isWithheld(from)) return
-    if (this.#source(state, from) === 'store') this.#ahead.begin(from, () => this.#page(state, from))
+    if (this.#source(state, from) === 'store') this.#ahead.begin(from, () => /* @fault personal-data-read-ahead */ this.#page(state, from))
   }
 
   /** Returns the next events of the page, once the reader has room for them. */
@@ -414,7 +414,9 @@ export class Subscription {
   /** Reads a page. While this node may lag behind, the page ends before the first event with personal data. */
   async #page(state: StreamState | undefined, from: number): Promise<ScanResult> {
     const page = await this.#scan(state, from)
-    const at = this.#isCurrent ? -1 : page.events.findIndex(({ record }) => hasSubject(record))
+    const at = /* @fault lagging-node-delivers-personal-data */ this.#isCurrent
+      ? -1
+      : page.events.findIndex(({ record }) => hasSubject(record))
     if (at < 0) return page
     this.#withheldFrom = this.#placeOf(page.events[at]!)
     return { events: page.events.slice(0, at), next: this.#withheldFrom }
