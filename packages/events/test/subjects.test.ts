@@ -272,3 +272,17 @@ describe.for([{}, { stream: 's' }, { filter: { prefixes: ['s'] } }])('a new subs
     expect((store as OpenedEventStore).counters()).toMatchObject({ subscriptions: 0 })
   })
 })
+
+test('a subscription from a revision sends no checkpoint before its start while its first event is withheld', async () => {
+  const scheduler = new VirtualScheduler()
+  const { store, log } = await openNode({ scheduler, limits: { checkpointIntervalMs: 100 } })
+  await appendEvents(store, { stream: 's', events: [event('Seen'), event('Seen'), personal('Ada')] })
+  Object.assign(log, { isolated: true, state: 'recovering' })
+  // The reader is slow, so a checkpoint becomes due before the first page has been read.
+  const room = () => new Promise<number>((resolve) => scheduler.at(scheduler.now() + 200, () => resolve(1000)))
+  const taken = take(store.subscribe({ stream: 's', from: 2, room }), ({ kind }) => kind === 'checkpoint')
+  await scheduler.run(1000)
+  Object.assign(log, { isolated: false, state: 'serving' })
+  await scheduler.run(5000)
+  expect((await taken).at(-1)).toMatchObject({ kind: 'checkpoint', position: 3 })
+})

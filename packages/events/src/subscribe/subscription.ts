@@ -355,6 +355,9 @@ export class Subscription {
   }
 
   #reportCheckpoint(): void {
+    // A subscription from a revision has no position until it has delivered an event or reached the end. If it sent
+    // position 0, the subscriber would resume at the beginning of the stream.
+    if (this.#considered === 0 && this.#range.stream !== undefined && this.#range.from > 0) return
     const isDue = this.#isCheckpointDue || this.#considered - this.#checkpointed >= this.#parts.limits.checkpointEventsMax
     this.#isCheckpointDue = false
     if (!isDue || (this.#considered <= this.#checkpointed && this.#hasSentCheckpoint)) return
