@@ -8,6 +8,7 @@ import { toObject } from './arguments.ts'
 import { InvalidArgumentError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { isBytes } from './json.ts'
+import { messageOf } from './message-of.ts'
 import type { EventFilter } from './vocabulary.ts'
 
 const example = '{ NewType: ({ name }) => ({ student: name }) }'
@@ -94,7 +95,7 @@ function upcast(stored: RecordedEvent, type: string, toData: ToData): unknown {
   } catch (cause) {
     const { stream, revision, position } = stored
     throw new SchemaError(
-      `upcast.${stored.type}.${type} failed at revision ${revision} of stream ${JSON.stringify(stream)}: ${cause instanceof Error ? cause.message : String(cause)}`,
+      `upcast.${stored.type}.${type} failed at revision ${revision} of stream ${JSON.stringify(stream)}: ${messageOf(cause)}`,
       stored.type,
       [],
       { stream, revision, position },

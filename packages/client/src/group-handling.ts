@@ -14,9 +14,11 @@
  * The acknowledgement for a successful handler may reach the node after the generation has ended. If the event is then
  * redelivered to this consumer, it is acknowledged without running the handler a second time.
  */
+import { SchemaError } from './client-error.ts'
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { handleEvent } from './handle-event.ts'
+import { messageOf } from './message-of.ts'
 import { optionValueMax } from './options.ts'
 import type { WaitingDelivery } from './group-membership.ts'
 
@@ -242,6 +244,7 @@ export class GroupHandling {
 
 export function rejectFailed(error: unknown, delivery: GroupDelivery, onFailure: HandleOptions['onFailure'] = () => 'retry'): Rejection {
   const rejection = onFailure(error, delivery)
-  delivery.nack(rejection, error instanceof Error ? error.message : String(error))
+  // The log stores the reason as plain text, and the message of a schema or an upcaster may quote personal data.
+  delivery.nack(rejection, error instanceof SchemaError && delivery.event.subject ? 'SchemaError' : messageOf(error))
   return rejection
 }

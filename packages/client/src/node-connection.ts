@@ -17,6 +17,7 @@ import {
 import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
 import type { ClientCounters } from './client-status.ts'
 import { isRenewalDue } from './is-renewal-due.ts'
+import { messageOf } from './message-of.ts'
 import { tickMilliseconds } from './ticker.ts'
 
 export type AnswerMessage = Extract<NodeMessage, { readonly request: number }>
@@ -215,7 +216,7 @@ export class NodeConnection {
       offered = `${tokenSubprotocol}${await token()}`
     } catch (error) {
       // The caller's function may reject with any value.
-      return this.#end(`the token function failed: ${error instanceof Error ? error.message : String(error)}`)
+      return this.#end(`the token function failed: ${messageOf(error)}`)
     }
     if (this.#isClosed) return
     this.#silentTicks = 0

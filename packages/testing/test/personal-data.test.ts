@@ -2,7 +2,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { project, react, sqliteStore } from '@synod/projections'
-import { startMemoryNode, type MemoryNode } from '@synod/testing'
+import { memoryClient, startMemoryNode, type MemoryNode } from '@synod/testing'
 
 type CustomerEvent =
   | { type: 'CustomerRegistered'; data: { name: string; email: string } }
@@ -136,4 +136,20 @@ test('a running reactor does not append a follow-up whose subject was forgotten'
   expect((await client.query({ prefixes: ['greeted'] })).events.map(({ data }) => data)).toEqual([
     { name: 'gus', email: 'gus@example.com' },
   ])
+})
+
+test('if an event about a person cannot be upcast, the reason for parking it does not quote its data', async () => {
+  await using upcasting = await memoryClient({ upcast: { Called: { Dialled: (phone: string) => String(BigInt(phone)) } } })
+  await upcasting.append('customer-1', { type: 'Called', data: '555-0100', subject: 'customer-1' })
+  await upcasting.append('office', { type: 'Called', data: '555-0199' })
+  await upcasting.groups.put('calls')
+  const ending = new AbortController()
+  const onFailure = vi.fn((_error: unknown) => 'park' as const)
+  const handling = upcasting.groups.handle('calls', () => {}, { signal: ending.signal, onFailure })
+  await expect
+    .poll(() => Array.fromAsync(upcasting.groups.parked('calls'), ({ reason }) => reason))
+    .toEqual(['SchemaError', expect.stringContaining('555-0199')])
+  expect(onFailure.mock.calls.map(([error]) => String(error))).toContainEqual(expect.stringContaining('555-0100'))
+  ending.abort()
+  await expect(handling).rejects.toBe(ending.signal.reason)
 })
