@@ -152,9 +152,9 @@ export class ConditionWindow {
   }
 
   /**
-   * Keeps only the candidates that have at least one of the short hashes. Returns false if no candidate is left.
-   * `start` is the index of the first short hash of the events being checked. `base` is the position at which the first
-   * block of these events begins.
+   * Keeps only the candidates that have at least one of the given hashes. Returns false if no candidate is left.
+   * `start` and `base` locate the first event to check: its hashes begin at index `start`, and its block begins at
+   * position `base`.
    */
   #narrow(shortHashes: readonly number[], start: number, base: number): boolean {
     const candidates = this.#candidates

@@ -235,7 +235,7 @@ function without(nodes: SavedKeys, leaf: bigint, level: number): SavedKeys {
   return Buffer.concat([nodes.subarray(0, above.at), ...left, ...right, nodes.subarray(above.at + nodeBytes)])
 }
 
-/** Like `without`, for many leaves that `nodes` still covers. Copies `nodes` only once. */
+/** Works like `without`, but removes several leaves and copies `nodes` only once. `nodes` must cover every leaf. */
 function withoutLeaves(nodes: Bytes, leaves: readonly bigint[]): Bytes {
   const pieces: Bytes[] = []
   let from = 0
