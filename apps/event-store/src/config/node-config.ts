@@ -25,7 +25,18 @@ const hex32 = z
   .regex(idPattern, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
 /** Trailing slashes are removed, because paths are appended to the URL. */
-export const baseUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
+const baseUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
+/** A member's URL and address must contain no secrets, because the log stores them and `GET /cluster` shows them. */
+export const memberUrl = baseUrl.refine((url) => !url.includes('@'), 'must have no user name or password')
+export const memberAddress = z
+  .string()
+  .min(1)
+  .max(256)
+  .refine((address) => !address.includes('@'), 'must have no user name or password: put them into transport.options')
+const pemFile = z
+  .string()
+  .min(1)
+  .refine((path) => !path.includes('-----BEGIN'), 'must be the path of a file, not its content')
 const port = z.int().min(1).max(65_535)
 const timerMilliseconds = z.int().min(10).max(timerMsMax)
 const hostName = z.string().regex(/^[a-z0-9_.-]{1,253}$/, 'must be a host name in lower case, without a port')
@@ -33,9 +44,9 @@ const origin = z.string().refine((text) => URL.parse(text)?.origin === text, 'mu
 
 const peer = z.strictObject({
   /** The address at which the node's transport listens, in the transport's own form (`host:port` for TCP). */
-  address: z.string().min(1).max(256),
+  address: memberAddress,
   /** The URL of the node's HTTP API. */
-  url: baseUrl,
+  url: memberUrl,
   /** The incarnation of the node's store. `init` writes it into the store. */
   incarnation: hex32.optional(),
 })
@@ -96,9 +107,9 @@ const tls = z.strictObject({
    * `authority`, `certificate` and `key` are paths of PEM files, relative to the config file. They default to the files
    * that `synod certificates` creates.
    */
-  authority: z.string().min(1).optional(),
-  certificate: z.string().min(1).optional(),
-  key: z.string().min(1).optional(),
+  authority: pemFile.optional(),
+  certificate: pemFile.optional(),
+  key: pemFile.optional(),
 })
 
 export const nodeConfigSchema = z.strictObject({

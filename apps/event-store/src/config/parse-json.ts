@@ -1,12 +1,23 @@
 import { ConfigError } from './config-error.ts'
 
+/** V8 quotes this many characters before an unexpected token. */
+const excerptCharacters = 10
+
 /** Parses the text of a file or variable. `source` is its name. Throws a ConfigError if the text is not JSON. */
 export function parseJson(source: string, text: string): unknown {
   try {
     return JSON.parse(text)
-  } catch (cause) {
-    throw new ConfigError('config_invalid', `${source} is not JSON (${(cause as Error).message}): correct it, or restore it from a copy`, {
-      cause,
-    })
+  } catch (error) {
+    // The parser's error is not kept as the cause, because the node would log it.
+    const problem = withoutExcerpt((error as Error).message, text)
+    throw new ConfigError('config_invalid', `${source} is not JSON (${problem}): correct it, or restore it from a copy`)
   }
+}
+
+/** Some messages of `JSON.parse` quote the text, which may contain a password. This gives the line instead. */
+function withoutExcerpt(message: string, text: string): string {
+  const [, dots, excerpt] = /(?:^|', )(\.\.\.)?"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message) ?? []
+  if (excerpt === undefined) return message
+  const at = dots === undefined ? 0 : text.indexOf(excerpt) + excerptCharacters
+  return `unexpected text near line ${text.slice(0, at).split('\n').length}`
 }

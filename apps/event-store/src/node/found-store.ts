@@ -114,8 +114,6 @@ export async function loadLoglet(name: string, optionsText: string, configFile: 
     return hostProtocol((value as ProtocolFactory<unknown>)(options))
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
-    throw new ConfigError('config_invalid', `consensus package ${name} does not accept its options ${optionsText}: ${cause.message}`, {
-      cause,
-    })
+    throw new ConfigError('config_invalid', `consensus package ${name} does not accept its options: ${cause.message}`, { cause })
   }
 }

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Audit } from '../../src/node/access/audit.ts'
+import { unauthenticated } from '../../src/node/http/http-error.ts'
 import { readAudit } from '../../src/node/read-audit.ts'
+import { ask, serve } from '../http/served.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -42,4 +44,13 @@ test('the search of the log copes with full entries of appends to one stream', a
   }
   const { changes } = await readAudit({ entries, status: () => ({ applied: 200 }) } as never, { stream: 's' })
   expect([changes.length, changes[0]?.slot]).toEqual([200 * 1024, 200])
+})
+
+test('a denied request is logged without its query, which may contain a token', async () => {
+  vi.useRealTimers()
+  const denied = vi.fn<Audit['denied']>()
+  const access = { identify: () => Promise.reject(unauthenticated('who are you?')), close: () => undefined }
+  await using served = await serve({}, { access, audit: { denied, operated: () => undefined } })
+  await ask(`${served.url}/events?access_token=hunter2`)
+  expect(denied.mock.calls).toMatchObject([[{ what: 'GET /events' }, 'who are you?']])
 })

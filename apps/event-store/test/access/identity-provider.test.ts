@@ -11,6 +11,7 @@ import { unauthenticatedCode } from '@synod/client-protocol'
 import { exportJWK, generateKeyPair, SignJWT, type CryptoKey, type JWK, type JWTPayload } from 'jose'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { AccessFile } from '../../src/node/access/access-file.ts'
+import { providerShape } from '../../src/node/access/identity-provider.ts'
 import { FrameClient } from '../connection/frame-client.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { ask, post, type Answer } from '../http/served.ts'
@@ -97,9 +98,11 @@ test('people have the rights of their group, by keys that the node fetches', asy
     response.writeHead(isDown ? 500 : 200, { 'content-type': 'application/json' }).end(JSON.stringify({ keys: [publicJwk] }))
   })
   await new Promise<void>((resolve) => provider.listen(0, '127.0.0.1', resolve))
-  use({ ...jwt, keys: `http://127.0.0.1:${(provider.address() as AddressInfo).port}/certs`, claim: 'realm_access.roles' })
+  use({ ...jwt, keys: `http://127.0.0.1:${(provider.address() as AddressInfo).port}/certs?key=hunter2`, claim: 'realm_access.roles' })
   const alice = { sub: 'alice', realm_access: { roles: ['offline_access', 'developers'] } }
   await vi.waitFor(async () => expect(await asked('/events', alice)).toMatchObject({ status: 503 }), { timeout: 10_000 })
+  // Anybody can get this answer, without a valid token.
+  expect((await asked('/events', alice)).body.message).not.toContain('hunter2')
   isDown = false
   await vi.waitFor(async () => expect(await asked('/events', alice)).toMatchObject({ status: 200 }), { timeout: 10_000 })
   expect(await asked('/events', { sub: 'developers', realm_access: { roles: [] } })).toMatchObject({ status: 401 })
@@ -124,6 +127,10 @@ test.each([
   onTestFinished(() => access.close())
   const authorization = `Bearer ${await token({ sub, groups: ['developers'] })}`
   expect((await access.identify({ headers: { authorization }, socket: new Socket() })).name).toBe(`developers/${kept}`)
+})
+
+test('the URL of the keys must have no password', () => {
+  expect(() => providerShape.parse({ ...jwt, keys: 'https://ada:hunter2@id.example/certs' })).toThrow('no user name or password')
 })
 
 test('a token is refused if its provider is removed while the keys are being fetched', async () => {

@@ -59,6 +59,11 @@ describe('usage errors', () => {
     expect(code).toBe(2)
   })
 
+  test('a token that is given instead of its file is not repeated', async () => {
+    const { err } = await runSynodHere(['status', '--token-file', 'hunter2'.padEnd(43, 'x')], nowhere)
+    expect(err).toMatch(/^error: the token file cannot be read/)
+  })
+
   test('a command has --help', async () => {
     const { code, out } = await runSynodHere(['groups', 'create', '--help'], nowhere)
     expect(out).toMatch(/Usage: synod groups create[^]*Examples:\n.*synod/)

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { loadPackage } from 'synod'
+import { loadLoglet } from '../../src/node/found-store.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-packages-'))
 const config = join(folder, 'config.json')
@@ -60,4 +61,9 @@ describe('a package named in a configuration', () => {
       message: expect.stringMatching(message) as string,
     })
   })
+})
+
+test('the error for an unknown option of a consensus package does not repeat its value', async () => {
+  const loading = loadLoglet('@synod/consensus-jetstream', '{"url":"nats://ada:hunter2@nats"}', config)
+  await expect(loading).rejects.toThrow('does not accept its options: there is no option url')
 })

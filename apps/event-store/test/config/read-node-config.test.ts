@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { inspect } from 'node:util'
 import { afterAll, describe, expect, test } from 'vitest'
 import { ConfigError, readNodeConfig, type NodeConfig } from 'synod'
 
@@ -28,6 +29,8 @@ function refusal(content: unknown, options: Parameters<typeof readNodeConfig>[1]
     read(content, options)
   } catch (error) {
     expect(error).toBeInstanceOf(ConfigError)
+    // The node logs the error together with its cause.
+    expect(inspect(error)).not.toContain('hunter2')
     return (error as ConfigError).message
   }
   throw new Error('it was accepted')
@@ -72,6 +75,12 @@ describe('a node’s configuration', () => {
 
   test.each([
     ['{', /is not JSON/],
+    ['{\n"a": 1,\n}', /is not JSON .*line 3/],
+    ['hunter2', /is not JSON .*line 1/],
+    ['{\n"store": {\n"password":\nhunter2,\n"user": "ada"\n}\n}', /is not JSON .*line 4/],
+    [{ ...good, peers: { n1: { address: 'a', url: 'http://ada:hunter2@n1' } } }, /: peers\.n1\.url: must have no user name or password/],
+    [{ ...good, peers: { n1: { address: 'nats://ada:hunter2@a:1/n1', url: 'http://n1' } } }, /: peers\.n1\.address: .*transport\.options/],
+    [{ ...good, tls: { key: '-----BEGIN PRIVATE KEY-----hunter2' } }, /: tls\.key: must be the path of a file/],
     ['[]', /must contain one JSON object/],
     [{ ...good, transprot: {} }, /: transprot: no such key; did you mean transport\?/],
     [{ ...good, http: { prot: 1, port: 2 } }, /: http\.prot: no such key; did you mean http\.port\?/],

@@ -47,6 +47,16 @@ test.each([
   expect(served.changes).toHaveLength(before)
 })
 
+test.for([{ url: 'http://ada:hunter2@n4:2113' }, { address: 'nats://ada:hunter2@nats:4222/n4' }])(
+  'a new member with %j is refused, because the log would store the password',
+  async (wrong) => {
+    const before = served.changes.length
+    const answer = await post(`${served.operatingUrl}/cluster/members`, JSON.stringify({ add: { id: 'n4', ...address, ...wrong } }))
+    expect(answer).toMatchObject({ status: 400, body: { message: expect.stringContaining('no user name or password') as string } })
+    expect(served.changes).toHaveLength(before)
+  },
+)
+
 test('an address that the transport refuses is an invalid argument', async () => {
   served.onReconfigure = () => Promise.reject(new TransportError('invalid_options', 'no host:port'))
   const answer = await post(`${served.operatingUrl}/cluster/members`, JSON.stringify({ add: { id: 'n4', ...address } }))

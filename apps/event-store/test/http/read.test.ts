@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { EventStoreError } from '@synod/events'
 import { version } from 'synod'
-import { baseUrl } from '../../src/config/node-config.ts'
+import { memberUrl } from '../../src/config/node-config.ts'
 import { askNode } from '../../src/node/ask-node.ts'
 import { openProxy } from '../fixtures/small-proxy.ts'
 import { ask, ScriptedStore, serve, type Served } from './served.ts'
@@ -242,5 +242,5 @@ describe('routes', () => {
 
 test.each(['', '/'])('a member whose URL has a path is asked for its state under that path (ending with "%s")', async (end) => {
   using proxy = await openProxy(served.port)
-  expect(await askNode({ id: 'n1', url: baseUrl.parse(proxy.url + end) }, '0'.repeat(32))).toMatchObject({ state: 'serving' })
+  expect(await askNode({ id: 'n1', url: memberUrl.parse(proxy.url + end) }, '0'.repeat(32))).toMatchObject({ state: 'serving' })
 })

@@ -72,6 +72,15 @@ describe.for(
     await expect.poll(() => sockets.filter(({ destroyed }) => !destroyed).length).toBe(0)
   })
 
+  test.for(['a@hunter2#b', 'a@hunter2/b', 'hunter2#b', 'hunter2/b'])(
+    'refuses the unescaped password %s without quoting it',
+    async (password) => {
+      const opening = open(`postgres://u:${password}@127.0.0.1:1/d`)
+      await expect(opening).rejects.toThrow('percent-encoded')
+      await expect(opening).rejects.not.toThrow('hunter2')
+    },
+  )
+
   test('gives advice about a server without TLS that also works if sslrootcert is set', async () => {
     const withMode = (mode: string): string => `${plain.connectionString}?sslrootcert=${authority}&${mode}`
     // It is not enough to remove sslmode, because sslrootcert also turns on TLS.

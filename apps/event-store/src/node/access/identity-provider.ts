@@ -10,10 +10,13 @@ import { unauthenticated, unavailable } from '../http/http-error.ts'
  * The location of the provider's public keys. Plain HTTP is allowed only for loopback addresses, because anyone who can
  * tamper with the keys in transit can forge tokens.
  */
-const keysShape = z.string().refine((text) => {
-  const url = URL.parse(text)
-  return url?.protocol !== 'http:' || isLoopback(url.hostname)
-}, 'must be an https:// URL, or the path of a file')
+const keysShape = z
+  .string()
+  .refine((text) => {
+    const url = URL.parse(text)
+    return url?.protocol !== 'http:' || isLoopback(url.hostname)
+  }, 'must be an https:// URL, or the path of a file')
+  .refine((text) => !/^https?:\/\/[^/]*@/.test(text), 'must have no user name or password')
 
 export const providerShape = z.strictObject({
   /** The `iss` and the `aud` that every token must have. */
@@ -106,14 +109,17 @@ export class IdentityProvider {
   async #openKeys(): Promise<JWTVerifyGetKey> {
     const { createLocalJWKSet, createRemoteJWKSet, errors } = await import('jose')
     if (this.#given !== undefined) return createLocalJWKSet(this.#given)
-    const { keys } = this.#settings
-    const fetched = createRemoteJWKSet(new URL(keys), { cacheMaxAge: keysMillisecondsMax })
+    const url = new URL(this.#settings.keys)
+    const fetched = createRemoteJWKSet(url, { cacheMaxAge: keysMillisecondsMax })
     return async (header, token) => {
       try {
         return await fetched(header, token)
       } catch (error) {
         if (error instanceof errors.JWKSNoMatchingKey || error instanceof errors.JWKSMultipleMatchingKeys) throw error
-        throw unavailable(`this node cannot fetch the keys of the identity provider from ${keys} (${(error as Error).message}): try again`)
+        // The caller is not authenticated, and the rest of the URL may contain a secret.
+        throw unavailable(
+          `this node cannot fetch the keys of the identity provider from ${url.origin} (${(error as Error).message}): try again`,
+        )
       }
     }
   }

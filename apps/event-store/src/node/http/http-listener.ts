@@ -172,7 +172,10 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   }))
   app.setErrorHandler((error, request, reply) => {
     const refusal = toHttpError(error)
-    if (refusal?.code === 'unauthenticated' || refusal?.code === 'forbidden') audit?.denied(askedBy(request), refusal.message)
+    if (refusal?.code === 'unauthenticated' || refusal?.code === 'forbidden') {
+      // Leave out the query, because the client may have tried to send its token there.
+      audit?.denied(askedBy(request, request.url.replace(/\?.*/, '')), refusal.message)
+    }
     if (refusal === undefined) request.log.error({ event: 'requestFailed', err: error, url: request.url }, 'a request failed unexpectedly')
     refuse(reply.hijack().raw, refusal ?? new HttpError(500, 'internal', 'this node failed to answer: see its log'))
   })
@@ -195,7 +198,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   })
   app.addHook('preHandler', (request, _reply, done) => {
     // The request is logged before it runs, because a change may complete after a 503, or after its client has gone.
-    if (request.routeOptions.schema?.right === 'operate') audit?.operated(askedBy(request))
+    if (request.routeOptions.schema?.right === 'operate') audit?.operated(askedBy(request, request.url))
     done()
   })
   app.addHook('onSend', (request, reply, payload: string | Buffer | undefined, done) => {
@@ -238,7 +241,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   }
 }
 
-function askedBy({ caller, ip, method, url }: FastifyRequest): Asked {
+function askedBy({ caller, ip, method }: FastifyRequest, url: string): Asked {
   return { name: (caller as Caller | undefined)?.name ?? '', address: ip, what: `${method} ${url.slice(0, 256)}` }
 }
 

@@ -1,7 +1,7 @@
 /** The JSON form of the cluster: its status, its configuration, and the changes that can be requested. */
 import type { Change, WantedProtocol } from '@synod/log'
 import { z } from 'zod'
-import { baseUrl, nodeId, packageName } from '../../../config/node-config.ts'
+import { memberAddress, memberUrl, nodeId, packageName } from '../../../config/node-config.ts'
 import { rightsShape } from '../../access/rights.ts'
 import { nodeStates } from '../../node-view.ts'
 import { integerFrom, positionShape } from './json-shapes.ts'
@@ -108,8 +108,8 @@ export const switchShape = z
 
 const addedShape = z.strictObject({
   id: nodeId,
-  address: z.string().min(1).max(256).describe('The address on which its transport listens.'),
-  url: baseUrl.max(2048),
+  address: memberAddress.describe('The address on which its transport listens.'),
+  url: memberUrl.max(2048),
 })
 
 const forcedShape = z.strictObject({
