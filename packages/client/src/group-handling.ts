@@ -14,7 +14,6 @@
  * The acknowledgement for a successful handler may reach the node after the generation has ended. If the event is then
  * redelivered to this consumer, it is acknowledged without running the handler a second time.
  */
-import { SchemaError } from './client-error.ts'
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { handleEvent } from './handle-event.ts'
@@ -220,7 +219,7 @@ export class GroupHandling {
         rejection = await handleEvent(this.#group, part.event, (event) => this.#handler(event, part), part.attempt)
       }
     } catch (error) {
-      return rejectFailed(error, queue[0]!.parts[at]!, this.#onFailure)
+      return rejectFailed(error, queue[0]!.parts[at]!, this.#onFailure, problem !== undefined)
     }
     if (rejection === undefined) this.#acknowledge(queue[0]!)
     else queue[0]!.delivery.nack(rejection)
@@ -242,9 +241,15 @@ export class GroupHandling {
   }
 }
 
-export function rejectFailed(error: unknown, delivery: GroupDelivery, onFailure: HandleOptions['onFailure'] = () => 'retry'): Rejection {
+/** `isUnreadable` is true if the error comes from reading the event, and false if it comes from the handler. */
+export function rejectFailed(
+  error: unknown,
+  delivery: GroupDelivery,
+  onFailure: HandleOptions['onFailure'] = () => 'retry',
+  isUnreadable = true,
+): Rejection {
   const rejection = onFailure(error, delivery)
   // The log stores the reason as plain text, and the message of a schema or an upcaster may quote personal data.
-  delivery.nack(rejection, error instanceof SchemaError && delivery.event.subject ? 'SchemaError' : messageOf(error))
+  delivery.nack(rejection, isUnreadable && delivery.event.subject ? 'SchemaError' : messageOf(error))
   return rejection
 }

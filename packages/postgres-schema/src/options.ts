@@ -16,9 +16,9 @@ export function checkOptions<D extends { readonly schema: string }>(
   // The error never quotes the connection string, because it contains a password.
   if (typeof connectionString !== 'string' || !/^postgres(ql)?:\/\//.test(connectionString))
     throw invalid('connectionString', 'postgres://user:password@host:port/database')
-  // A `#` or `/` in the password ends the host early. pg could then quote a part of the password as the host's name.
-  if (/#|^\w+:\/\/[^/?]*\/[^?]*@[^?]*[:/]/.test(connectionString))
-    throw invalid('connectionString', 'a URL whose password is percent-encoded (%23 for #, %2F for /)')
+  // A `#`, `?` or `/` in the password ends the host early. pg could then quote a part of the password as the host.
+  if (/#|^[^?]*\?[^=]*@|^\w+:\/\/[^/?]*\/[^?]*@[^?]*[:/]/.test(connectionString))
+    throw invalid('connectionString', 'a URL whose password is percent-encoded (%23 for #, %3F for ?, %2F for /)')
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {
     if (!(name in defaults)) throw invalid(name, `one of connectionString, ${Object.keys(defaults).join(', ')}`)

@@ -2,7 +2,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { project, react, sqliteStore } from '@synod/projections'
-import { memoryClient, startMemoryNode, type MemoryNode } from '@synod/testing'
+import { startMemoryNode, type MemoryNode } from '@synod/testing'
 
 type CustomerEvent =
   | { type: 'CustomerRegistered'; data: { name: string; email: string } }
@@ -138,16 +138,22 @@ test('a running reactor does not append a follow-up whose subject was forgotten'
   ])
 })
 
-test('if an event about a person cannot be upcast, the reason for parking it does not quote its data', async () => {
-  await using upcasting = await memoryClient({ upcast: { Called: { Dialled: (phone: string) => String(BigInt(phone)) } } })
-  await upcasting.append('customer-1', { type: 'Called', data: '555-0100', subject: 'customer-1' })
-  await upcasting.append('office', { type: 'Called', data: '555-0199' })
-  await upcasting.groups.put('calls')
+const toNumber = (phone: unknown): string => String(BigInt(phone as string))
+test.for<[string, object]>([
+  ['an upcaster', { upcast: { Called: { Dialled: toNumber } } }],
+  ['a schema', { events: { Called: { '~standard': { version: 1, vendor: 'test', validate: toNumber } } } }],
+])('if %s throws for an event about a person, the reason for parking the event does not quote its data', async ([, options]) => {
+  await using own = await startMemoryNode()
+  await using writer = connect({ nodes: own.urls })
+  await using consumer = connect({ nodes: own.urls, ...options })
+  await writer.append('customer-1', { type: 'Called', data: '555-0100', subject: 'customer-1' })
+  await writer.append('office', { type: 'Called', data: '555-0199' })
+  await consumer.groups.put('calls')
   const ending = new AbortController()
   const onFailure = vi.fn((_error: unknown) => 'park' as const)
-  const handling = upcasting.groups.handle('calls', () => {}, { signal: ending.signal, onFailure })
+  const handling = consumer.groups.handle('calls', () => {}, { signal: ending.signal, onFailure })
   await expect
-    .poll(() => Array.fromAsync(upcasting.groups.parked('calls'), ({ reason }) => reason))
+    .poll(() => Array.fromAsync(consumer.groups.parked('calls'), ({ reason }) => reason))
     .toEqual(['SchemaError', expect.stringContaining('555-0199')])
   expect(onFailure.mock.calls.map(([error]) => String(error))).toContainEqual(expect.stringContaining('555-0100'))
   ending.abort()

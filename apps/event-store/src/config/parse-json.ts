@@ -18,6 +18,7 @@ export function parseJson(source: string, text: string): unknown {
 function withoutExcerpt(message: string, text: string): string {
   const [, dots, excerpt] = /(?:^|', )(\.\.\.)?"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message) ?? []
   if (excerpt === undefined) return message
-  const at = dots === undefined ? 0 : text.indexOf(excerpt) + excerptCharacters
+  if (dots === undefined) return 'unexpected text near the beginning'
+  const at = text.indexOf(excerpt) + excerptCharacters
   return `unexpected text near line ${text.slice(0, at).split('\n').length}`
 }

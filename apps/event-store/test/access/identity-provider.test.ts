@@ -129,9 +129,12 @@ test.each([
   expect((await access.identify({ headers: { authorization }, socket: new Socket() })).name).toBe(`developers/${kept}`)
 })
 
-test('the URL of the keys must have no password', () => {
-  expect(() => providerShape.parse({ ...jwt, keys: 'https://ada:hunter2@id.example/certs' })).toThrow('no user name or password')
-})
+test.for(['https://ada:hunter2@id', 'https://ada:hunter/2@id', 'https:/ada:hunter2@id', 'HTTPS://ada:hunter2@id'])(
+  'the keys cannot be at %s',
+  (keys) => {
+    expect(() => providerShape.parse({ ...jwt, keys })).toThrow('no user name or password')
+  },
+)
 
 test('a token is refused if its provider is removed while the keys are being fetched', async () => {
   const fetching = Promise.withResolvers<ServerResponse>()

@@ -51,6 +51,8 @@ describe('usage errors', () => {
     [['streams', 'list', '--node=http://ada:hunter2@n1'], "unknown option '--node=…'"],
     [['status', '--token=hunter2'], "unknown option '--token=…'"],
     [['status', 'postgres://ada:hunter2@db/synod'], 'postgres://…@db/synod'],
+    [['status', '-phunter2'], "unknown option '-p…'"],
+    [['status', '--nodes', 'hunter2@n1'], "'…@n1'"],
     [['status', '@synod/consensus-raft'], 'got 1: @synod/consensus-raft'],
   ])('the error for %j shows no password', async (given, message) => {
     const { code, err } = await runSynodHere(given, nowhere)

@@ -76,7 +76,7 @@ describe('a node’s configuration', () => {
   test.each([
     ['{', /is not JSON/],
     ['{\n"a": 1,\n}', /is not JSON .*line 3/],
-    ['hunter2', /is not JSON .*line 1/],
+    ['hunter2', /is not JSON .*near the beginning/],
     ['{\n"store": {\n"password":\nhunter2,\n"user": "ada"\n}\n}', /is not JSON .*line 4/],
     [{ ...good, peers: { n1: { address: 'a', url: 'http://ada:hunter2@n1' } } }, /: peers\.n1\.url: must have no user name or password/],
     [{ ...good, peers: { n1: { address: 'nats://ada:hunter2@a:1/n1', url: 'http://n1' } } }, /: peers\.n1\.address: .*transport\.options/],

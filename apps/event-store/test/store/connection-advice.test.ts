@@ -72,7 +72,7 @@ describe.for(
     await expect.poll(() => sockets.filter(({ destroyed }) => !destroyed).length).toBe(0)
   })
 
-  test.for(['a@hunter2#b', 'a@hunter2/b', 'hunter2#b', 'hunter2/b'])(
+  test.for(['a@hunter2?b', 'a@hunter2#b', 'a@hunter2/b', 'hunter2#b', 'hunter2/b'])(
     'refuses the unescaped password %s without quoting it',
     async (password) => {
       const opening = open(`postgres://u:${password}@127.0.0.1:1/d`)

@@ -5,11 +5,11 @@
 export function hideCredentials(message: string): string {
   return (
     message
-      // An unknown option may be a guess such as `--token=…`.
-      .replace(/(unknown option '[^=']+=).*(?=')/s, '$1…')
+      // An unknown option may be a guess such as `--token=…` or `-p…`.
+      .replace(/(unknown option '(?:--[^=']+=|-\w)).+(?=')/s, '$1…')
       // A password may contain any character, so hide everything up to the last `@`.
       .replace(/(?<=:\/\/).*@/s, '…@')
-      // This is `user:password@host` without a scheme.
-      .replaceAll(/(?<=[\s'"])[^\s'":]+:(?!\/\/)\S*@/g, '…@')
+      // This is `user:password@host` or `token@host` without a scheme. A package name may begin with `@`.
+      .replaceAll(/(?<=[\s'"])(?!\w+:\/\/)[^\s'"@]\S*@/g, '…@')
   )
 }

@@ -6,6 +6,8 @@ import { z } from 'zod'
 import { isLoopback } from '../../config/is-loopback.ts'
 import { unauthenticated, unavailable } from '../http/http-error.ts'
 
+const isUrl = (keys: string): boolean => /^https?:/i.test(keys)
+
 /**
  * The location of the provider's public keys. Plain HTTP is allowed only for loopback addresses, because anyone who can
  * tamper with the keys in transit can forge tokens.
@@ -16,7 +18,10 @@ const keysShape = z
     const url = URL.parse(text)
     return url?.protocol !== 'http:' || isLoopback(url.hostname)
   }, 'must be an https:// URL, or the path of a file')
-  .refine((text) => !/^https?:\/\/[^/]*@/.test(text), 'must have no user name or password')
+  .refine((text) => {
+    const url = URL.parse(text)
+    return !isUrl(text) || (url?.username === '' && url.password === '')
+  }, 'must be a valid URL with no user name or password')
 
 export const providerShape = z.strictObject({
   /** The `iss` and the `aud` that every token must have. */
@@ -71,8 +76,7 @@ export class IdentityProvider {
    */
   constructor(settings: ProviderSettings, folder: string) {
     this.#settings = settings
-    const isFetched = /^https?:/.test(settings.keys)
-    this.#given = isFetched ? undefined : keySetShape.parse(JSON.parse(readFileSync(resolve(folder, settings.keys), 'utf8')))
+    this.#given = isUrl(settings.keys) ? undefined : keySetShape.parse(JSON.parse(readFileSync(resolve(folder, settings.keys), 'utf8')))
   }
 
   /** The settings that determine which tokens are valid, as text. The text changes whenever one of them does. */
