@@ -202,16 +202,16 @@ export class Player {
       const node = world.node(id)
       return [node.core === undefined, node.role?.role, logOf(node, this.protocol).map(({ state, ballot }) => `${state} ${ballot}`)]
     })
-    return JSON.stringify([nodes, remarkable(world, this.protocol).map(({ id }) => id)])
+    return JSON.stringify([nodes, withoutHeartbeats(world, this.protocol).map(({ id }) => id)])
   }
 }
 
 /** Returns the messages in flight, except those that only show that a node is alive. */
-function remarkable(world: AnyWorld, protocol: ShownProtocol<unknown>): AnyWorld['flights'] {
+function withoutHeartbeats(world: AnyWorld, protocol: ShownProtocol<unknown>): AnyWorld['flights'] {
   return world.flights.filter(({ payload }) => describePayload(payload, protocol).isRoutine !== true)
 }
 
 /** True if the nodes are idle: no writes are in progress, and only routine messages are in flight. */
 function isQuiet(world: AnyWorld, protocol: ShownProtocol<unknown>): boolean {
-  return remarkable(world, protocol).length === 0 && world.members.every((id) => world.node(id).writes.length === 0)
+  return withoutHeartbeats(world, protocol).length === 0 && world.members.every((id) => world.node(id).writes.length === 0)
 }

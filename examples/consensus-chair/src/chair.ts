@@ -15,7 +15,7 @@ const beatMs = 100
  * A node that has been silent for this long counts as unreachable. An offer or barrier fails if it gets no answer in
  * this time. Large entries get extra time.
  */
-const patienceMs = 2_000
+const timeoutMs = 2_000
 /**
  * The maximum number of undecided entries at the chair. It also limits how many offers and barriers may wait at each
  * node.
@@ -115,7 +115,7 @@ export class Chair implements Protocol<ChairMessage> {
   #ask(kind: 'offer' | 'barrier', id: number, entry: Bytes): void {
     const { isAvailable, waiting, now } = this.#state
     if (isAvailable !== true || waiting.size >= waitingMax) return void this.#effects.push({ kind: 'settle', id, as: 'refused' })
-    waiting.set(id, { kind, until: now + patienceMs + largeEntryDelayMs(entry.length) })
+    waiting.set(id, { kind, until: now + timeoutMs + largeEntryDelayMs(entry.length) })
     this.#send([this.#chair], { kind: 'offer', boot: this.#options.boot, id, entry })
   }
 
@@ -162,7 +162,7 @@ export class Chair implements Protocol<ChairMessage> {
   #onTick(now: number): void {
     const state = this.#state
     state.now = now
-    const isHeard = (member: NodeId): boolean => now - (state.heardAt.get(member) ?? Number.NEGATIVE_INFINITY) < patienceMs
+    const isHeard = (member: NodeId): boolean => now - (state.heardAt.get(member) ?? Number.NEGATIVE_INFINITY) < timeoutMs
     const present = new Set([this.#options.self, ...this.#others.filter(isHeard)])
     const isAvailable = this.#isChair ? this.#options.quorums.phase2(present) : present.has(this.#chair)
     if (isAvailable !== state.isAvailable)

@@ -55,14 +55,14 @@ export async function findPostings(
  * stops reading the index at the row limit.
  */
 function statement(schema: string): string {
-  const meeting = `select first, last, count, positions, term from "${schema}".postings where term = q.term and last between q.low and
+  const overlapping = `select first, last, count, positions, term from "${schema}".postings where term = q.term and last between q.low and
     coalesce((select case when first <= q.high then last end from "${schema}".postings where term = q.term and last >= q.high order by last limit 1), q.high)`
   return `select q.question, p.first, p.last, p.count, p.positions, (p.term = q.term)::integer
     from unnest($1::bytea[], $2::bigint[], $3::bigint[], $4::integer[], $5::boolean[]) with ordinality as q (term, low, high, asked, backward, question)
     cross join lateral (
-      (${meeting} and not q.backward order by last limit q.asked)
+      (${overlapping} and not q.backward order by last limit q.asked)
       union all
-      (${meeting} and q.backward order by last desc limit q.asked)
+      (${overlapping} and q.backward order by last desc limit q.asked)
     ) p`
 }
 

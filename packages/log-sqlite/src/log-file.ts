@@ -192,7 +192,7 @@ export class LogFile {
       if (!ArrayBuffer.isView(row.header) || !ArrayBuffer.isView(row.entry)) throw damaged(epoch, row.slot)
       bytes += row.header.length + row.entry.length
       if (found.length > 0 && bytes > bytesMax) break
-      if (!isSound(epoch, row)) throw damaged(epoch, row.slot)
+      if (!isIntact(epoch, row)) throw damaged(epoch, row.slot)
       found.push({ index: row.slot, header: row.header, entry: row.entry })
     }
     if (found.length === 0 && gone <= to) throw reclaimedError(epoch, gone)
@@ -270,7 +270,7 @@ export class LogFile {
     const window: StoredSlot[] = []
     for (const row of this.#rows(epoch, decidedThrough + 1, Number.MAX_SAFE_INTEGER)) {
       // Only intact rows are recovered. If a row is damaged, this node has lost the vote that the slot contained.
-      if (isSound(epoch, row)) window.push({ index: row.slot, header: row.header, entry: row.entry })
+      if (isIntact(epoch, row)) window.push({ index: row.slot, header: row.header, entry: row.entry })
       else this.#lost.push({ epoch, index: row.slot })
     }
     const reclaimedThrough = this.pieces.reclaimedThrough(epoch)
@@ -311,7 +311,7 @@ function checksumOf(place: readonly (number | string | null)[], ...contents: rea
   return contents.reduce((sum, bytes) => crc32(nativeBytes(bytes), sum), crc32(`${place.join('/')}/`))
 }
 
-function isSound(epoch: Epoch, { slot, header, entry, checksum }: SlotRow): boolean {
+function isIntact(epoch: Epoch, { slot, header, entry, checksum }: SlotRow): boolean {
   return checksumOf([epoch, slot], header, entry) === checksum
 }
 

@@ -32,13 +32,13 @@ const inFlight = 64
 export async function conditionalWork(targets: readonly Target[], { plan, report, signal }: WorkOptions): Promise<ConditionalFigures[]> {
   const target = targets.find((one) => one.conditional !== undefined)
   if (target?.conditional === undefined) return []
-  const { key: store, name, conditional: door } = target
+  const { key: store, name, conditional: driver } = target
   const peer = targets.find(({ key }) => key === 'etcd')
   const runEach = async (milliseconds: number): Promise<ConditionalRound> => {
     const options = { inFlight, milliseconds, signal }
     return {
-      plain: await runRound({ ...target, append: () => door.append('plain') }, options),
-      conditional: await runRound({ ...target, append: () => door.append('conditional') }, options),
+      plain: await runRound({ ...target, append: () => driver.append('plain') }, options),
+      conditional: await runRound({ ...target, append: () => driver.append('conditional') }, options),
       ...(peer !== undefined && { etcd: await runRound(peer, options) }),
     }
   }
@@ -52,5 +52,5 @@ export async function conditionalWork(targets: readonly Target[], { plan, report
   }
   const medianOfKind = (kind: keyof ConditionalRound): AppendFigures['median'] => medianRound(rounds.flatMap((round) => round[kind] ?? []))
   const medians = { plain: medianOfKind('plain'), conditional: medianOfKind('conditional'), ...(peer && { etcd: medianOfKind('etcd') }) }
-  return [{ store, name, condition: door.condition, inFlight, ...medians, rounds }]
+  return [{ store, name, condition: driver.condition, inFlight, ...medians, rounds }]
 }

@@ -32,7 +32,7 @@ export interface ClusterGoal extends Bound {
 }
 
 /** These goals limit how much TLS and tokens may slow a cluster down. */
-export const lockGoals: readonly ClusterGoal[] = [
+export const securityGoals: readonly ClusterGoal[] = [
   { inFlight: 256, measure: 'appendsPerSecond', atLeast: 0.85 },
   { inFlight: 1, measure: 'p50Milliseconds', atMost: 1.15 },
 ]

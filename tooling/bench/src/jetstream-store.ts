@@ -4,7 +4,7 @@ import { startNatsCluster } from '@synod/local-servers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { BenchError } from './bench-error.ts'
 import { eventBody, type EventBody } from './event-body.ts'
-import { streamsCount, type LiveDoor, type ReplayDoor, type RunningStore } from './target.ts'
+import { streamsCount, type LiveDriver, type ReplayDriver, type RunningStore } from './target.ts'
 
 /**
  * The names of the JetStream streams. Each workload has its own stream, so that it never reads messages from another
@@ -55,8 +55,8 @@ export async function startJetstream(signal: AbortSignal): Promise<RunningStore>
       pids: cluster.servers.map(({ pid }) => pid),
       prepare: () => Promise.resolve(),
       append: (turn: number) => publish(client, streams.append, turn, payload),
-      replay: replayDoor(await toLeader(streams.replay)),
-      live: liveDoor(await toLeader(streams.live), await toLeader(streams.live)),
+      replay: replayDriver(await toLeader(streams.replay)),
+      live: liveDriver(await toLeader(streams.live), await toLeader(streams.live)),
     } as const
     return { targets: [target], close }
   } catch (error) {
@@ -69,7 +69,7 @@ async function publish(client: JetStreamClient, stream: string, turn: number, pa
   await client.publish(`${stream}.${turn % streamsCount}`, payload)
 }
 
-function replayDoor(connection: NatsConnection): ReplayDoor {
+function replayDriver(connection: NatsConnection): ReplayDriver {
   const client = jetstream(connection)
   return {
     reader: `ordered consumer at the stream's leader, pulls of ${pullMessagesMax}, each parsed`,
@@ -96,7 +96,7 @@ function replayDoor(connection: NatsConnection): ReplayDoor {
   }
 }
 
-function liveDoor(publisher: NatsConnection, subscriber: NatsConnection): LiveDoor {
+function liveDriver(publisher: NatsConnection, subscriber: NatsConnection): LiveDriver {
   const client = jetstream(publisher)
   return {
     subscriber: "ordered push consumer at the stream's leader",

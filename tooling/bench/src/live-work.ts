@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { WorkOptions } from './bench-plan.ts'
 import { callAtRate, type Rate } from './call-at-rate.ts'
 import { medianOf } from './median-of.ts'
-import type { LiveDoor, StoreKey, Target } from './target.ts'
+import type { LiveDriver, StoreKey, Target } from './target.ts'
 
 interface LiveRound {
   /** The median time from the call that appends an event until the subscriber has parsed that event. */
@@ -29,18 +29,18 @@ const arrivalMillisecondsMax = 5_000
 /** Runs an open loop: events are appended at a fixed rate, whether or not earlier ones have reached the subscriber. */
 export async function liveWork(targets: readonly Target[], { plan, report, signal }: WorkOptions): Promise<LiveFigures[]> {
   const measured = targets.flatMap((target) =>
-    target.live === undefined ? [] : [{ target, door: target.live, rounds: [] as LiveRound[], nextNumber: 1 }],
+    target.live === undefined ? [] : [{ target, driver: target.live, rounds: [] as LiveRound[], nextNumber: 1 }],
   )
   for (let round = 1; round <= plan.rounds; round++) {
     for (const one of measured) {
       const rate = { count: Math.round((plan.liveMilliseconds / 1000) * plan.liveEventsPerSecond), perSecond: plan.liveEventsPerSecond }
-      const result = await runLiveRound(one.door, { ...rate, firstNumber: one.nextNumber, signal })
+      const result = await runLiveRound(one.driver, { ...rate, firstNumber: one.nextNumber, signal })
       one.nextNumber += rate.count
       one.rounds.push(result)
       report(`live, round ${round} of ${plan.rounds}: ${one.target.name} p99 ${result.p99Milliseconds.toFixed(2)} ms`)
     }
   }
-  return measured.map(({ target: { key, name }, door: { subscriber }, rounds }) => {
+  return measured.map(({ target: { key, name }, driver: { subscriber }, rounds }) => {
     const median = {
       p50Milliseconds: medianOf(rounds.map((round) => round.p50Milliseconds)),
       p99Milliseconds: medianOf(rounds.map((round) => round.p99Milliseconds)),
@@ -58,11 +58,11 @@ interface LiveRate extends Rate {
   readonly firstNumber: number
 }
 
-async function runLiveRound(door: LiveDoor, { count, perSecond, firstNumber, signal }: LiveRate): Promise<LiveRound> {
+async function runLiveRound(driver: LiveDriver, { count, perSecond, firstNumber, signal }: LiveRate): Promise<LiveRound> {
   const microseconds = createHistogram({ figures: 3 })
   const sentAt = new Float64Array(count)
   const allArrived = Promise.withResolvers<void>()
-  const subscription = await door.subscribe((number) => {
+  const subscription = await driver.subscribe((number) => {
     const index = number - firstNumber
     if (index < 0 || index >= count || sentAt[index] === 0) return
     microseconds.record(Math.max(1, Math.round((performance.now() - sentAt[index]!) * 1000)))
@@ -72,7 +72,7 @@ async function runLiveRound(door: LiveDoor, { count, perSecond, firstNumber, sig
   const startedAt = performance.now()
   await callAtRate({ perSecond, count, signal }, (index) => {
     sentAt[index] = performance.now()
-    door.publish(firstNumber + index).catch(() => {}) // the event will count as missing
+    driver.publish(firstNumber + index).catch(() => {}) // the event will count as missing
   })
   const elapsed = performance.now() - startedAt
   await Promise.race([allArrived.promise, sleep(arrivalMillisecondsMax, undefined, { signal, ref: false })])

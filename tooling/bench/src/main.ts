@@ -8,7 +8,7 @@ import { benchMarkdown, benchReport } from './bench-report.ts'
 import { bench } from './bench.ts'
 import { benchCatchUp, catchUpReport } from './catch-up.ts'
 import { benchGrowth, grownStreams, growthReport } from './growth.ts'
-import { benchLocks, locksReport } from './locks.ts'
+import { benchSecurity, securityReport } from './security.ts'
 import { storeKeys, type StoreKey } from './target.ts'
 
 const common = { rounds: 3, loads: [1, 256], liveEventsPerSecond: 1_000 }
@@ -46,7 +46,7 @@ interface Options {
   readonly work?: readonly Work[]
   readonly minutes?: number
   readonly against?: string
-  readonly locks?: boolean
+  readonly security?: boolean
   readonly growth?: boolean
   readonly catchUp?: boolean
   readonly rounds: number
@@ -59,11 +59,11 @@ const options = new Command('bench')
   .option('--work <works>', `run only these workloads: ${works.join(', ')}`, listOf(works))
   .option('--minutes <n>', 'how long to observe the memory of a node', positive)
   .addOption(alone('--against <commit>', 'compare appends on this build with those on another commit, in alternating rounds'))
-  .addOption(alone('--locks', 'compare appends on a cluster with TLS and tokens with those on an open one, in alternating rounds'))
+  .addOption(alone('--security', 'compare appends on a cluster with TLS and tokens with those on an open one, in alternating rounds'))
   .addOption(alone('--growth', 'compare appends on ten million events in a million streams with those on an empty store'))
   .addOption(alone('--catch-up', 'measure how fast a node catches up after it has missed a million events'))
   .addOption(
-    new Option('--rounds <n>', 'the number of rounds per cluster with --against, --locks and --growth')
+    new Option('--rounds <n>', 'the number of rounds per cluster with --against, --security and --growth')
       .argParser(positive)
       .default(8)
       .conflicts('catchUp'),
@@ -81,7 +81,7 @@ Examples:
   pnpm bench --only synod,jetstream --work append
   pnpm bench --only synod --work memory --minutes 10
   pnpm bench --against main~20                this build and an earlier commit
-  pnpm bench --locks                          what TLS and tokens cost
+  pnpm bench --security                       what TLS and tokens cost
   pnpm bench --growth                         what a large store costs; needs 25 GB of disk
   pnpm bench --catch-up                       a node that was down
   pnpm bench --work protocols                 Synod on each of its consensus protocols`,
@@ -108,15 +108,15 @@ const report = (message: string): void => void process.stderr.write(`${(performa
 
 async function measure(): Promise<string> {
   const { signal } = ending
-  const { against: commit, locks, growth, catchUp, rounds, json } = options
+  const { against: commit, security, growth, catchUp, rounds, json } = options
   const compared = { rounds, roundMilliseconds: options.quick ? 750 : 2_500, warmUpMilliseconds: 5_000, loads: plan.loads, report, signal }
   if (commit !== undefined) {
     const figures = await benchAgainst(commit, compared)
     return json ? JSON.stringify(figures) : againstReport(commit, figures)
   }
-  if (locks) {
-    const figures = await benchLocks(compared)
-    return json ? JSON.stringify(figures) : locksReport(figures)
+  if (security) {
+    const figures = await benchSecurity(compared)
+    return json ? JSON.stringify(figures) : securityReport(figures)
   }
   if (growth) {
     const streams = options.quick ? grownStreams / 10 : grownStreams
@@ -145,7 +145,7 @@ clearTimeout(deadline)
  */
 function alone(flags: string, description: string): Option {
   const option = new Option(flags, description)
-  const others = ['against', 'locks', 'growth', 'catchUp', 'only', 'work', 'minutes', 'markdown']
+  const others = ['against', 'security', 'growth', 'catchUp', 'only', 'work', 'minutes', 'markdown']
   return option.conflicts(others.filter((name) => name !== option.attributeName()))
 }
 

@@ -9,7 +9,7 @@ import type { WorkOptions } from './bench-plan.ts'
 import { measurePause } from './measure-pause.ts'
 import { runRound, type Round } from './run-round.ts'
 import { startStore, type Missing, type StoreStart } from './stores.ts'
-import type { ProtocolDoor, Target } from './target.ts'
+import type { ProtocolDriver, Target } from './target.ts'
 
 /** The cost of appends with one protocol and one load. */
 export interface ProtocolFigures extends AppendFigures {
@@ -66,7 +66,7 @@ export async function protocolsWork(starts: readonly StoreStart[], options: Work
 
 async function measureRound(
   target: Target,
-  door: ProtocolDoor,
+  driver: ProtocolDriver,
   { loads, pauses }: Measured,
   { plan, report, signal }: WorkOptions,
 ): Promise<void> {
@@ -74,12 +74,12 @@ async function measureRound(
   for (const inFlight of plan.loads) {
     const round = await runRound(target, { inFlight, milliseconds: plan.roundMilliseconds, signal })
     loads.set(inFlight, [...(loads.get(inFlight) ?? []), round])
-    report(`${door.name}, ${inFlight} in flight: ${Math.round(round.appendsPerSecond)}/s`)
+    report(`${driver.name}, ${inFlight} in flight: ${Math.round(round.appendsPerSecond)}/s`)
   }
-  for (const kill of door.kills) {
+  for (const kill of driver.kills) {
     const { killed, milliseconds } = await measurePause(target, kill, { milliseconds: plan.pauseMilliseconds, signal })
     pauses.set(killed, [...(pauses.get(killed) ?? []), milliseconds])
-    report(`${door.name}, ${killed} killed: no append for ${Math.round(milliseconds)} ms`)
+    report(`${driver.name}, ${killed} killed: no append for ${Math.round(milliseconds)} ms`)
   }
 }
 

@@ -6,9 +6,9 @@ import { BenchError } from './bench-error.ts'
 import { eventBody, type EventBody } from './event-body.ts'
 import { synodCluster } from './synod-cluster.ts'
 import type { SynodProcess } from './synod-process.ts'
-import { synodProtocolDoor } from './synod-protocol-door.ts'
+import { synodProtocolDriver } from './synod-protocol-driver.ts'
 import type { SynodStoreOptions } from './synod-store.ts'
-import { streamsCount, type ConditionalDoor, type LiveDoor, type NodeProcess, type ReplayDoor, type Target } from './target.ts'
+import { streamsCount, type ConditionalDriver, type LiveDriver, type NodeProcess, type ReplayDriver, type Target } from './target.ts'
 
 type Measured = { readonly type: 'Measured'; readonly data: EventBody }
 
@@ -44,10 +44,10 @@ export function synodClientTarget(
         Array.from({ length: count }, () => event),
       )
     },
-    conditional: conditionalDoor(client),
-    replay: replayDoor(client),
-    live: liveDoor(client, subscriber, leaderUrl === undefined ? 'a node' : 'the leader'),
-    protocol: synodProtocolDoor(protocol, cluster, client),
+    conditional: conditionalDriver(client),
+    replay: replayDriver(client),
+    live: liveDriver(client, subscriber, leaderUrl === undefined ? 'a node' : 'the leader'),
+    protocol: synodProtocolDriver(protocol, cluster, client),
     nodes: () => nodesOf(cluster),
     async close() {
       await Promise.all([client.close(), subscriber.close()])
@@ -71,7 +71,7 @@ function measured(number = 0): Measured {
  * Simulates reserving a unique name. Each conditional append requires that no event has its tag yet. Every tag is new,
  * so the condition always holds.
  */
-function conditionalDoor(client: Client<Measured>): ConditionalDoor {
+function conditionalDriver(client: Client<Measured>): ConditionalDriver {
   const run = randomUUID()
   let turn = 0
   return {
@@ -87,7 +87,7 @@ function conditionalDoor(client: Client<Measured>): ConditionalDoor {
   }
 }
 
-function replayDoor(client: Client<Measured>): ReplayDoor {
+function replayDriver(client: Client<Measured>): ReplayDriver {
   let before = 0n
   return {
     reader: 'catch-up subscription to all events, each parsed',
@@ -110,7 +110,7 @@ function replayDoor(client: Client<Measured>): ReplayDoor {
   }
 }
 
-function liveDoor(publisher: Client<Measured>, subscriber: Client<Measured>, node: string): LiveDoor {
+function liveDriver(publisher: Client<Measured>, subscriber: Client<Measured>, node: string): LiveDriver {
   return {
     subscriber: `subscription to all events at ${node}, on a connection of its own`,
     async subscribe(onEvent, signal) {

@@ -9,7 +9,7 @@ import { request } from 'undici'
 import { BenchError } from './bench-error.ts'
 import { sequenced } from './synod-protocols.ts'
 import { startSynodStore } from './synod-store.ts'
-import type { ProtocolDoor, RunningStore } from './target.ts'
+import type { ProtocolDriver, RunningStore } from './target.ts'
 
 type NatsCluster = Awaited<ReturnType<typeof startNatsCluster>>
 
@@ -36,14 +36,14 @@ export async function startSequencedStore(signal: AbortSignal): Promise<RunningS
   }
 }
 
-function withNats(door: ProtocolDoor, nats: NatsCluster): ProtocolDoor {
+function withNats(driver: ProtocolDriver, nats: NatsCluster): ProtocolDriver {
   return {
-    ...door,
+    ...driver,
     async counts() {
-      const [{ messages, commits }, ofNats] = await Promise.all([door.counts(), natsMessages(nats)])
+      const [{ messages, commits }, ofNats] = await Promise.all([driver.counts(), natsMessages(nats)])
       return { messages: messages + ofNats, commits }
     },
-    kills: [...door.kills, () => killStreamLeader(nats)],
+    kills: [...driver.kills, () => killStreamLeader(nats)],
   }
 }
 

@@ -20,10 +20,10 @@ export interface Target {
   append(turn: number): Promise<void>
   /** Appends this many events to a stream. Only Synod's client has this. */
   appendTo?(stream: string, count: number): Promise<void>
-  readonly conditional?: ConditionalDoor
-  readonly replay?: ReplayDoor
-  readonly live?: LiveDoor
-  readonly protocol?: ProtocolDoor
+  readonly conditional?: ConditionalDriver
+  readonly replay?: ReplayDriver
+  readonly live?: LiveDriver
+  readonly protocol?: ProtocolDriver
   /** The processes of the nodes. Only Synod has this. */
   nodes?(): Promise<readonly NodeProcess[]>
 }
@@ -41,7 +41,7 @@ export interface NodeProcess {
  * Access to the consensus protocol of a Synod cluster: counters of its messages and writes, and functions that kill its
  * processes.
  */
-export interface ProtocolDoor {
+export interface ProtocolDriver {
   readonly name: string
   counts(): Promise<ClusterCounts>
   /**
@@ -60,7 +60,7 @@ export interface ClusterCounts {
 }
 
 /** Makes conditional appends: the store checks a condition on the existing events before it appends. */
-export interface ConditionalDoor {
+export interface ConditionalDriver {
   readonly condition: string
   /**
    * Appends one event. Resolves when the store has acknowledged it, and rejects otherwise. A `conditional` append uses
@@ -70,7 +70,7 @@ export interface ConditionalDoor {
 }
 
 /** Reads old events in order, and parses each of them. */
-export interface ReplayDoor {
+export interface ReplayDriver {
   /** Describes how the events are read. */
   readonly reader: string
   /** Appends this many events, which `read` then reads back. Called once. */
@@ -80,7 +80,7 @@ export interface ReplayDoor {
 }
 
 /** Delivers new events to a waiting subscriber. */
-export interface LiveDoor {
+export interface LiveDriver {
   readonly subscriber: string
   /**
    * Resolves when the subscription is active. `onEvent` is then called for each new event, with the number that was

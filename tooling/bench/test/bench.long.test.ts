@@ -1,4 +1,4 @@
-import { bench, benchCatchUp, benchGrowth, benchLocks, benchReport, catchUpReport, growthReport, locksReport } from '@synod/bench'
+import { bench, benchCatchUp, benchGrowth, benchSecurity, benchReport, catchUpReport, growthReport, securityReport } from '@synod/bench'
 import { beforeEach, expect, it } from 'vitest'
 
 /** The progress of the running test. It is printed if the test fails, because a time-out does not say what hung. */
@@ -96,7 +96,7 @@ it(
 )
 
 it('compares a cluster with TLS and tokens with an open one', { timeout: 240_000 }, async ({ signal }) => {
-  const figures = await benchLocks({
+  const figures = await benchSecurity({
     rounds: 2,
     roundMilliseconds: 300,
     warmUpMilliseconds: 100,
@@ -109,9 +109,9 @@ it('compares a cluster with TLS and tokens with an open one', { timeout: 240_000
     expect(round.failures).toBe(0)
     expect(round.appends).toBeGreaterThan(0)
   }
-  const text = locksReport(figures)
-  expect(text).toMatch(/^goal .*appends\/s with 256 in flight, locked ÷ open: × \d+\.\d\d \(≥ 0\.85/m)
-  expect(text).toMatch(/^goal .*p50 with 1 in flight, locked ÷ open: × \d+\.\d\d \(≤ 1\.15/m)
+  const text = securityReport(figures)
+  expect(text).toMatch(/^goal .*appends\/s with 256 in flight, secured ÷ open: × \d+\.\d\d \(≥ 0\.85/m)
+  expect(text).toMatch(/^goal .*p50 with 1 in flight, secured ÷ open: × \d+\.\d\d \(≤ 1\.15/m)
 })
 
 it('compares a large store with an empty one', { timeout: 240_000 }, async ({ signal }) => {

@@ -23,7 +23,7 @@ const catchUpMilliseconds = 120_000
 
 export async function judge(cluster: Cluster, load: Load): Promise<readonly Violation[]> {
   const { history } = load
-  const violations: Violation[] = history.surprises.map((message) => ({ kind: 'client', message }))
+  const violations: Violation[] = history.unexplainedErrors.map((message) => ({ kind: 'client', message }))
   const pages: { readonly id: string; readonly events: readonly SeenEvent[] }[] = []
   for (const { id, url } of cluster.machines) {
     await caughtUp(id, url).catch(({ message }: Error) => violations.push({ kind: 'liveness', message }))

@@ -1,5 +1,5 @@
 import Table from 'cli-table3'
-import type { ChaosResult, Struck } from './run-chaos.ts'
+import type { ChaosResult, InjectedFault } from './run-chaos.ts'
 
 /** How many violations of a kind are shown. */
 const shownMax = 10
@@ -21,17 +21,17 @@ export function chaosMarkdown(result: ChaosResult): string {
 }
 
 /** Returns one row for each kind of fault. If there are several kinds, adds a summary row. */
-function rowsOf({ struck }: ChaosResult): string[][] {
-  const byFault = [...Map.groupBy(struck, ({ fault }) => fault)]
-  return [...byFault, ...(byFault.length > 1 ? [['all', struck] as const] : [])].map(([fault, some]) => rowOf(fault, some))
+function rowsOf({ injected }: ChaosResult): string[][] {
+  const byFault = [...Map.groupBy(injected, ({ fault }) => fault)]
+  return [...byFault, ...(byFault.length > 1 ? [['all', injected] as const] : [])].map(([fault, some]) => rowOf(fault, some))
 }
 
-function rowOf(fault: string, struck: readonly Struck[]): string[] {
-  const recoveries = struck.map(({ recovery }) => recovery)
-  const durations = struck.map(({ from, to }) => to - from)
+function rowOf(fault: string, injected: readonly InjectedFault[]): string[] {
+  const recoveries = injected.map(({ recovery }) => recovery)
+  const durations = injected.map(({ from, to }) => to - from)
   return [
     fault,
-    String(struck.length),
+    String(injected.length),
     ...[quantile(recoveries, 0.5), quantile(recoveries, 0.99), quantile(recoveries, 1)].map(seconds),
     ...[quantile(durations, 0.5), quantile(durations, 1)].map(seconds),
   ]

@@ -19,7 +19,7 @@ export interface ChaosOptions extends ClusterOptions {
   readonly signal: AbortSignal
 }
 
-export interface Struck {
+export interface InjectedFault {
   readonly fault: string
   /** `from` is when the fault took effect, and `to` is when the cluster was healthy again. */
   readonly from: number
@@ -29,7 +29,7 @@ export interface Struck {
 }
 
 export interface ChaosResult {
-  readonly struck: readonly Struck[]
+  readonly injected: readonly InjectedFault[]
   readonly violations: readonly Violation[]
   readonly appends: number
   readonly events: number
@@ -62,7 +62,7 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
   const load = await Load.start(cluster, dice.named('load'), join(folder, 'backups'))
   const { history } = load
   const violations: Violation[] = []
-  const struck: Struck[] = []
+  const injected: InjectedFault[] = []
   await sleep(warmUpMilliseconds)
   const begun = performance.now()
   let waiting: Fault[] = []
@@ -72,8 +72,8 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
     try {
       // Each fault has its own random generator, because how many numbers a fault draws may depend on the speed of the
       // machine. With a shared generator, the later faults would then differ between two runs of the same seed.
-      const done = await strike(fault, cluster, load, dice.named(`fault${struck.length}`))
-      struck.push(done)
+      const done = await strike(fault, cluster, load, dice.named(`fault${injected.length}`))
+      injected.push(done)
       const left = Math.max(0, milliseconds - (performance.now() - begun))
       report(
         `${fault.name}: the next append took ${seconds(done.recovery)}, all nodes were healthy after ${seconds(done.to - done.from)} · ${history.acknowledged.length} appends · ${Math.ceil(left / 1000)} s left`,
@@ -99,7 +99,7 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
   violations.push(...cluster.machines.flatMap(nodeFailures))
   if (violations.length > 0) saveHistory(history, join(folder, 'history.jsonl'))
   return {
-    struck,
+    injected,
     violations,
     appends: history.acknowledged.length,
     events: history.eventsAcknowledged,
@@ -111,9 +111,9 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
   }
 }
 
-async function strike(fault: Fault, cluster: Cluster, { history }: Load, dice: Dice): Promise<Struck> {
+async function strike(fault: Fault, cluster: Cluster, { history }: Load, dice: Dice): Promise<InjectedFault> {
   let from = performance.now()
-  await fault.run({ cluster, dice, struck: () => (from = performance.now()) })
+  await fault.run({ cluster, dice, markStart: () => (from = performance.now()) })
   await cluster.healthy()
   const next = (): number | undefined => history.acknowledged.find(({ called }) => called > from)?.at
   await recovered(() => (next() === undefined ? 'no append was acknowledged' : undefined))

@@ -61,7 +61,7 @@ test('the seed decides the order of the faults, however many random numbers a fa
       does: '',
       run: ({ dice }) => Promise.resolve(void Array.from({ length: draws }, () => dice.unit())),
     }))
-    return (await run(faults)).struck.slice(0, 15).map(({ fault }) => fault)
+    return (await run(faults)).injected.slice(0, 15).map(({ fault }) => fault)
   }
   expect(await orderWith(1)).toEqual(await orderWith(2))
 })

@@ -4,7 +4,7 @@ import { anyBallot, decodeSlotHeader, type Ballot } from '@synod/consensus/core-
 import type { StoredSlot } from '@synod/log'
 import type { FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import { wordOf } from '../entries.ts'
-import type { Saying, Vote } from './shown-protocol.ts'
+import type { MessageDescription, Vote } from './shown-protocol.ts'
 
 /** Formats a ballot as `round.node`. The boot is appended only if the node has been restarted. */
 export function ballotName({ round, node, boot }: Ballot): string {
@@ -28,7 +28,7 @@ export function promiseForAll(meta: ReadonlyMap<string, Bytes>, members: readonl
 /** The messages that have the same form in Paxos and Fast Paxos. */
 type SharedMessage = Extract<FastPaxosMessage, { kind: 'chosen' | 'decision' | 'ahead' | 'status' | 'statusAck' }>
 
-export function sayShared(message: SharedMessage): Saying {
+export function describeShared(message: SharedMessage): MessageDescription {
   const { kind } = message
   switch (kind) {
     case 'chosen':

@@ -1,18 +1,18 @@
 import { protocol, type FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import { wordOf } from '../entries.ts'
-import { ballotName, ballotsIn, promiseForAll, sayShared } from './ballots.ts'
-import type { Saying, ShownProtocol } from './shown-protocol.ts'
+import { ballotName, ballotsIn, describeShared, promiseForAll } from './ballots.ts'
+import type { MessageDescription, ShownProtocol } from './shown-protocol.ts'
 
 export const fastPaxos: ShownProtocol<FastPaxosMessage> = {
   name: 'Fast Paxos',
   definition: protocol({}),
   hasLeader: false,
-  say,
+  describe,
   voteIn: ballotsIn,
-  standing: promiseForAll,
+  promiseIn: promiseForAll,
 }
 
-function say(message: FastPaxosMessage): Saying {
+function describe(message: FastPaxosMessage): MessageDescription {
   const { kind } = message
   switch (kind) {
     case 'prepare':
@@ -45,7 +45,7 @@ function say(message: FastPaxosMessage): Saying {
     case 'ahead':
     case 'status':
     case 'statusAck':
-      return sayShared(message)
+      return describeShared(message)
     case 'ask':
       return { kind: 'ask for slot', text: 'We collided a moment ago. Which slot may I use?' }
     case 'grant':

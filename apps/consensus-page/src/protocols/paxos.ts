@@ -1,15 +1,15 @@
 import { protocol, type PaxosMessage } from '@synod/consensus-paxos'
 import { wordOf } from '../entries.ts'
-import { ballotName, ballotsIn, promiseForAll, sayShared } from './ballots.ts'
-import type { Saying, ShownProtocol } from './shown-protocol.ts'
+import { ballotName, ballotsIn, describeShared, promiseForAll } from './ballots.ts'
+import type { MessageDescription, ShownProtocol } from './shown-protocol.ts'
 
 export const basicPaxos: ShownProtocol<PaxosMessage> = {
   name: 'Basic Paxos',
   definition: protocol({ mode: 'basic' }),
   hasLeader: false,
-  say,
+  describe,
   voteIn: ballotsIn,
-  standing: promiseForAll,
+  promiseIn: promiseForAll,
 }
 
 export const multiPaxos: ShownProtocol<PaxosMessage> = {
@@ -20,7 +20,7 @@ export const multiPaxos: ShownProtocol<PaxosMessage> = {
   hasLeader: true,
 }
 
-function say(message: PaxosMessage): Saying {
+function describe(message: PaxosMessage): MessageDescription {
   const { kind } = message
   switch (kind) {
     case 'prepare':
@@ -74,7 +74,7 @@ function say(message: PaxosMessage): Saying {
     case 'ahead':
     case 'status':
     case 'statusAck':
-      return sayShared(message)
+      return describeShared(message)
   }
 }
 

@@ -1,22 +1,22 @@
 import { ByteReader } from '@synod/codec'
 import { decodeTerms, protocol, type RaftMessage } from '@synod/consensus-raft'
 import { wordOf } from '../entries.ts'
-import type { Saying, ShownProtocol } from './shown-protocol.ts'
+import type { MessageDescription, ShownProtocol } from './shown-protocol.ts'
 
 export const raft: ShownProtocol<RaftMessage> = {
   name: 'Raft',
   // The shortest timeout that the protocol allows, so that visitors do not wait long for an election.
   definition: protocol({ electionTimeoutMs: 300 }),
   hasLeader: true,
-  say,
+  describe,
   voteIn: ({ header }) => ({ accepted: `term ${decodeTerms(header).term}` }),
-  standing: (meta) => {
+  promiseIn: (meta) => {
     const stored = meta.get('term')
     return stored && `term ${new ByteReader(stored).u53()}`
   },
 }
 
-function say(message: RaftMessage): Saying {
+function describe(message: RaftMessage): MessageDescription {
   const { kind } = message
   switch (kind) {
     case 'requestVote':

@@ -8,14 +8,14 @@ export interface ShownProtocol<M> {
   readonly definition: ProtocolDefinition<M>
   hasLeader: boolean
   /** Puts a message into words. */
-  say(message: M): Saying
+  describe(message: M): MessageDescription
   /** Returns the vote in a stored slot. `accepted` is undefined if the node has not accepted an entry for that slot. */
   voteIn(slot: StoredSlot, members: readonly NodeId[]): Vote
   /** Returns the promise or term that applies to all slots, as recorded in a node's durable state. */
-  standing(meta: ReadonlyMap<string, Bytes>, members: readonly NodeId[]): string | undefined
+  promiseIn(meta: ReadonlyMap<string, Bytes>, members: readonly NodeId[]): string | undefined
 }
 
-export interface Saying {
+export interface MessageDescription {
   /** The short label that is drawn next to the message, such as `accept` or `prepare 2.n1`. */
   readonly kind: string
   readonly text: string

@@ -48,7 +48,7 @@ export function Logs({ player, refresh }: Played): JSX.Element {
             return (
               <tr key={id} class={isDown ? 'down' : ''} data-node={id}>
                 <th scope="row">
-                  {id} <small>{isDown ? 'crashed' : (protocol.standing(node.meta, world.members) ?? '')}</small>
+                  {id} <small>{isDown ? 'crashed' : (protocol.promiseIn(node.meta, world.members) ?? '')}</small>
                 </th>
                 {indexes.map((index) => (
                   <Slot key={index} slot={logs[at]![index - 1]} />

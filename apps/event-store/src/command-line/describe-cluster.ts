@@ -64,16 +64,16 @@ export async function findNode(
   const rank = (node: FoundNode): number => (isIdeal(node) ? statesWithLog.length : statesWithLog.indexOf(node.state))
   const found: FoundNode[] = []
   const enough = new AbortController()
-  let patience: NodeJS.Timeout | undefined
+  let graceTimer: NodeJS.Timeout | undefined
   const outcomes = await Promise.allSettled(
     urls.map(async (url) => {
       const node = await askNode(url, AbortSignal.any([signal, enough.signal]), ask)
       found.push(node)
       if (!waitsForAll && inLikeliestCluster(found).some(isIdeal)) enough.abort()
-      if (preferred === undefined) patience ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
+      if (preferred === undefined) graceTimer ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
     }),
   )
-  clearTimeout(patience)
+  clearTimeout(graceTimer)
   signal.throwIfAborted()
   const [best] = inLikeliestCluster(found).toSorted((one, other) => rank(other) - rank(one))
   const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))

@@ -71,7 +71,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
       readTimeout: milliseconds,
       parseJson: (text) => text,
     })
-    const patience = reportSilence(client, nodes, note)
+    const silenceTimer = reportSilence(client, nodes, note)
     try {
       exitCode =
         (await work({ client, token: credentials.token, ask: credentials.ask, output, signal: ending.signal, note })) ?? exitCodes.ok
@@ -79,7 +79,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
       await output.flush()
       if (ending.signal.reason instanceof InputError) throw ending.signal.reason
     } finally {
-      clearTimeout(patience)
+      clearTimeout(silenceTimer)
       await client.close()
     }
   } catch (thrown) {

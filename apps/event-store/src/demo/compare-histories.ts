@@ -55,12 +55,12 @@ export function compareHistories(one: History, other: History): string[] {
     differences.push(`${one.name} has ${one.events.length} events, ${other.name} has ${other.events.length}`)
   }
   for (const [index, event] of one.events.entries()) {
-    const twin = other.events[index]
-    if (twin === undefined) break
-    const fields = Object.keys({ ...event, ...twin }) as (keyof EventJson)[]
-    const unequal = fields.filter((field) => !isDeepStrictEqual(event[field], twin[field]))
+    const counterpart = other.events[index]
+    if (counterpart === undefined) break
+    const fields = Object.keys({ ...event, ...counterpart }) as (keyof EventJson)[]
+    const unequal = fields.filter((field) => !isDeepStrictEqual(event[field], counterpart[field]))
     for (const field of unequal) {
-      const values = `${JSON.stringify(event[field])} at ${one.name} and ${JSON.stringify(twin[field])} at ${other.name}`
+      const values = `${JSON.stringify(event[field])} at ${one.name} and ${JSON.stringify(counterpart[field])} at ${other.name}`
       differences.push(`event ${index + 1}: ${field} is ${values}`)
     }
   }

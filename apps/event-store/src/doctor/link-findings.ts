@@ -68,13 +68,13 @@ function stranger({ id, url, stranger: found }: ObservedNode, cluster: string, s
 function wrongAddress(peer: ObservedNode, missing: readonly MissingLink[], site: Site): Finding {
   const { id, url, checkup } = peer
   const address = checkup?.address ?? ''
-  const seekers = missing.map(({ node }) => node.id)
+  const reporters = missing.map(({ node }) => node.id)
   const places = [...new Set(missing.flatMap(({ link }) => link.addresses))]
   return {
     name: 'wrongAddress',
     about: id,
-    what: `${listed(seekers)} ${seekers.length === 1 ? 'looks' : 'look'} for ${id} at ${listed(places)}, but it is not there.`,
-    meaning: `${id} listens at ${address}. It has moved, or its address is wrong in the config of ${listed(seekers)}.`,
+    what: `${listed(reporters)} ${reporters.length === 1 ? 'looks' : 'look'} for ${id} at ${listed(places)}, but it is not there.`,
+    meaning: `${id} listens at ${address}. It has moved, or its address is wrong in the config of ${listed(reporters)}.`,
     steps: [
       site.change(
         `tell all nodes the address of ${id}:`,

@@ -74,7 +74,7 @@ export class EpochChain {
       throw new MalformedError(`the chain of epochs has version ${format}, but this build only knows version ${version}`)
     const records = recordsShape.read(reader)
     reader.end()
-    const isSound = records.every(({ base, configuration }, at) => {
+    const isValid = records.every(({ base, configuration }, at) => {
       const before = records[at - 1]
       if (before === undefined) return base === 0
       return (
@@ -83,7 +83,7 @@ export class EpochChain {
         configuration.cluster === before.configuration.cluster
       )
     })
-    if (!isSound || records.length === 0) throw new MalformedError('the chain of epochs is inconsistent')
+    if (!isValid || records.length === 0) throw new MalformedError('the chain of epochs is inconsistent')
     return new EpochChain(records)
   }
 

@@ -219,9 +219,9 @@ export class HistoryComparison {
     // removed.
     if (differing === undefined) this.#isUndecided = false
     else if (!this.#closed) await this.#onDifference(differing, members)
-    const isMeeting = members.some(({ hasAnswered }) => !hasAnswered) && ++this.#firstContacts < firstContactsMax
+    const awaitsFirstContact = members.some(({ hasAnswered }) => !hasAnswered) && ++this.#firstContacts < firstContactsMax
     const isOpen = this.#isUndecided || members.some(({ claim }) => claim !== undefined)
-    this.#later(isMeeting ? firstContactPauseMs : isOpen ? shortPauseMs : pauseMs)
+    this.#later(awaitsFirstContact ? firstContactPauseMs : isOpen ? shortPauseMs : pauseMs)
   }
 
   /**

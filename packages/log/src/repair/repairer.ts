@@ -54,11 +54,11 @@ export class Repairer {
   /** Resolves when the kept parts of a reclaimed piece can be read again. Throws `why` if they cannot be repaired. */
   repairPiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
     return this.#enqueue(keptPart(epoch, piece), async () => {
-      const isSound = await readThrough(this.#options.store.readKept(epoch, piece.from, piece.to)).then(
+      const isIntact = await readThrough(this.#options.store.readKept(epoch, piece.from, piece.to)).then(
         () => true,
         () => false,
       )
-      if (!isSound) /* @fault damaged-remains-given-up */ await this.#replacePiece(epoch, piece, why)
+      if (!isIntact) /* @fault damaged-remains-given-up */ await this.#replacePiece(epoch, piece, why)
     })
   }
 
@@ -98,12 +98,12 @@ export class Repairer {
 
   async #fetchSlot(epoch: Epoch, index: Index, why: StoreError): Promise<void> {
     const { source, chain, decidedThrough } = this.#options
-    const isSound = (): Promise<boolean> => this.#isSound(epoch, index)
+    const isIntact = (): Promise<boolean> => this.#isIntact(epoch, index)
     if (index > decidedThrough(epoch)) throw why
-    if (await isSound()) return
-    const fetched = await source.fetch(chain(), epoch, index, isSound)
+    if (await isIntact()) return
+    const fetched = await source.fetch(chain(), epoch, index, isIntact)
     if (typeof fetched === 'object') return this.#replaceSlots(epoch, index, fetched, why)
-    if (await isSound()) return
+    if (await isIntact()) return
     const piece = this.#pieceOf(epoch, index)
     // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
     if (fetched === 'reclaimed' && piece !== undefined && this.#isReclaimable(epoch, piece)) return this.#replacePiece(epoch, piece, why)
@@ -116,7 +116,7 @@ export class Repairer {
     const { store, damage, decidedThrough, warn } = this.#options
     const slots = fetched.slots.slice(0, 1)
     for (const slot of fetched.slots.slice(1)) {
-      if (slot.index > decidedThrough(epoch) || (await this.#isSound(epoch, slot.index))) break
+      if (slot.index > decidedThrough(epoch) || (await this.#isIntact(epoch, slot.index))) break
       slots.push(slot)
     }
     try {
@@ -172,7 +172,7 @@ export class Repairer {
     return record !== undefined && record.base + to <= reclaimableThrough()
   }
 
-  async #isSound(epoch: Epoch, index: Index): Promise<boolean> {
+  async #isIntact(epoch: Epoch, index: Index): Promise<boolean> {
     try {
       for await (const slots of this.#options.store.read(epoch, index, index)) return slots.length > 0
       return false

@@ -93,8 +93,8 @@ export class SlotSource {
 
   async #search<T>(question: SlotQuestion<T>): Promise<PeerAnswer<T> | undefined> {
     const { scheduler } = this.#options
-    const isResting = scheduler.now() < this.#cooldownUntil
-    const found = await new SlotSearch({ ...this.#options, ...question }).run(isResting ? 0 : searchMsMax)
+    const isCoolingDown = scheduler.now() < this.#cooldownUntil
+    const found = await new SlotSearch({ ...this.#options, ...question }).run(isCoolingDown ? 0 : searchMsMax)
     if (found !== 'failed') return found
     this.#cooldownUntil = scheduler.now() + cooldownMs
     return undefined

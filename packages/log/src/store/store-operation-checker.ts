@@ -102,8 +102,8 @@ export function checkKept({ from, to }: Pick<Piece, 'from' | 'to'>, batch: reado
     before = index
     let end = 0
     for (const { offset, length } of parts) {
-      const isSound = Number.isInteger(offset) && Number.isInteger(length) && offset >= end && length > 0 && offset + length < 2 ** 30
-      if (!isSound) throw new RangeError(`${length} bytes at ${offset} of slot ${index} cannot be kept after byte ${end}`)
+      const isValid = Number.isInteger(offset) && Number.isInteger(length) && offset >= end && length > 0 && offset + length < 2 ** 30
+      if (!isValid) throw new RangeError(`${length} bytes at ${offset} of slot ${index} cannot be kept after byte ${end}`)
       end = offset + length
     }
   }

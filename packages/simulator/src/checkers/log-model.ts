@@ -190,8 +190,8 @@ export class LogModel {
     }
     const twice = ids.findIndex((id, at) => ids.indexOf(id) < at)
     if (twice >= 0) return `eventIdConflict ${events[twice]?.id}`
-    const buried = asked.writes.findIndex(({ stream }) => this.#retention.isTombstoned(stream))
-    if (buried >= 0) return `streamTombstoned ${buried}`
+    const tombstonedAt = asked.writes.findIndex(({ stream }) => this.#retention.isTombstoned(stream))
+    if (tombstonedAt >= 0) return `streamTombstoned ${tombstonedAt}`
     const subjects = events.flatMap(({ subject }) => subject ?? [])
     if (!subjects.every((subject) => this.subjects.isCurrent(subject))) return 'keyOutdated'
     const refused = this.#refusal(asked)

@@ -19,7 +19,7 @@ const files = [
   'snapshots',
   'journal',
   'adapters',
-  'doors',
+  'security',
 ]
 
 /** All faults in the product. The canaries and the fixtures of single tests are left out. */

@@ -29,7 +29,7 @@ export function startForeignCluster(environment: NodeEnvironment, dice: Dice): r
   const theirs = new Network(world, dice.named('network'), members, plan.network, trace, tally)
   network.crossWith(theirs)
   const nodes: SimNode[] = []
-  const strange: NodeEnvironment = {
+  const foreignEnvironment: NodeEnvironment = {
     ...environment,
     plan: { ...plan, workload: { ...plan.workload, ...noBoundaries } },
     network: theirs,
@@ -41,12 +41,12 @@ export function startForeignCluster(environment: NodeEnvironment, dice: Dice): r
     streams: new Streams(world, dice.named('streams'), members),
     configuration,
     latest: { configuration, former: configuration },
-    onViolation: ({ kind, message }) => onViolation({ kind, message: `in the strange cluster: ${message}` }),
+    onViolation: ({ kind, message }) => onViolation({ kind, message: `in the foreign cluster: ${message}` }),
     onOpened: () => {},
     onDown: (node) => void world.after(1_000, () => node.start()),
   }
   for (const { node, incarnation } of voters) {
-    const made = new SimNode(node, members, strange, dice.named(node))
+    const made = new SimNode(node, members, foreignEnvironment, dice.named(node))
     made.writeGenesis({ node, incarnation, configuration })
     made.start()
     nodes.push(made)

@@ -54,7 +54,7 @@ export class Reconfigurer {
 
   /** Stops waiting for the changes that were requested. */
   giveUp(): void {
-    for (const patience of this.#timeouts) patience.abort()
+    for (const timeout of this.#timeouts) timeout.abort()
   }
 
   /**
@@ -64,16 +64,16 @@ export class Reconfigurer {
   async ask({ id, serving }: SimNode, change: Change, forMs: number): Promise<boolean> {
     const { world, trace, tally, onViolation } = this.#options
     if (serving === undefined) return false
-    const patience = new AbortController()
-    this.#timeouts.add(patience)
-    world.after(forMs, () => patience.abort())
+    const timeout = new AbortController()
+    this.#timeouts.add(timeout)
+    world.after(forMs, () => timeout.abort())
     const text = changeText(change)
     trace.add(world.now, 'world', 'change', `${text}, asked at ${id}`)
     tally.add(`change: ${change.kind}`)
     if (change.kind === 'remove') this.removalsRequested.add(change.node)
     try {
       const died = new Promise<undefined>((resolve) => void serving.simProcess.onDeath(() => resolve(undefined)))
-      const configuration = await Promise.race([died, serving.log.reconfigure(change, { signal: patience.signal })])
+      const configuration = await Promise.race([died, serving.log.reconfigure(change, { signal: timeout.signal })])
       if (configuration === undefined) return false
       trace.add(world.now, 'world', 'changed', `${text}: epoch ${configuration.epoch}`)
       tally.add(`changed: ${change.kind}`)
@@ -83,7 +83,7 @@ export class Reconfigurer {
       if (!expected.includes(code ?? '')) onViolation({ kind: 'node', message: `a change at ${id} failed: ${String(error)}` })
       return false
     } finally {
-      this.#timeouts.delete(patience)
+      this.#timeouts.delete(timeout)
     }
   }
 

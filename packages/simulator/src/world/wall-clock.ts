@@ -23,7 +23,7 @@ export interface WallOptions {
 export function drawWall({ world, plan }: Pick<NodeEnvironment, 'world' | 'plan'>, { rate, at, dice }: WallOptions): () => number {
   const { clockMsMax, outlierMs, redrawsOutlier, jumpMs, jumpEveryMs } = plan.retention
   const offset = dice.between(-clockMsMax, clockMsMax)
-  const isWild = at === 0 && outlierMs !== 0
+  const isOutlier = at === 0 && outlierMs !== 0
   const jumps = at === 0 || at < plan.nodes - 1
   return () => {
     const right = wallStartMs + world.now * rate + offset
@@ -31,6 +31,6 @@ export function drawWall({ world, plan }: Pick<NodeEnvironment, 'world' | 'plan'
     // Each jump is larger than the one before. A node may have accepted the wrong time during an earlier jump, and a
     // second jump of the same size would then have no effect on that node.
     if (jumps && jump * jumpEveryMs - world.now < jumpEveryMs * jumpShare) return right + jump * jumpMs
-    return isWild ? right + outlierMs * (redrawsOutlier ? dice.between(-1, 1) : 1) : right
+    return isOutlier ? right + outlierMs * (redrawsOutlier ? dice.between(-1, 1) : 1) : right
   }
 }

@@ -115,7 +115,7 @@ export class World {
   runUntil(condition: () => boolean, forMs: number): Promise<boolean> {
     const deadline = this.#now + forMs
     return new Promise((resolve, reject) => {
-      let breath = 0
+      let turns = 0
       const turn = (): void => {
         try {
           if (condition()) return resolve(true)
@@ -123,7 +123,7 @@ export class World {
         } catch (error) {
           return reject(error instanceof Error ? error : new Error(String(error)))
         }
-        if (++breath % turnsPerYield === 0) setImmediate(turn)
+        if (++turns % turnsPerYield === 0) setImmediate(turn)
         else void resolved.then(whenSettled)
       }
       const whenSettled = (): void => process.nextTick(turn)

@@ -13,9 +13,9 @@ export const diskFaults: readonly Fault[] = [
     name: 'power-cut',
     does: 'the leader loses power, and with it everything that it had not synced',
     needsIsolation: true,
-    async run({ cluster, struck }) {
+    async run({ cluster, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       await cutPower(leader)
     },
   },
@@ -23,20 +23,20 @@ export const diskFaults: readonly Fault[] = [
     name: 'power-cut-all',
     does: 'all machines lose power at once',
     needsIsolation: true,
-    async run({ cluster, struck }) {
-      struck()
+    async run({ cluster, markStart }) {
+      markStart()
       await Promise.all(cluster.machines.map(cutPower))
     },
   },
   {
     name: 'damaged-wal',
     does: 'the end of the write-ahead log of one Postgres is overwritten while it is down',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const machine = dice.pick(cluster.machines)
       const [end] = await machine.query(
         'select file_name as file, file_offset as offset from pg_walfile_name_offset(pg_current_wal_insert_lsn())',
       )
-      struck()
+      markStart()
       await machine.holdDown()
       damageWal(machine.data, { file: String(end?.['file']), offset: Number(end?.['offset']) })
       machine.keep()
@@ -45,9 +45,9 @@ export const diskFaults: readonly Fault[] = [
   {
     name: 'damaged-journal',
     does: 'some bytes of the journal of one node are overwritten while it is down',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const machine = dice.pick(cluster.machines)
-      struck()
+      markStart()
       await machine.holdDown()
       damageJournal(machine.data, dice.unit())
       machine.keep()
@@ -56,14 +56,14 @@ export const diskFaults: readonly Fault[] = [
   {
     name: 'set-back',
     does: 'one machine is restored from a copy that is 5 to 15 s old',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const machine = dice.pick(cluster.machines)
       await machine.holdDown()
       await copyData(machine.data)
       machine.keep()
       await serving(cluster, machine)
       await sleep(dice.between(5_000, 15_000))
-      struck()
+      markStart()
       await machine.holdDown()
       await setBack(machine.data)
       machine.keep()
@@ -73,9 +73,9 @@ export const diskFaults: readonly Fault[] = [
     name: 'full-disk',
     does: 'the disk of the leader is full for 15 s',
     needsIsolation: true,
-    async run({ cluster, struck }) {
+    async run({ cluster, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       // If Postgres cannot write its write-ahead log, it crashes and recovers, and may lose flushes. `Machine` does not
       // notice such a crash, because the main process of Postgres keeps running. So set the flag here.
       leader.mayHaveLostFlushes = true
@@ -89,9 +89,9 @@ export const diskFaults: readonly Fault[] = [
     does: 'the disk of the leader does 4 to 40 writes per second for 10 s',
     needsIsolation: true,
     isPossible: () => Disk.canBeSlow,
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const { disk, processes } = await cluster.leader()
-      struck()
+      markStart()
       disk.slow(Math.round(dice.scaled(4, 40)), processes)
       await sleep(10_000)
       disk.unslow()

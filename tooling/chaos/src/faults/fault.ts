@@ -11,7 +11,7 @@ export interface Fault {
   readonly isPossible?: () => boolean
   /**
    * Injects the fault and reverts it. The cluster may still be recovering when the promise resolves. The recovery time
-   * is measured from the moment when this method calls `strike.struck`.
+   * is measured from the moment when this method calls `strike.markStart`.
    */
   run(strike: Strike): Promise<void>
 }
@@ -19,5 +19,5 @@ export interface Fault {
 interface Strike {
   readonly cluster: Cluster
   readonly dice: Dice
-  readonly struck: () => void
+  readonly markStart: () => void
 }

@@ -10,9 +10,9 @@ const faults: readonly Fault[] = [
   {
     name: 'isolate-leader',
     does: 'the leader and the other nodes cannot reach each other for 2 to 20 s',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       await cut(cluster, leader, ['to', 'from'])
       await sleep(dice.scaled(2_000, 20_000))
       await cluster.network.heal()
@@ -21,9 +21,9 @@ const faults: readonly Fault[] = [
   {
     name: 'one-way-partition',
     does: 'packets between the leader and the other nodes are lost in one direction',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       await cut(cluster, leader, [dice.pick(['to', 'from'])])
       await sleep(dice.scaled(2_000, 20_000))
       await cluster.network.heal()
@@ -32,8 +32,8 @@ const faults: readonly Fault[] = [
   {
     name: 'flapping-partition',
     does: 'for 10 s, one node after another is cut off briefly',
-    async run({ cluster, dice, struck }) {
-      struck()
+    async run({ cluster, dice, markStart }) {
+      markStart()
       for (const end = performance.now() + 10_000; performance.now() < end;) {
         await cut(cluster, dice.pick(cluster.machines), dice.pick([['to'], ['from'], ['to', 'from']]))
         await sleep(dice.scaled(50, 2_000))
@@ -45,9 +45,9 @@ const faults: readonly Fault[] = [
   {
     name: 'slow-network',
     does: 'the leader can only send 64 to 512 kbit/s for 10 s: packets are late, and some are lost',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       await cluster.network.slow(leader.id, dice.whole(64, 512))
       await sleep(10_000)
       await cluster.network.heal()

@@ -11,9 +11,9 @@ export const operationFaults: readonly Fault[] = [
   {
     name: 'clock-jump',
     does: 'the wall clock of one node is wrong by up to a day for 10 s',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const machine = dice.pick(cluster.machines)
-      struck()
+      markStart()
       machine.setClock(Math.round(dice.between(-day, day)))
       await sleep(10_000)
       machine.setClock(0)
@@ -22,9 +22,9 @@ export const operationFaults: readonly Fault[] = [
   {
     name: 'rolling-upgrade',
     does: 'the nodes are stopped one after another and started with this build',
-    async run({ cluster, struck }) {
+    async run({ cluster, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       for (const machine of [...cluster.machines.filter((other) => other !== leader), leader]) {
         machine.program = ownProgram
         await machine.killNode('SIGTERM')
@@ -35,10 +35,10 @@ export const operationFaults: readonly Fault[] = [
   {
     name: 'switch-protocol',
     does: 'the cluster is switched to another consensus protocol, and back',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const { consensus } = cluster
       const other = dice.pick(['@synod/consensus-paxos', '@synod/consensus-raft'].filter((name) => name !== consensus.package))
-      struck()
+      markStart()
       await cluster.synod('switch', '--consensus', other)
       await sleep(3_000)
       await cluster.synod('switch', '--consensus', consensus.package, '--options', JSON.stringify(consensus.options))
@@ -47,9 +47,9 @@ export const operationFaults: readonly Fault[] = [
   {
     name: 'replace-member',
     does: 'one node loses everything, and "synod members replace" gives it a new store',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const machine = await follower(cluster, dice)
-      struck()
+      markStart()
       await machine.holdDown()
       wipe(machine.data)
       machine.keep()

@@ -7,44 +7,44 @@ export const processFaults: readonly Fault[] = [
   {
     name: 'kill-leader',
     does: 'kill -9 of the leader',
-    async run({ cluster, struck }) {
+    async run({ cluster, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       await leader.killNode()
     },
   },
   {
     name: 'kill-follower',
     does: 'kill -9 of another node',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const machine = await follower(cluster, dice)
-      struck()
+      markStart()
       await machine.killNode()
     },
   },
   {
     name: 'kill-all',
     does: 'kill -9 of all nodes and databases at once',
-    async run({ cluster, struck }) {
-      struck()
+    async run({ cluster, markStart }) {
+      markStart()
       await Promise.all(cluster.machines.flatMap((machine) => [machine.killNode(), machine.killPostgres()]))
     },
   },
   {
     name: 'kill-postgres',
     does: "kill -9 of the leader's Postgres",
-    async run({ cluster, struck }) {
+    async run({ cluster, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       await leader.killPostgres()
     },
   },
   {
     name: 'pause-leader',
     does: 'the leader is paused for 0.1 to 20 s',
-    async run({ cluster, dice, struck }) {
+    async run({ cluster, dice, markStart }) {
       const leader = await cluster.leader()
-      struck()
+      markStart()
       leader.signal('SIGSTOP')
       await sleep(dice.scaled(100, 20_000))
       leader.signal('SIGCONT')

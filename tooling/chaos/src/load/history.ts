@@ -37,7 +37,7 @@ export class History {
    */
   readonly acknowledged: { readonly at: number; readonly called: number }[] = []
   /** Errors that no fault explains, for example when a client gave up or did not behave as documented. */
-  readonly surprises: string[] = []
+  readonly unexplainedErrors: string[] = []
   backups = 0
 
   /** The number of events in acknowledged appends. */

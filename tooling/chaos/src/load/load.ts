@@ -79,7 +79,9 @@ export class Load {
    * if a backup is damaged, or if the last backup fails.
    */
   #watched(running: Promise<void>): Promise<void> {
-    return running.catch((error: unknown) => void this.history.surprises.push(`client failed: ${(error as Error).stack ?? String(error)}`))
+    return running.catch(
+      (error: unknown) => void this.history.unexplainedErrors.push(`client failed: ${(error as Error).stack ?? String(error)}`),
+    )
   }
 
   #client(at: number): ChaosClient {

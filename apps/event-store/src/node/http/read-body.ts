@@ -47,8 +47,8 @@ export class BodyReader {
       this.#inFlight.take(bytes)
       return undefined
     }
-    const hopeless = refusalOf(Number(request.headers['content-length'] ?? 0))
-    if (hopeless !== undefined) throw discard(request, hopeless)
+    const earlyRefusal = refusalOf(Number(request.headers['content-length'] ?? 0))
+    if (earlyRefusal !== undefined) throw discard(request, earlyRefusal)
     try {
       return await use(await collect(request, take, bodyStallMillisecondsMax))
     } finally {

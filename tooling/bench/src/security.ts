@@ -3,15 +3,15 @@
  * from its clients, and one that does neither.
  */
 import { compareClusters, comparedReport, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
-import { lockGoals } from './goals.ts'
+import { securityGoals } from './goals.ts'
 import { multiPaxos } from './synod-protocols.ts'
 
-const names = ['open', 'locked'] as const
+const names = ['open', 'secured'] as const
 /** Makes the cluster reachable from other machines, which causes `synod start` to turn on TLS and tokens. */
 const reachable = { ...multiPaxos, arguments: ['--host', '0.0.0.0'] }
 
 /** @throws BenchError, or the signal's reason */
-export function benchLocks(options: CompareClustersOptions): Promise<ComparedFigures[]> {
+export function benchSecurity(options: CompareClustersOptions): Promise<ComparedFigures[]> {
   return compareClusters(
     [
       { name: names[0], store: { transport: 'tcp', protocol: multiPaxos } },
@@ -21,6 +21,6 @@ export function benchLocks(options: CompareClustersOptions): Promise<ComparedFig
   )
 }
 
-export function locksReport(figures: readonly ComparedFigures[]): string {
-  return comparedReport(names, figures, lockGoals)
+export function securityReport(figures: readonly ComparedFigures[]): string {
+  return comparedReport(names, figures, securityGoals)
 }

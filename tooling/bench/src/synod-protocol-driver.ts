@@ -4,13 +4,13 @@ import { BenchError } from './bench-error.ts'
 import { signalNode } from './signal-node.ts'
 import { synodCluster } from './synod-cluster.ts'
 import type { SynodProcess } from './synod-process.ts'
-import type { ClusterCounts, ProtocolDoor } from './target.ts'
+import type { ClusterCounts, ProtocolDriver } from './target.ts'
 
 /**
  * Lets the benchmark read the cluster's counters and kill the leader. `client` is the client that sends the appends. If
  * there is no leader, the node that this client uses is killed instead.
  */
-export function synodProtocolDoor(name: string, cluster: SynodProcess, client: Pick<Client, 'status'>): ProtocolDoor {
+export function synodProtocolDriver(name: string, cluster: SynodProcess, client: Pick<Client, 'status'>): ProtocolDriver {
   return {
     name,
     counts: () => countsOf(cluster.urls),
