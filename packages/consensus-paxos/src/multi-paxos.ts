@@ -209,6 +209,7 @@ export class MultiPaxos implements Mode {
     const { outbox, settings } = this.#core
     if (from !== ballot.node || !sameBallot(ballot, this.#state.leaderBallot) || this.#state.leading !== undefined) return
     if (outbox.isStalled(settings.electionTimeoutMs)) return
+    outbox.trace('takesOver', { from })
     this.#forgetLeader()
     this.#election.resetTimer()
     this.#election.prepare()

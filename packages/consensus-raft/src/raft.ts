@@ -185,8 +185,9 @@ export class Raft implements Protocol<RaftMessage> {
   #onLeaderMessage(from: NodeId, message: Extract<RaftMessage, { kind: 'append' | 'heartbeat' | 'commit' | 'takeOver' }>): void {
     const { outbox, settings } = this.#core
     if (message.kind === 'takeOver') {
-      if (from === this.#follower.leader && !outbox.isStalled(settings.electionTimeoutMs)) this.#election.becomeCandidate()
-      return
+      if (from !== this.#follower.leader || outbox.isStalled(settings.electionTimeoutMs)) return
+      outbox.trace('takesOver', { from })
+      return this.#election.becomeCandidate()
     }
     if (this.#follower.onHeard(from, message.sequence)) this.#election.onLeaderHeard()
     if (message.kind === 'append') return this.#follower.onAppend(from, message)

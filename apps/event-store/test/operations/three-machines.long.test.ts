@@ -32,6 +32,7 @@ const loggedEvents = (id: string, from = 0): string[] =>
     .slice(from)
     .map(({ event }) => event ?? '')
 const last = (id: string, event: string): LogLine | undefined => machines.log(id).findLast((line) => line.event === event)
+const scrape = async (id: string) => parseMetrics(await (await fetch(`${machines.operatingUrl(id)}/metrics`)).text())
 
 /** Waits for further acknowledgements, so that a pause that has begun is measured to its end. */
 function moreAnswers({ answeredAt }: SteadyClients): Promise<void> {
@@ -95,9 +96,12 @@ describe('three machines', { timeout: 120_000 }, () => {
     console.log(
       `hand-over: ${String(steppedDown?.milliseconds)} ms; longest pause of appends at the others ${pause.toFixed(0)} ms (${before.toFixed(0)} ms before)`,
     )
+    // The successor stood for election because it was asked to, and not after a timeout. The speed of a hand-over is
+    // tested in virtual time, in packages/simulator/test/hand-over.test.ts.
+    expect(others).toContain(steppedDown?.leader)
+    expect(valueOf(await scrape(String(steppedDown?.leader)), 'synod_consensus_events_total{event="takesOver"}')).toBe(1)
     // An election begins only after 800 to 1,600 ms of silence. `before` is the baseline: the longest pause in appends
     // before the hand-over.
-    expect(steppedDown?.milliseconds).toBeLessThan(500)
     expect(pause).toBeLessThan(700 + before)
     expect([...clients.retried]).toEqual([])
     const ending = loggedEvents(
@@ -106,7 +110,6 @@ describe('three machines', { timeout: 120_000 }, () => {
     )
     expect(ending.filter((event) => event.startsWith('st')).slice(0, 4)).toEqual(['stopping', 'steppingDown', 'steppedDown', 'stopped'])
     expect(last(leader, 'stopping')).toMatchObject({ why: 'SIGTERM' })
-    expect(others).toContain(steppedDown?.leader)
   })
 
   test('in a rolling restart under load, every append is acknowledged and pauses are short', async () => {
@@ -141,7 +144,6 @@ describe('three machines', { timeout: 120_000 }, () => {
   })
 
   test('metrics are shown by peer, and a peer that was killed is found again at another address', async () => {
-    const scrape = async (id: string) => parseMetrics(await (await fetch(`${machines.operatingUrl(id)}/metrics`)).text())
     // Followers do not send frames to each other.
     const leader = await machines.leader()
     const led = await scrape(leader)

@@ -25,7 +25,7 @@ interface NodeFile {
 }
 
 /** Removes the TLS and access settings, which nodes on loopback do not need. */
-function withoutLocks(file: NodeFile): NodeFile {
+function withoutSecurity(file: NodeFile): NodeFile {
   return { ...file, http: { ...file.http, tls: false }, tls: undefined, access: undefined }
 }
 
@@ -43,7 +43,7 @@ export class ThreeMachines implements AsyncDisposable {
   readonly #operatingPorts = new Map<string, number>()
   /** The command line of each node's build. Default: this build. */
   readonly #programs = new Map<string, readonly string[]>()
-  #template = withoutLocks(JSON.parse(readFileSync(join(root, 'deploy/config/node.json'), 'utf8')) as NodeFile)
+  #template = withoutSecurity(JSON.parse(readFileSync(join(root, 'deploy/config/node.json'), 'utf8')) as NodeFile)
 
   private constructor(ids: readonly string[]) {
     this.ids = ids
