@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ClientClosedError } from '@synod/client'
+import { messageOf } from '@synod/client/internal'
 import { backOff } from './back-off.ts'
 
 /**
@@ -62,7 +63,7 @@ export class BackgroundWork {
         const isOver = error instanceof ClientClosedError
         const pause = Math.round(backOff(++inARow, restartMsMin, restartMsMax))
         const next = isOver ? 'has ended' : `starts again in ${pause} ms`
-        const reason = error instanceof Error ? error.message : String(error)
+        const reason = messageOf(error)
         this.#onError(new Error(`${this.#what} failed and ${next}: ${reason}`, { cause: error }))
         if (isOver) return
         await sleep(pause, undefined, { signal }).catch(() => undefined)

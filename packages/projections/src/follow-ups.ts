@@ -19,7 +19,7 @@ import {
   type RecordedEvent,
   type StreamWrite,
 } from '@synod/client'
-import { checkFollowUp } from '@synod/client/internal'
+import { checkFollowUp, messageOf } from '@synod/client/internal'
 import { idempotencyKey } from './idempotency-key.ts'
 import { MessageQueue } from './message-queue.ts'
 import { OpenFollowUps, postpone, type FollowUp, type FollowUpEvent } from './open-follow-ups.ts'
@@ -106,7 +106,7 @@ export class FollowUps {
     }
     if (failures.length === 0) return
     const [cause] = failures
-    const reason = cause instanceof Error ? cause.message : String(cause)
+    const reason = messageOf(cause)
     const what = `the reactor ${this.#reactor} could not append ${failures.length} of its follow-ups`
     this.#onError(new Error(`${what} and will try again: ${reason}`, { cause }))
   }

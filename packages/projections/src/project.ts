@@ -9,7 +9,7 @@ import {
   type RecordedEvent,
   type SubscriptionMessage,
 } from '@synod/client'
-import { abortable, toStrictObject } from '@synod/client/internal'
+import { abortable, messageOf, toStrictObject } from '@synod/client/internal'
 import { BackgroundWork } from './background-work.ts'
 import { LagMetric } from './lag-metric.ts'
 import { MessageQueue } from './message-queue.ts'
@@ -234,7 +234,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       const isTraced = Date.now() - event.recordedAt.getTime() < tracedMsMax
       await (isTraced ? handleEvent(target.table, event, () => handle(event, target)) : handle(event, target))
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
+      const reason = messageOf(error)
       throw new Error(`position ${event.position} (${event.type} in ${event.stream}): ${reason}`, { cause: error })
     }
   }

@@ -1,5 +1,5 @@
 import type { Client, EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
-import { toStrictObject } from '@synod/client/internal'
+import { messageOf, toStrictObject } from '@synod/client/internal'
 import { backOff } from './back-off.ts'
 import { BackgroundWork } from './background-work.ts'
 import { FollowUps } from './follow-ups.ts'
@@ -76,7 +76,7 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
         concurrencyMax,
         retryDelay: (failures) => backOff(failures, retryMsMin, retryMsMax),
         onFailure: (error, { event, attempt }) => {
-          const reason = error instanceof Error ? error.message : String(error)
+          const reason = messageOf(error)
           const what = `position ${event.position} (${event.type} in ${event.stream}), attempt ${attempt}`
           onError(new Error(`the reactor ${name} failed at ${what}: ${reason}`, { cause: error }))
           return 'retry'

@@ -38,6 +38,8 @@ test.each([
   ['members', '{}', /one of add, replace, remove and force/],
   ['members', '{"add":{"id":"n4"}}', /add\.address/],
   ['members', '{"add":{"id":"N 4","address":"a:1","url":"http://a"}}', /add\.id/],
+  ['members', '{"add":{"id":"n4","address":"a:1","url":"http://ada:hunter2@n4:2113"}}', /add\.url.*no user name or password/],
+  ['members', '{"add":{"id":"n4","address":"nats://ada:hunter2@nats:4222/n4","url":"http://a"}}', /add\.address.*no user name or password/],
   ['members', '{"replace":"n3","remove":"n3"}', /one of add, replace, remove and force/],
   ['members', '{"force":{"without":"n3"}}', /force\.without/],
 ])('%s %s is refused with the name of the field, and does not reach the log', async (path, body, message) => {
@@ -46,16 +48,6 @@ test.each([
   expect(answer).toMatchObject({ status: 400, body: { code: 'invalid_argument', message: expect.stringMatching(message) as string } })
   expect(served.changes).toHaveLength(before)
 })
-
-test.for([{ url: 'http://ada:hunter2@n4:2113' }, { address: 'nats://ada:hunter2@nats:4222/n4' }])(
-  'a new member with %j is refused, because the log would store the password',
-  async (wrong) => {
-    const before = served.changes.length
-    const answer = await post(`${served.operatingUrl}/cluster/members`, JSON.stringify({ add: { id: 'n4', ...address, ...wrong } }))
-    expect(answer).toMatchObject({ status: 400, body: { message: expect.stringContaining('no user name or password') as string } })
-    expect(served.changes).toHaveLength(before)
-  },
-)
 
 test('an address that the transport refuses is an invalid argument', async () => {
   served.onReconfigure = () => Promise.reject(new TransportError('invalid_options', 'no host:port'))
