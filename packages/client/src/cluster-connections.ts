@@ -168,8 +168,9 @@ export class ClusterConnections implements ConnectionOwner {
   onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void {
     const address = this.#addresses.get(connection.url)
     if (address?.connection !== connection) return
-    // The first node to answer determines the cluster id, even if it is not serving. If a serving node could overrule
-    // it, an outdated address could lead the client to another cluster during an election.
+    // The first node to answer determines the cluster id, even if it is not serving. Waiting for a serving node would
+    // be unsafe. During an election, no node of the right cluster is serving, so a node of another cluster at an
+    // outdated address could determine the id.
     this.#cluster ??= topology.cluster
     if (topology.cluster !== this.#cluster) {
       return this.#drop(

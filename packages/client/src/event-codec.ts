@@ -17,8 +17,9 @@ import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
 /**
- * The keys that a new event may have. The keys after `subject` are ignored. Emmett's events have `kind`. The others
- * are allowed so that an event that was read can be appended again.
+ * The keys that a new event may have. The keys after `subject` are allowed but ignored. Those from `stream` to
+ * `recordedAt` let a caller append an event that it has read. `kind` lets a caller append events from the Emmett
+ * library.
  */
 const eventKeys = [
   'id',

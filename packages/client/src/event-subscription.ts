@@ -118,7 +118,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
         )
       }
       // Only the last event of the message needs a fingerprint here. A message always arrives whole, so the
-      // subscription never has to resume in the middle of one.
+      // subscription never has to resume in the middle of a message.
       this.#received = { position, log: this.log, fingerprint: stored === events.at(-1) ? fingerprintOf(stored.record) : undefined }
       if (stream !== undefined) this.#lastRevision = revision
       this.#buffer.addEvent(stored)

@@ -249,7 +249,8 @@ export function rejectFailed(
   isUnreadable = true,
 ): Rejection {
   const rejection = onFailure(error, delivery)
-  // The log stores the reason as plain text, and the message of a schema or an upcaster may quote personal data.
+  // An error from a schema or an upcaster may quote personal data, and the log stores the reason unencrypted. So if the
+  // event has a subject, do not use the message of such an error as the reason.
   delivery.nack(rejection, isUnreadable && delivery.event.subject ? 'SchemaError' : messageOf(error))
   return rejection
 }

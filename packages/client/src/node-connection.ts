@@ -58,8 +58,8 @@ const handshakeDoublingsMax = 2
 /**
  * How long the client stays connected to a node that is not serving, if the node is behind a load balancer. The wait
  * lets the node answer the requests that it accepted while it was serving. Then the client closes the connection,
- * because the load balancer may send a new connection to another node. That may be the client's only way to reach
- * another node. The client assumes a load balancer if the address is not in the list of members.
+ * because reconnecting through the load balancer may be its only way to reach another node. The client assumes a load
+ * balancer if the address is not in the list of members.
  */
 const balancedTicksMax = 5000 / tickMilliseconds
 /** The time limit for the caller's token function to return a token. */

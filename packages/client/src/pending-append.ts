@@ -7,8 +7,8 @@
  * did not know the outcome. Such an attempt may be carried out even after a later attempt was refused. So a refusal
  * that follows an attempt in doubt is usually reported as an unknown outcome.
  *
- * The following refusals are final even after an attempt in doubt. Their causes go away only if events are hidden, so
- * the earlier attempt would be refused for the same reason:
+ * The following refusals are final even after an attempt in doubt. Their causes persist, unless events are hidden in
+ * the meantime. So the earlier attempt would be refused for the same reason:
  *
  * - The stream exists although `noStream` was expected.
  * - The stream is already past the expected revision, or is tombstoned.

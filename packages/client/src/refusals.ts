@@ -34,7 +34,10 @@ export interface RequestSubject {
 
 /** The refusals whose errors need more than the node's message. */
 const detailedCodes = ['condition_failed', 'group_not_found', 'stream_not_found', 'wrong_expected_revision'] as const
-/** The client retries after the first two of these codes. It never gets the third, because it sends no such key. */
+/**
+ * The refusal codes that have no error class here. The client retries after `busy` and `unavailable`. It never gets
+ * `idempotency_key_reused`, because it sends no idempotency keys.
+ */
 type CodeWithoutError = 'busy' | 'unavailable' | 'idempotency_key_reused'
 
 /** The error classes that can be constructed from the node's message alone. */

@@ -116,7 +116,7 @@ describe('append', () => {
       [{ type: 'T', data: 1, tags: 'x' }, /event 0: tags/],
       [{ type: 'T', data: 1, id: '17' }, /event 0: id must be a UUID/],
       [{ type: 'T', data: 1, id: 17n }, /event 0: id must be a UUID.*, not 17n/],
-      // A node would replace this id, and so store the event again after a retry.
+      // A node would replace an all-zero id with a random one, so a retry would store the event a second time.
       [{ type: 'T', data: 1, id: '00000000-0000-0000-0000-000000000000' }, /event 0: id must be a UUID that is not all zeros/],
       [[], /at least one event/],
       [null, /event 0 must be an object/],

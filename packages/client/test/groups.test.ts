@@ -554,7 +554,8 @@ describe('handling', { concurrent: true }, () => {
     const hang = new Promise<void>(() => {})
     const handled = world.client(nodes).groups.handle('g', (_, { partition }) => (partition > 0 ? hang : undefined), { concurrencyMax: 4 })
     void handled.catch(() => undefined)
-    // Partition 1 is delivered twice. Then it goes to another consumer, and so does partition 2.
+    // Generations 1 and 2 both deliver the events of partition 1. Generations 3 and 4 each take the previous partition
+    // away, and deliver a new one. In every generation, an event of partition 0 must still be handled.
     for (const [at, partition] of [1, 1, 2, 3].entries()) {
       const generation = at + 1
       await dispatcher.assign(generation)

@@ -51,7 +51,7 @@ it('a load balancer is dialled again if it has chosen a node that does not serve
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   const client = world.client([], { nodes: [`http://127.0.0.1:${(balancer.address() as AddressInfo).port}`] })
   const appended = client.append('a', { type: 'T', data: 1 })
-  // The node is heard from every second, so the client does not give up on it for being silent.
+  // The node sends a message every second, so the client does not give up on it for being silent.
   for (let second = 0; second < 6; second++) {
     expect(client.status().counters.connectionsLost).toBe(0)
     const { framesReceived } = client.status().counters

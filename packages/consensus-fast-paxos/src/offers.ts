@@ -86,8 +86,8 @@ export class Offers {
   onTick(): void {
     const { clock, learner, settings, window } = this.#core
     const state = this.#state
-    // The window is full, but a node may have left some of its assigned slots unused. Reuse those slots instead of
-    // waiting for that node to fill them.
+    // If every slot in the window has been assigned, a node may have left some of its slots unused. Reuse those slots
+    // instead of waiting for that node to fill them.
     if (state.named >= this.#lastWithRoom) state.named = Math.max(learner.knownThrough, window.acceptedHigh)
     const late = state.queue.filter(({ until }) => until <= clock.now)
     state.queue = state.queue.filter(({ until }) => until > clock.now)

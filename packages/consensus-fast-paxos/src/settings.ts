@@ -6,9 +6,9 @@ import { coreDefaults, numericOptions, type SlotSettings } from '@synod/consensu
  */
 export interface Settings extends SlotSettings {
   /**
-   * The minimum time that a fast round waits for a fast quorum, counted from the start of the round. It applies once a
-   * classic quorum has voted for the entry. When the wait is over, a classic round takes over. The value is also the
-   * first timeout for a request that asks another node to assign slots.
+   * Once a classic quorum has voted for the entry of a fast round, the round keeps waiting for a fast quorum. The wait
+   * lasts at least this long, counted from the start of the round. After that, a classic round takes over. The value is
+   * also the first timeout for a request that asks another node to assign slots.
    */
   readonly fastTimeoutMs: number
 }

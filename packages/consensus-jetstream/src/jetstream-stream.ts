@@ -188,7 +188,8 @@ const replicaSilenceMsMax = 3000
  * - the server that is meant to lead a new or resized stream, for the first ten seconds;
  * - a leader that is cut off from the replicas, for up to twenty seconds.
  *
- * The description does not name its sender. But if it names a leader, it lists all replicas except the sender.
+ * The description does not name its sender. But if it names a leader, it lists all replicas except the sender. So the
+ * sender is the leader if the leader is missing from that list.
  */
 export function isFromCurrentLeader(cluster: ClusterInfo | undefined, replicaCount: number): boolean {
   if (cluster === undefined) return true

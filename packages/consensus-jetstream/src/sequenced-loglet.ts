@@ -242,8 +242,8 @@ export class SequencedLoglet implements Loglet {
     }
     if (this.#isQuorum && !this.#replicas.isMajorityFollowing)
       return 'fewer than a majority of the voters receive the messages that this node reads from the stream'
-    // The stream accepts entries from any process. Only the peers can distinguish a member from a copy of it that runs
-    // at another address.
+    // This process may be a copy of a member, started at another address. Only the peers can detect that, because the
+    // stream accepts entries from any process.
     if (this.#replicas.isUnanswered) return 'no other voter has answered yet, and one has to confirm that this node is not a copy'
     return undefined
   }

@@ -1,8 +1,9 @@
 /**
  * The interface to the engine that orders messages. The engine provides a stream that numbers the messages from 1 and
  * is meant to keep all of them. The engine may lose a message before storing it in the stream, store a message twice,
- * or lose the newest messages later. The loglet recovers from the first two faults. It detects the third, which breaks
- * the epoch at each node that has read the lost messages (sequenced-loglet.ts).
+ * or lose the newest messages later. The loglet recovers from the first two faults. It can only detect the third. Each
+ * node that has read the lost messages then treats the epoch as broken, and takes no further part in it
+ * (sequenced-loglet.ts).
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Configuration } from '@synod/log'

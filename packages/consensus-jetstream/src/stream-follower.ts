@@ -58,8 +58,9 @@ class Mismatches {
   }
 
   /**
-   * Resets the count if the stream now ends before the missing or changed message. A gap disappears in this way if the
-   * stream also loses the messages after the gap before this node has read them.
+   * Resets the count if the stream now ends before the missing or changed message. For example, the stream lacks
+   * message 5, and then also loses all later messages, which this node has not read yet. The stream now ends at 4 and
+   * has no gap.
    */
   onNewest(sequence: number): void {
     if (sequence < this.#sequence) this.#clear()
@@ -218,8 +219,8 @@ export class StreamFollower {
     if (this.#closing.signal.aborted) return
     if (error instanceof SequencerError) {
       this.#why = error.message
-      // Repeated failures suggest an outage. Forget when the stream was first found to be missing messages, so that its
-      // new leader gets the full `shortStreamGraceMs` to catch up.
+      // Repeated failures suggest an outage. Reset the grace period for a stream that is too short, so that the
+      // stream's new leader gets the full `shortStreamGraceMs` to catch up.
       if (++this.#failures >= failuresMax) this.#shortSince = undefined
     } else {
       this.stop()

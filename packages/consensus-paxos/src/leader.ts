@@ -6,7 +6,7 @@
  *
  * At first, a new entry goes only to a quorum. The other nodes get it once it is decided, so that they do not compete
  * for CPU time with the nodes that are deciding it. If the entry is still undecided at the next tick, it is sent to all
- * nodes. The nodes whose votes then decide it become the quorum that gets new entries first.
+ * nodes. The first nodes to vote for it then become the quorum that gets new entries first.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import {

@@ -217,8 +217,8 @@ export class MultiPaxos implements Mode {
 
   /**
    * Checks the ballot of a message from a leader. If this node knows a higher ballot, sends a `nack` and returns false.
-   * `news` holds the message's heartbeat number or slot index. It is used to recognise a delayed message, which does
-   * not prove that the leader is still alive.
+   * `news` holds the message's heartbeat number or slot index. These numbers reveal whether the message was delayed. A
+   * delayed message does not prove that the leader is still alive.
    */
   #follow(from: NodeId, ballot: Ballot, news: { readonly sequence?: number; readonly index?: Index } = {}): boolean {
     if (from !== ballot.node) return false

@@ -205,8 +205,8 @@ test('a dead node without a vote does not prevent the repair of a reclaimed slot
   damage('n2', [4])
   await expect(partOf('n2', 4)).rejects.toMatchObject({ code: 'damaged' })
   await cluster.wait(cluster.start('n1'))
-  // Right after a failed search, the next search stops asking once it has asked every peer. It gets n1's refusal before
-  // the question to n3 has timed out.
+  // A search that starts right after a failed one asks no more questions once it has asked every peer. Here, n1 refuses
+  // while the question to the dead n3 is still open.
   const again = () => partOf('n2', 4)
   expect(await again().catch(again).catch(again)).toEqual(right)
 })
@@ -274,7 +274,7 @@ test('a slot that no peer could provide is forgotten once it is reclaimed, so th
   expect(log.counters()).toMatchObject({ damagedSlots: 2, repairedSlots: 1 })
 })
 
-// A peer may have dropped parts that the snapshot's older state still needs.
+// The snapshot's state may be older than the peer's, so it may still need parts that the peer has already dropped.
 test('a snapshot is given up if kept parts were fetched from a peer while it was taken, and the next one succeeds', async () => {
   await filled({ pieceBytes: 1024 })
   await reclaim('n2')
@@ -284,7 +284,7 @@ test('a snapshot is given up if kept parts were fetched from a peer while it was
   await askForLatest()
   await cluster.scheduler.run(1_000)
   expect(log.counters()).toMatchObject({ repairedSlots: 1, snapshots_failed: 1, snapshots_taken: 0 })
-  await askForLatest() // is answered with the failure
+  await askForLatest() // the answer reports that the first snapshot failed
   await askForLatest()
   await cluster.scheduler.run(1_000)
   expect(log.counters()).toMatchObject({ snapshots_failed: 1, snapshots_taken: 1 })

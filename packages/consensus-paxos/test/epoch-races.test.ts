@@ -96,7 +96,8 @@ test('a node that was down while all members in its config were replaced gets a 
 })
 
 test.each([
-  // A removal waits for the answers of the other members, and a change of a URL waits for its seal to be decided.
+  // `remove` waits for the answers of the other members. `add` only changes n1's URL here, and waits for its seal to be
+  // decided.
   ['close', 'remove'],
   ['crash', 'remove'],
   ['close', 'add'],

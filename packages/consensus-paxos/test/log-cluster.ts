@@ -173,7 +173,7 @@ export class LogCluster {
         if (this.loadMs.has(id)) await pause(this.scheduler, this.loadMs.get(id)!)
         if (this.withoutPackages.has(id)) throw new Error(`no package ${name}`)
         if (name === 'paxos') return Promise.resolve(hostProtocol(protocol({ mode: options })))
-        // This is Paxos too, but it claims that it needs no quorum of the nodes.
+        // This is Paxos too, but it declares the durability `external`, as if it needed no quorum of the nodes.
         if (name === 'external') {
           const factory = hostProtocol(protocol({ mode: options }))
           return { ...factory, capabilities: { ...factory.capabilities, durability: 'external' } }

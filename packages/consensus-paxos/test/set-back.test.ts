@@ -160,9 +160,9 @@ test('if nothing reveals it, the different histories are found, and that of the 
 })
 
 /**
- * Opens the cluster, and returns closed copies of its members, with the same node ids. The cluster and the copies have
- * `shared` entries in common. After those, the cluster has decided two entries, and the copies have decided `other`
- * different ones. If `seals` is set, the copies have then begun another epoch.
+ * Opens the cluster and a copy of it with the same node ids. Returns the copy, closed. Both logs begin with the same
+ * `shared` entries. After those, the cluster has decided two entries, and the copy has decided `other` different ones.
+ * If `seals` is set, the copy has then begun another epoch.
  */
 async function openWithCopies({ shared, other, seals = false }: { shared: number; other: number; seals?: boolean }): Promise<LogCluster> {
   cluster = await LogCluster.open()

@@ -1,4 +1,6 @@
-/** Tests with peers whose disks are so slow that preparing an answer always exceeds the timeout for a silent peer. */
+/**
+ * Tests with peers that have very slow disks. Every answer takes longer than a node normally waits for a silent peer.
+ */
 import type { LogError } from '@synod/log'
 import { afterEach, expect, test } from 'vitest'
 import { LogCluster, to } from './log-cluster.ts'

@@ -154,8 +154,8 @@ test('members follow a forced end although they cannot read their stores at firs
   const read = Reflect.get(stores, 'read') as LogStore['read']
   let failures = 0
   const reading = vi.spyOn(stores, 'read').mockImplementation(function (this: LogStore, epoch, from, to) {
-    // Fail only reads with this range. A member uses it to read its own votes and compare them with the votes that the
-    // forced end adopted.
+    // Fail only the reads that have no upper bound. A member reads its own votes that way, to compare them with the
+    // votes that the forced end adopted.
     if (to !== Number.MAX_SAFE_INTEGER || status('n1').epoch !== 2 || failures === 2) return read.call(this, epoch, from, to)
     failures++
     throw new StoreError('unavailable', 'the database does not answer')

@@ -63,8 +63,8 @@ export class Oracle extends AnyOracle<RaftMessage> {
     const isCandidate = message.kind === 'requestVote' && !message.isPreVote
     const voter = isCandidate ? `${node}/${message.term}` : undefined
     if (voter !== undefined) this.#vote(voter, node)
-    // A pre-vote does not count as a vote. A node that grants one is still in a lower term than the term that the
-    // candidate asked about.
+    // A pre-vote does not count as a vote, because the node that grants it has not entered the term that the candidate
+    // asked about.
     if (message.kind === 'vote' && message.granted && this.#asked.has(`${to}/${message.boot}/${message.attempt}`))
       this.#vote(`${node}/${message.term}`, to)
     if (isCandidate) this.#asked.add(`${node}/${message.boot}/${message.attempt}`)

@@ -7,11 +7,11 @@
  * - An entry crosses a link only once, no matter how often the protocol sends it.
  * - Parts that have arrived are kept after a timeout, so even a slow link can carry a large entry.
  *
- * A node sends a large entry to its peers before offering it, so that the transfer does not hold up small entries.
- * Correctness does not depend on this.
+ * A node sends a large entry to its peers before it offers the entry to the core. The entry has no slot during the
+ * transfer, so it does not hold up small entries. Correctness does not depend on this.
  *
  * A medium entry (over 64 KiB) normally stays in its message, which saves a hash and a round trip. But on a slow link,
- * the protocol sends it again while the first copy is still on its way, and each copy makes the link slower. So once
+ * the protocol resends the entry while the first copy is still on its way, and each copy makes the link slower. So once
  * the protocol has resent a medium entry, this node sends all medium entries separately for a while. Small entries can
  * fill a very slow link in the same way. So after a few copies to the same peer, any entry over 4 KiB is sent
  * separately.

@@ -33,8 +33,8 @@ const stepDownMs = 1000
 const messageChannel = 1
 /**
  * While this many bytes are waiting for the disk, incoming messages that carry entries are dropped, as if they had been
- * lost. A quorum does not wait for the node with the slowest disk. Without this limit, the backlog of that node would
- * grow until its store failed. The node fetches the missed entries at its own pace.
+ * lost. The node fetches the missed entries later, at its own pace. The limit is needed because a quorum does not wait
+ * for the node with the slowest disk, so that node's backlog would otherwise grow until its store failed.
  */
 const unwrittenBytesMax = 256 * 1024 * 1024
 

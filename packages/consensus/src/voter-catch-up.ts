@@ -37,8 +37,8 @@ export class VoterCatchUp {
   readonly #exchange: LogExchange
   readonly #catchUp: CatchUp
   /**
-   * Like other messages, an answer contains only the hash of a large entry, because the receiver often has the entry
-   * already.
+   * In an answer, as in other messages, each large entry is replaced by its hash, because the receiver often has the
+   * entry already.
    */
   readonly #answers: EntryReferenceCodec<EntriesAnswer>
   readonly #counters = { fetchesServed: 0, fetchesFailed: 0 }

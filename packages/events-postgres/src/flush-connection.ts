@@ -84,8 +84,9 @@ export class FlushConnection {
     }
     const cellsAdded = await writeCells(client, schema, cells)
     // Postgres only accepts several statements in one message if they have no parameters. So the values are written
-    // into the SQL text, which is safe because they are numbers. Postgres cannot use the index for the condition with
-    // `+ 0`, so it checks that condition against the row itself (see `wrongRow`).
+    // into the SQL text, which is safe because they are numbers.
+    // The condition with `+ 0` guards against deleting the wrong row if the index is damaged (see `wrongRow`). Postgres
+    // cannot use the index for that condition, so it checks the row itself.
     await client.query(`with dropped as (
         delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysDropped}
           and sequence + 0 <= ${keysDropped} returning sequence)

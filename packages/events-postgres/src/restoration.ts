@@ -89,7 +89,7 @@ export class Restoration implements MachineRestoration {
   }
 
   close(): Promise<void> {
-    this.#closing ??= this.#client.end().catch(() => {}) // nothing is lost: every transaction has been answered
+    this.#closing ??= this.#client.end().catch(() => {}) // an error is harmless: every transaction has been answered
     return this.#closing
   }
 

@@ -106,11 +106,11 @@ export class RowChecker {
       return true
     } catch (error) {
       if (error instanceof ReadSideError) {
-        await this.#updateMark(`suspect = '${table}'`).catch(() => {}) // the damage is the more important error
+        await this.#updateMark(`suspect = '${table}'`).catch(() => {}) // report the damage even if this fails
         throw error
       }
-      // There is no need to stop the read side. A lost connection or an unreadable page makes reads fail, but does not
-      // make them give wrong answers.
+      // The count could not be completed, which is no reason to stop the read side. A lost connection or an unreadable
+      // page makes reads fail, but does not make them give wrong answers.
       this.counters.read_side_counts_failed++
       return false
     }

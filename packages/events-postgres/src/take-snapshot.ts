@@ -86,10 +86,10 @@ export async function takeSnapshot(
       },
     }
   } catch (error) {
-    await dropPages(reads.pool, schema, releaseWaitMs).catch(() => {}) // the pages are dropped when the read side is next opened
+    await dropPages(reads.pool, schema, releaseWaitMs).catch(() => {}) // on failure, the next `open` drops them
     throw isInCallback ? error : reads.readFailed(error)
   } finally {
-    await client.end().catch(() => {}) // nothing is lost: every change has been answered
+    await client.end().catch(() => {}) // an error is harmless: every change has been answered
     clearTimeout(timer)
   }
 }

@@ -117,7 +117,7 @@ test('a table that had lost rows must be counted before the read side opens', as
 
 test('a large table is counted only after the start, unless it is known to be damaged', async () => {
   const { open, failures, sql } = await filled()
-  // The rows that are rolled back still take a page each.
+  // Make the table large without adding rows: each row that is rolled back still takes up a page.
   await sql(`alter table synod_events.cells set (fillfactor = 10, autovacuum_enabled = off); delete from synod_events.cells`)
   await sql(`begin; insert into synod_events.cells select int4send(n), repeat('x', 500)::bytea from generate_series(1, 8300) n; rollback`)
   await open(1)

@@ -16,7 +16,10 @@ async function setUp(statementTimeoutMs = 30_000) {
   const links = new Map<Socket, Socket>()
   const silent = new Set<Socket>()
   let awaited: string | undefined
-  /** Postgres sees the connection end. The read side sees nothing, not even an answer to its own attempt to close. */
+  /**
+   * Makes a connection go silent. Postgres sees it close, but the read side gets nothing, not even an answer to its own
+   * attempt to close it.
+   */
   const silence = (client: Socket): void => {
     silent.add(client)
     links.get(client)?.destroy()

@@ -2,7 +2,10 @@ import type { StoredRecord } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
 import { EventStoreError } from './event-store-error.ts'
 
-/** The budget of all subscriptions together, measured in small events. Consumer groups have one of the same size. */
+/**
+ * How much work all subscriptions together may do in one turn of the event loop. The unit is the cost of one small
+ * event. Consumer groups have a separate budget of the same size.
+ */
 export const deliveriesPerTurn = 16_384
 /** The fixed cost of a page, measured in small events. */
 export const pageCost = 32

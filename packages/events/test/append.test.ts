@@ -424,7 +424,8 @@ test.each([
 test('an append that would create more than 2^31 - 1 streams is refused, and existing streams still accept events', async () => {
   const storage = memoryReadSideStorage()
   storage.mark = { ...storage.mark, streams: 2 ** 31 - 2 }
-  // These streams have no rows, so the lookup of their names is made to hang.
+  // The streams that the mark counts have no rows. Make the lookup of their names hang, so that the node does not
+  // notice.
   const readSide = memoryReadSide({ storage })
   vi.spyOn(readSide, 'streamsNumbered').mockReturnValue(new Promise(() => {}))
   const { store } = await openNode({ readSide })

@@ -391,7 +391,10 @@ describe('hidden events', () => {
     const { visibility } = it.node.machine.index
     const hiddenInNamed = visibility.hiddenInNamed.bind(visibility)
     const step = way === 'forward' ? 1 : -1
-    /** Reads with a deadline that passes during the third lookup of hidden events, which is in the second step. */
+    /**
+     * Reads with a deadline that expires during the third lookup of hidden events, while the read scans its second
+     * page.
+     */
     const read = (from: number): Promise<readonly StoredRecord[]> => {
       const deadline = new AbortController()
       let lookups = 0

@@ -118,7 +118,8 @@ test('a full partition counts a failed event that was hidden between two generat
   const second = consume(store, ({ stream }) => (stream === 'quick' ? 'acknowledge' : undefined))
   await expect.poll(() => partition().above.has(2)).toBe(true)
   await expect.poll(() => store.groups.get('g')).toMatchObject({ partitions: [{ inFlight: 1 }] })
-  // The partition must have kept room to park its oldest event.
+  // Ending the consumer fails the last attempt at the oldest event. The partition must have kept room to park that
+  // event.
   second.end()
   await expect.poll(() => store.groups.get('g')).toMatchObject({ consumers: [] })
   const third = consume(store, () => 'acknowledge')

@@ -342,12 +342,13 @@ test('a partition accepts repeated failures and those of replayed events, but on
     for (let at = 1; at <= room; at++) state.replay(run * room + at, 2)
   }
   expect([fail(0, 1, true), fail(1, 1, true), fail(2, 1)]).toEqual([true, true, true])
-  // A node reads replayed events first, before the other failed events can fill the partition's feed.
+  // A node reads replayed events first, before the other failed events can fill the partition's feed. So replayed
+  // events can fail even when many other failures are already recorded.
   replay(1)
   expect([fail(1, 1), fail(1, 2)]).toEqual([true, true])
   replay(0)
   expect([fail(0, 1), fail(0, 2)]).toEqual([true, true])
-  // No correct node gets this far ahead of the open events.
+  // The second report exceeds the limit on recorded failures. No correct node gets this far ahead of the open events.
   expect([fail(3, 1), fail(4, 1)]).toEqual([true, false])
 })
 

@@ -50,7 +50,8 @@ export async function openNode({
 }: NodeOptions = {}): Promise<TestNode> {
   const machine = createEventMachine({ readSide, keys, limits: machineLimits, scheduler })
   const log = await SequentialLog.open(machine, slots)
-  // With the default interval, the first checkpoint is due after 156 ms. Any test that stalls briefly would get it.
+  // With the default interval, the first checkpoint is due after 156 ms, so a test that stalls briefly would get an
+  // unexpected checkpoint.
   const storeLimits = { checkpointIntervalMs: 3_600_000, ...limits }
   const store = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, limits: storeLimits, now })
   return { store, machine, log, storage }

@@ -9,7 +9,7 @@ export const postgresSettings: Readonly<Record<string, string>> = {
   full_page_writes: 'on',
   ...(process.platform === 'darwin' && { wal_sync_method: 'fsync_writethrough' }), // the default leaves writes in the drive's cache
   listen_addresses: '127.0.0.1',
-  unix_socket_directories: '', // the path of a socket is limited to 107 bytes, and loopback is enough
+  unix_socket_directories: '', // no Unix socket: its path is limited to 107 bytes, and loopback is enough
   shared_buffers: '128MB',
   wal_buffers: '16MB',
   wal_init_zero: 'off', // filling a new file of the WAL with zeros would hold up the journal, which is on the same disk

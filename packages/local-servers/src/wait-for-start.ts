@@ -9,8 +9,9 @@ interface WaitForStartOptions {
 /** A start that takes longer than this is reported. */
 const slowStartMs = 15_000
 /**
- * How often the abort signal is checked. The interval is long on purpose, so that an abort does not interrupt a normal
- * start. The caller can then shut the server down cleanly, and the server needs no recovery at its next start.
+ * How often the abort signal is checked. The interval is long on purpose, so that a normal start finishes before an
+ * abort is noticed. The caller can then shut the server down cleanly, and the server needs no recovery at its next
+ * start.
  */
 const abortCheckMs = 1_000
 

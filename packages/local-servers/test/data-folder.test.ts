@@ -17,7 +17,7 @@ it('is never inside node_modules, which npm ci deletes', () => {
 })
 
 it('is elsewhere, and a notice says so, if this is root in a folder that no other user can reach', () => {
-  const closed = mkdtempSync(join(tmpdir(), 'synod-closed-')) // 0700
+  const closed = mkdtempSync(join(tmpdir(), 'synod-closed-')) // has mode 0700, so only its owner can enter it
   const current = join(closed, 'project')
   mkdirSync(current)
   const folder = dataFolder({ current, environment: {} })

@@ -12,7 +12,7 @@ it.runIf(process.platform === 'linux')('respects the lock of process 1, which is
   const started = Number(readFileSync('/proc/1/stat', 'utf8').split(') ').at(-1)?.split(' ')[19])
   writeFileSync(file, `1 ${started}\n`)
   expect(() => lockFolder(file)).toThrow('in use by process 1 ')
-  // After a restart of the container, process 1 has another start time.
+  // Simulate a lock file from before a restart of the container: the process id is also 1, but the start time differs.
   writeFileSync(file, `1 ${started - 1}\n`)
   expect(() => lockFolder(file).release()).not.toThrow()
 })

@@ -37,7 +37,7 @@ test('blocks do not overlap, and a port can be reserved again after its release'
   const blocks = await Promise.all(Array.from({ length: 20 }, reservePortBlock))
   const firsts = blocks.map(({ port }) => port).toSorted((one, other) => one - other)
   for (const [index, port] of firsts.slice(1).entries()) expect(port - firsts[index]!).toBeGreaterThanOrEqual(125)
-  // No other test reserves a port in the middle of this block.
+  // Use a port inside a reserved block, because no other test can take that port.
   const inside = firsts[0]! + 1
   const first = await reservePort(inside)
   expect(await reservePort(inside)).toBeUndefined()

@@ -67,8 +67,8 @@ async function lastSegment(): Promise<{ readonly path: string; readonly bytes: B
 describe('the database forgot its last commits', () => {
   it('is filled up again from the journal, however much is missing', async () => {
     await writeAndDie(1, 200)
-    // Round up, because on a fast machine the journal may have been copied to the database in a single write. The first
-    // write must remain, because it contains the name of the journal.
+    // The database must keep its first write, which contains the name of the journal. So round up: on a fast machine,
+    // the journal may have been copied to the database in a single write.
     for (const writes of [Math.ceil(database.writes / 2), 1]) {
       database.setBack(writes)
       const { store, recovered } = await open()

@@ -141,7 +141,8 @@ export class PieceReclaimer {
     const former = joined === undefined ? [piece] : [joined, piece]
     await beginOwned(client, schema, this.#boot, 'key share')
     await replacePieces(client, schema, former, [now])
-    // From here on, a new table must not be dropped, because the commit may take effect without being answered.
+    // Stop treating the new table as unused. The commit may take effect even if its answer is lost, and then the table
+    // must not be dropped.
     this.#unused = this.#unused.filter((table) => table !== `kept_${kept}`)
     return { former, now }
   }
@@ -252,8 +253,8 @@ export async function dropUnnamedTables(
         and (select boot from "${schema}".fence) = $2::bigint`,
     [schema, boot],
   )
-  // If there are tables of slots but no pieces, the pieces have been lost. This check works even if the saved count of
-  // pieces is lost too.
+  // If `slots_<number>` tables exist but the table `pieces` is empty, its rows have been lost. This check works even if
+  // the saved count of pieces is lost too.
   if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostRowsError(schema, 'pieces')
   const locked: string[] = []
   for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)

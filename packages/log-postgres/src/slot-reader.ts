@@ -29,9 +29,9 @@ import type { StoreSettings } from './postgres-log-store-options.ts'
 
 const rowsMax = 1024
 /**
- * A query for kept parts stops after this many rows, but always finishes the current slot. Postgres processes all these
- * rows, even if only the first few fit into the batch. A limit on slots would not bound that work, because one slot can
- * have many rows.
+ * A query for kept parts stops after this many rows, but always finishes the current slot. The limit is needed because
+ * Postgres processes every row of the query, even if only the first few fit into the batch. A limit on slots would not
+ * bound that work, because one slot can have many rows.
  */
 const keptRowsMax = 4096
 const slicesMax = 4096
@@ -175,8 +175,9 @@ export class SlotReader {
     const { schema } = this.#settings
     const kept = `"${schema}".kept_${piece.kept}`
     await this.#keptSizes.check(piece.epoch, piece, from, async () => {
-      // A concurrent reclaim cannot change this sum: it either writes a new table, or adds rows after `piece.to`.
-      // With `where` instead of `filter`, Postgres would use the table's index, and could count a row twice.
+      // A concurrent reclaim cannot change this sum: it either writes a new table, or adds rows after `piece.to`. With
+      // `where` instead of `filter`, Postgres would use the table's index. After damage, two index entries can point to
+      // the same row (see the top of this file), which would then be counted twice.
       const [row] = await this.#query<{ bytes: string }>({
         text: `select coalesce(sum(octet_length(bytes)) filter (where index <= $1::bigint), 0) as bytes from ${kept}`,
         values: [piece.to],

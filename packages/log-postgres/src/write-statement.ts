@@ -108,8 +108,8 @@ function anyStatement(schema: string, fenceValues: readonly unknown[], merged: M
           ? ''
           : ` and not exists (select from ${keys} as kept (epoch, index) where kept.epoch = s.epoch and kept.index = s.index)`
       const from = parameter(index, 'bigint')
-      // Postgres cannot use the table's index for the condition with `+ 0`, so it checks the row itself
-      // (slot-reader.ts).
+      // The condition is repeated with `+ 0`, because a damaged index may point to the wrong row (slot-reader.ts).
+      // Postgres cannot use the table's index for `s.index + 0`, so it has to check the row itself.
       parts.push(
         `cut${parts.length} as (delete from "${schema}".slots_${table} s using fence where s.epoch = ${parameter(epoch, 'bigint')} and s.index >= ${from} and s.index + 0 >= ${from}${but})`,
       )

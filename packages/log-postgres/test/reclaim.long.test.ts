@@ -91,7 +91,8 @@ it('a log of 32 MiB of which nine tenths are hidden shrinks by at least three qu
   isOver = true
   await writing
   const after = await size(connectionString)
-  // The number of new slots depends on the machine's speed, so subtract their size on disk, not just their payload.
+  // Subtract the slots that were written during the reclaim. Use their size on disk, not just their payload. Otherwise,
+  // the result would depend on how many slots this machine managed to write.
   const grown = (next - slots) * (before / slots)
   const measured = (after - grown) / before
   expect(measured).toBeLessThan(0.25)

@@ -27,8 +27,8 @@ import { keepTally, recordsFound, votesFound } from './tally.ts'
 /** Raise this number whenever the tables or their checksums change. */
 const version = 3
 /**
- * `AUTOINCREMENT` ensures that the id of a slot is never used again. Otherwise, an outdated page could bring back a
- * deleted entry, with a valid checksum, instead of its replacement.
+ * `AUTOINCREMENT` ensures that the id of a slot is never used again. Otherwise, an entry and its replacement could have
+ * the same id. An outdated page could then bring back the old entry unnoticed, because its checksum is still valid.
  */
 const schema = `
   CREATE TABLE node (id INTEGER PRIMARY KEY, boot INTEGER NOT NULL, genesis TEXT, checksum INTEGER NOT NULL,

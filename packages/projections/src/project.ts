@@ -98,8 +98,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       try {
         const { version, position: reached } = (await abortable(this.#live(), signal)) ?? { version: this.#options.version, position: 0n }
         if (reached >= position) return
-        // While no new event passes the filter, the projection saves its position only occasionally. Do not wait for
-        // the next save: return now if none of the events from `reached + 1` to `position` passes the filter. This
+        // As long as no new event passes the filter, the projection saves its position only occasionally. Do not wait
+        // for the next save: return now if none of the events from `reached + 1` to `position` passes the filter. This
         // shortcut works only while our own version is live, because another version may have another filter.
         if (version === this.#options.version && reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
         seen = reached
@@ -214,8 +214,9 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
    */
   async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
     const { position, checkpoint } = lease.start
-    // Subscribe with the same checkpoint, but with its position set to 0. This throws if the checkpoint is from another
-    // log. In that case, the checkpoint is not replaced, because the client may just be connected to the wrong cluster.
+    // Check that the checkpoint is from this log, by subscribing with its position set to 0. This throws if the
+    // checkpoint is from another log. In that case, the checkpoint is not replaced, because the client may just be
+    // connected to the wrong cluster.
     for await (const _ of this.#subscribe(checkpoint?.replace(/^\d+/, '0'), signal)) break
     await lease.save({ position, checkpoint: lostAt(position) }, false, () => Promise.resolve())
   }

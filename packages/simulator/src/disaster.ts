@@ -13,9 +13,9 @@ import type { Run } from './run.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 /**
- * How long to wait for the preferred moment to destroy at least half of the voters. At that moment, the survivors have
- * accepted every entry that any node has applied, but have not applied all of them yet. After this timeout, the
- * simulation only requires that the survivors have accepted these entries.
+ * The simulation prefers to destroy the voters at a moment when the survivors have accepted an entry that only the
+ * other voters have applied. This is how long it waits for such a moment. After that, any moment will do, provided that
+ * the survivors have accepted every entry that any node has applied.
  */
 const undecidedMsMax = 2_000
 const anyMsMax = 10_000

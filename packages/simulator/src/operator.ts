@@ -84,7 +84,8 @@ export async function requireChange(run: Run, dice: Dice, change: Change): Promi
 
 /**
  * Returns how long a slow disk may need to read the log for a node that joins. The sender reads each page of a snapshot
- * twice: first to hash it, and then to send it. With tiny pieces, a page contains only one or two slots.
+ * twice: first to hash it, and then to send it. The estimate assumes one read per slot, because with tiny pieces, a
+ * page contains only one or two slots.
  */
 function copyMs(run: Run, { kind }: Change): number {
   return kind === 'add' || kind === 'replace' ? 2 * logReadMs(run) : 0

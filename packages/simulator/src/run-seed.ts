@@ -80,8 +80,8 @@ export interface SeedResult {
 }
 
 /**
- * After this many turns of the simulation (`world.turns`), no more faults are injected. Without this limit, a tenth of
- * the seeds would take as long as all the other seeds together.
+ * After this many turns of the simulation (`world.turns`), no more faults are injected. Without this limit, the slowest
+ * tenth of the seeds would take as long as all the other seeds together.
  */
 const faultyTurnsMax = 60_000
 /** The limit on recorded violations. One is enough to fail the seed, and a few more help to find the cause. */

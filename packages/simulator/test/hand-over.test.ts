@@ -23,7 +23,8 @@ function handOverMs<M>(definition: ProtocolDefinition<M>, seed: number): number 
 
 describe('a hand-over under load waits for no timeout', () => {
   const seeds = Array.from({ length: 50 }, (_, at) => at + 1)
-  // A message or a write takes at most about 3 ms. Even the interval between heartbeats is 100 ms.
+  // A hand-over of more than 50 ms must have waited for a timer. A message or a write takes at most about 3 ms, whereas
+  // even the interval between heartbeats is 100 ms.
   const slowSeeds = <M>(definition: ProtocolDefinition<M>): number[] => seeds.filter((seed) => handOverMs(definition, seed) > 50)
   test('with Multi-Paxos', () => expect(slowSeeds(paxos({}))).toEqual([]))
   test('with Raft', () => expect(slowSeeds(raft({}))).toEqual([]))

@@ -27,8 +27,9 @@ export async function typeErrorsOf(modules: readonly Module[]): Promise<string[]
     const errors: string[] = []
     for (const [file, text] of texts)
       for (const { pos, code, text: message } of await program.getSemanticDiagnostics(file)) {
-        // Errors outside a replacement do not count, because they arise when the added code prevents type narrowing.
-        // But a missing module always counts, because everything imported from it would have the type `any`.
+        // Errors outside a replacement do not count, because they are only a side effect: the added code can prevent
+        // type narrowing. But a missing module always counts, because everything imported from it would have the type
+        // `any`.
         const name = code === cannotFindModule ? file : switchAt(text, pos)
         if (name !== undefined) errors.push(`${name}: ${message}`)
       }

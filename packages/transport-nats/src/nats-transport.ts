@@ -276,9 +276,9 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   /**
-   * Refuses a process that has a peer's name, but does not listen on the peer's subject. It may be running on a copy of
-   * the peer's data, and so may have the peer's certificate. The process sends no frames until it gets the answer
-   * `welcome`.
+   * Refuses a process that has a peer's name, but does not listen on the peer's subject. Such a process may even have
+   * the peer's certificate, if it runs on a copy of the peer's data. The refusal keeps it from sending frames, because
+   * a node sends none until it gets the answer `welcome`.
    */
   #onImpostor(question: Question): void {
     const { from, answerTo } = question

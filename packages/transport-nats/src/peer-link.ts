@@ -164,8 +164,9 @@ export class PeerLink implements Link<string> {
   }
 
   /**
-   * Called when an instance of the peer has named the subject on which it listens. Answers carry no subject, so a
-   * late answer can bring the link up on the wrong subject. This method corrects that.
+   * Called when an instance of the peer has named the subject on which it listens. A link that is down tries the peer's
+   * possible subjects in turn. Answers carry no subject, so a late answer can bring the link up after the link has
+   * moved on to a wrong subject. This method corrects that.
    */
   onListening(instance: number, subject: string): void {
     const turn = this.#subjects.indexOf(subject)

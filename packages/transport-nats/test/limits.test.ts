@@ -25,7 +25,7 @@ describe("the server's limit on messages", { timeout: 60_000 }, () => {
     await echoed(n1, 'n2')
     const frame = new Uint8Array(n1.frameBytesMax).fill(7)
     const heard = Promise.withResolvers<Uint8Array>()
-    // Earlier frames may still come back.
+    // Ignore short frames, because those that `echoed` sent may still come back.
     n1.onFrame((_, back) => back.length > 1000 && heard.resolve(back))
     n1.send('n2', frame)
     expect(Buffer.compare(await heard.promise, frame)).toBe(0)
@@ -51,7 +51,7 @@ describe("the server's limit on messages", { timeout: 60_000 }, () => {
     const heard = new Set<number>()
     n2.onFrame((_, frame) => {
       const number = new DataView(frame.buffer, frame.byteOffset).getUint32(0)
-      if (number < count) heard.add(number) // other numbers are the text of an earlier frame
+      if (number < count) heard.add(number) // a higher number comes from a late frame that `echoed` sent
     })
     for (let number = 0; number < count; number++) {
       const frame = new Uint8Array(4 + (number % 500))

@@ -31,9 +31,10 @@ export async function startJetstream(signal: AbortSignal): Promise<RunningStore>
   const open = async (servers: string | undefined): Promise<NatsConnection> => {
     const connection = await connect({ servers: servers ?? [], ignoreClusterUpdates: true })
     connections.push(connection)
-    // This sends a request to JetStream's API. A server subscribes to the API's answers only when it forwards its first
-    // request, and an answer is lost if it comes from a third server that has not seen the subscription yet. A request
-    // to create a consumer may be answered by any server, so it must not be the first request.
+    // Send a warm-up request to JetStream's API, because the answer to the first request can get lost. A server
+    // subscribes to the API's answers only when it forwards its first request. If a third server answers before it has
+    // seen that subscription, the answer is lost. This would affect a request to create a consumer, which any server
+    // may answer.
     await jetstreamManager(connection)
     return connection
   }

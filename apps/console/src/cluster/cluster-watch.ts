@@ -124,7 +124,7 @@ function ratesBetween(before: ClusterAnswer | undefined, now: ClusterAnswer, sec
   const rates = new Map<string, number>()
   for (const { id, pid, appended } of now.nodes) {
     const earlier = before?.nodes.find((node) => node.id === id)
-    // A rate needs two counts from the same process, because a restart resets the count to 0. Skip the node otherwise.
+    // Skip the node unless both counts come from the same process, because a restart resets the count to 0.
     if (appended === null || earlier?.appended === undefined || earlier.appended === null || earlier.pid !== pid) continue
     rates.set(id, Math.max(0, appended - earlier.appended) / seconds)
   }

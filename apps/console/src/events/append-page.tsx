@@ -9,7 +9,7 @@ import type { Place } from '../place.ts'
 import { client, explain } from '../store.ts'
 import { linkToEvents, parseList } from './event-criteria.ts'
 
-/** The console cannot import the store's own list, so the compiler checks that no word is missing here. */
+/** A copy of the store's `expectedWords`, which the console cannot import. `satisfies` checks that it is complete. */
 const expectedWords = Object.values({ any: 'any', noStream: 'noStream', streamExists: 'streamExists' } satisfies {
   [Word in Exclude<Expected, bigint>]: Word
 })

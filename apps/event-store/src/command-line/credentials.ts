@@ -74,7 +74,7 @@ function tokenReader(path: string): () => Promise<string> {
 
 async function readToken(path: string): Promise<string> {
   const text = await readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) => {
-    // If the path looks like a token, the user has probably given the token instead of its file.
+    // Do not print a path that looks like a token. The user has probably passed the token itself instead of its file.
     const name = /^[\w.-]{40,}$/.test(path) ? 'the token file' : path
     throw new InputError(`${name} cannot be read (${error.code}): it must be a file with your token`)
   })

@@ -24,9 +24,12 @@ export interface FoundNode {
 }
 
 interface Search {
-  /** The id of a node that outranks all others. If it is set, slow nodes get their full timeout. */
+  /** The id of the node whose answer is preferred to all others. If it is set, slow nodes get their full timeout. */
   readonly preferred?: string | undefined
-  /** Whether to wait a moment for the remaining nodes, even after an ideal answer. */
+  /**
+   * Whether to wait a moment for the remaining nodes, even after the preferred node (by default, any serving node) has
+   * answered.
+   */
   readonly waitsForAll?: boolean
 }
 
@@ -78,7 +81,8 @@ export async function findNode(
   const [best] = inLikeliestCluster(found).toSorted((one, other) => rank(other) - rank(one))
   const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
   const refused = errors.find((error) => error instanceof CommandError)
-  // Report a refusal rather than the answer of a node that has no log, because the refusal is more informative.
+  // Return the best answer, unless it is from a node without a log and another node has refused the request. In that
+  // case, the refusal is more informative.
   if (best !== undefined && (refused === undefined || rank(best) >= 0)) return { best, found }
   if (refused !== undefined) throw refused
   const [first] = errors

@@ -21,7 +21,7 @@ export interface OperatingRequest {
   readonly node?: string
   /** The node that must get the request, whether or not it is serving. */
   readonly at?: string
-  /** The members that are given up, if the request ends an epoch by force. */
+  /** The members to leave out of the next epoch, if the request ends an epoch by force. */
   readonly without?: readonly string[]
 }
 
@@ -119,8 +119,8 @@ export async function requestOperation(
 }
 
 /**
- * A node that ends an epoch by force asks only the members that it knows. That node may have been down when a member
- * was added.
+ * Refuses to end an epoch by force at a node that does not know all surviving members. This can happen if the node was
+ * down when a member was added. The node asks only the members that it knows, so the new member's events would be lost.
  */
 function requireKnownSurvivors({ at, without = [] }: OperatingRequest, found: readonly FoundNode[]): void {
   const forcing = found.find(({ answer }) => answer.id === at)?.answer

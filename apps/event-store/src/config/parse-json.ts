@@ -8,13 +8,16 @@ export function parseJson(source: string, text: string): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
-    // The parser's error is not kept as the cause, because the node would log it.
+    // The parser's error is not kept as the cause, because it may quote a password, and the node would log it.
     const problem = withoutExcerpt((error as Error).message, text)
     throw new ConfigError('config_invalid', `${source} is not JSON (${problem}): correct it, or restore it from a copy`)
   }
 }
 
-/** Some messages of `JSON.parse` quote the text, which may contain a password. This gives the line instead. */
+/**
+ * If a message from `JSON.parse` quotes the text, returns one that only says where the error is. The quoted text may
+ * contain a password.
+ */
 function withoutExcerpt(message: string, text: string): string {
   const [, dots, excerpt] = /(?:^|', )(\.\.\.)?"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message) ?? []
   if (excerpt === undefined) return message

@@ -11,7 +11,7 @@ const askAgain = 'Then run the doctor again.'
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
   const { nodes } = cluster
   const down = nodes.filter(isDown)
-  // With external durability, a node accepts appends without the others.
+  // If an external service such as JetStream makes entries durable, a node accepts appends without the others.
   const quorumSize = hasExternalDurability(cluster) ? 1 : quorumSizeOf(nodes)
   // Count the running nodes instead of trusting their state: a node still reports that it is serving for a few seconds
   // after its peers are gone.

@@ -67,7 +67,8 @@ const brokenEpoch: Explained = {
   name: 'notServing',
   what: 'has read entries that the stream has lost, and takes no part in consensus.',
   meaning: 'A restart does not help.',
-  // The other nodes may not have noticed the loss yet. If they stop too, this node's store is needed to end the epoch.
+  // Advise waiting before the store is wiped. The other nodes may not have noticed yet that the JetStream stream has
+  // lost entries. If they stop too, this node's store is needed to end the epoch.
   steps: (node, site) => [
     { what: 'Run the doctor again in a minute. Take the next steps only if the other nodes are still serving.', commands: [] },
     ...site.wipeAndCatchUp(node),

@@ -14,7 +14,8 @@ export async function completeChange(change: Change, present: Configuration | un
 async function completeProtocol(wanted: WantedProtocol, present: Configuration | undefined): Promise<WantedProtocol> {
   const { protocol, protocolOptions } = wanted
   if (protocol !== present?.protocol) {
-    // Ask even if the operator gave options, because the question makes the supervisor start the package's server.
+    // Ask the supervisor even if the operator gave options, because asking also makes it start any server that the
+    // package needs.
     const options = await askSupervisor(protocol)
     return protocolOptions !== undefined || options === undefined ? wanted : { ...wanted, protocolOptions: JSON.stringify(options) }
   }

@@ -186,10 +186,10 @@ export class NodeFacade implements NodeView {
   }
 
   async audit(query: AuditQuery): Promise<AuditPage> {
-    // A node that is wiped or foreign has an empty log, which would look as if nobody had changed anything.
+    // Refuse if the node is wiped or foreign. Its empty log would look as if nobody had changed anything.
     if (this.#node?.events === undefined) throw this.#cannotAnswer()
     const { log } = this.#node
-    // Callers expect a serving node to list every acknowledged change.
+    // Catch up first, because callers expect a serving node to list every acknowledged change.
     if (query.before === undefined && this.#state().state === 'serving') {
       await log.read({ signal: AbortSignal.timeout(catchUpMilliseconds) }).catch((error: Error) => {
         throw unavailable(`${this.id} cannot catch up with the others (${error.message}): try again, or ask another node`)

@@ -128,7 +128,8 @@ export class Supervisor {
   }
 
   async #startAll(): Promise<void> {
-    // Variables such as PGSSLMODE are meant for other servers, but `pg` would apply them here and in the nodes.
+    // Remove variables such as PGSSLMODE. They are meant for the user's other Postgres servers, but `pg` would also
+    // apply them to the nodes' databases.
     for (const name of Object.keys(process.env)) if (name.startsWith('PG')) delete process.env[name]
     const { data, report, host, port } = this.#options
     await makeDataFolder(data)

@@ -17,8 +17,9 @@ export function consumingConformance(test: ClientTest): void {
       await expect(client.groups.handle(own, handler, { signal: enough.signal, concurrencyMax: 4 })).rejects.toThrow('enough')
       expect(handled.size).toBe(3)
       for (const data of handled.values()) expect(data).toEqual(Array.from({ length: 20 }, (_, n) => n))
-      // The client does not wait until its consumer has left. If the next consumer joined at another node before that,
-      // the partitions would be reassigned once more, and its acknowledgement could be stale.
+      // Wait until the first consumer has left the group, because `handle` does not wait for that. If the next consumer
+      // joined at another node too early, the partitions would be reassigned once more, and the new consumer's
+      // acknowledgement could be stale.
       await vi.waitFor(async () => expect((await client.groups.get(own)).consumers).toEqual([]), { timeout: 30_000, interval: 20 })
       // The next consumer gets only the new event.
       const { position } = await client.append(`${own}-a`, { type: 'T', data: 'new' })

@@ -51,7 +51,7 @@ export function subscribingConformance(test: ClientTest): void {
         if (kind === 'caughtUp') break
       }
       const [ofEvent, ofEnd] = [checkpoints[0]!, checkpoints.at(-1)!]
-      // Each checkpoint gets the position of the other one.
+      // Swap the positions of the two checkpoints, so that neither position matches its fingerprint.
       for (const after of [ofEvent.replace(/^\d+/, ofEnd.split('@')[0]!), ofEnd.replace(/^\d+/, ofEvent.split('@')[0]!)])
         await expect(all(client.subscribe({ after }))).rejects.toBeInstanceOf(UnknownPositionError)
     })

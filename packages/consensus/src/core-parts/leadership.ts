@@ -31,7 +31,7 @@ export interface LeadershipState {
   commitSent: Index
   /**
    * Tracks whether decisions are being made. `decidedThrough` is the decided index. `at` is the last time that this
-   * index either advanced or covered all proposed entries.
+   * index advanced, or that no proposed entry was waiting for a decision.
    */
   progress: { decidedThrough: Index; at: number }
   /**

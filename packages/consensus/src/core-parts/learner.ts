@@ -116,8 +116,8 @@ export class Learner {
 
   /**
    * Whether the last fetch returned nothing, and some of its slots are still missing. While this flag is set, a core
-   * without a leader runs its own rounds for those slots instead of waiting for a peer. Deciding one of the slots in a
-   * round does not clear the flag. If it did, the node would wait for a dead peer again after every round.
+   * without a leader runs its own rounds for those slots instead of waiting for a peer. The flag stays set when such a
+   * round decides one of the slots. Otherwise, the node would wait for a dead peer again after every round.
    */
   get wasFetchEmpty(): boolean {
     return this.#state.wasFetchEmpty
@@ -175,7 +175,8 @@ export class Learner {
     // If this node accepted the entry under the ballot that chose it, the slot need not be written again. Every higher
     // ballot proposes the same entry, so the stored entry is safe even if this node forgets that the slot is decided.
     // But if this node accepted the entry under a lower ballot, the slot has to be written again, marked as decided.
-    // Otherwise, a late accept message could overwrite the entry after a restart.
+    // Otherwise, after a restart, a late accept message from a round between those two ballots could overwrite the
+    // entry.
     // @fault row-of-a-lower-ballot-kept
     const accepted = held !== undefined && chosenAt !== undefined && sameBallot(held.accepted, chosenAt) && bytesEqual(held.entry, entry)
     if (!accepted && !mustHold && !window.hasRoom(index, entry.length)) return this.#outbox.trace('windowFull', { index })

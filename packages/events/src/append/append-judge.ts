@@ -186,9 +186,9 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {
-    // The state is missing only if `streamsOf` left the stream out. That happens only if, when the batch was
-    // prefetched, no stream's retention had ever been changed. If a command had changed this stream's retention since
-    // then, it would have loaded the stream. So a stream without a loaded state has no hidden events.
+    // A stream without a loaded state has no hidden events. `streamsOf` leaves a stream out only if nothing was hidden
+    // anywhere when the batch was prefetched (`hidesNothing`). And any command that has changed this stream's retention
+    // since then has also loaded its state.
     const state = this.#streams.get(stream)
     return state !== undefined && !isVisible(this.#visibility.hiddenIn(state), revision, position)
   }

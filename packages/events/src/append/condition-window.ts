@@ -52,8 +52,8 @@ export class ConditionWindow {
    */
   #bits = new Uint32Array(1024)
   /**
-   * For each short hash, where the next older short hash of its bucket is. A bucket lists a short hash only once per
-   * block.
+   * For each short hash, the index of the next older short hash in the same bucket. A bucket lists a short hash only
+   * once per block.
    */
   #older = new Float64Array(1024)
   /**

@@ -138,8 +138,8 @@ class ConditionLookup {
     const { after, items, found } = condition
     // An item with no types and no tags matches every event, which makes the other items irrelevant.
     const filter = items.every(({ types, tags }) => types.length + tags.length > 0) ? { items } : {}
-    // Every term counts towards the scan limit, even in an empty store. So the scan limit is raised for a condition
-    // that has more terms than the default `conditionTermsMax`.
+    // Looking up a term uses part of the scan limit, even in an empty store. So the limit is raised in proportion if
+    // the condition has more terms than the default `conditionTermsMax`.
     const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, termCount(items) / eventLimits.conditionTermsMax)
     const page = { backward: true, limit: 1, bytesMax: 1, scanMax, signal }
     for (let from = found === undefined ? Math.max(after, condition.through) : after; ;) {

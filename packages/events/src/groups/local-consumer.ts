@@ -122,8 +122,8 @@ export class LocalConsumer {
   }
 
   /**
-   * Adds a notice, or merges it with the previous one if both have the same kind and generation. A long notice is not
-   * extended, because each merge copies all its positions.
+   * Adds a notice, or merges it with the previous one if both have the same kind and generation. Nothing is merged into
+   * a notice that already has `#windowMax` positions, because each merge copies all of them.
    */
   notify(notice: GroupNotice): void {
     this.isNew = false

@@ -33,7 +33,8 @@ export class Parking {
   /** The parked events of each key, with their positions. */
   #parked = new Map<string, (readonly [number, Parked])[]>()
   /**
-   * The positions in `#parked` that `remove` was called for. They are only removed from the end of their key's list.
+   * The positions that `remove` was called for. Such a position stays in `#parked` until it is the last one in its
+   * key's list.
    */
   readonly #removed = new Set<number>()
 
@@ -76,9 +77,8 @@ export class Parking {
 
   /**
    * Called when the state machine has applied a failure without parking its event. Returns true if parking was refused,
-   * in which case the event now waits for room. A replayed event never waits, because it still has its room. A replayed
-   * event can be at `attemptsMax` without having been parked, but only if that limit was lowered after the failure was
-   * applied.
+   * in which case the event now waits for room. A replayed event is never refused, because it still has its room. If a
+   * replayed event has reached `attemptsMax` but is not parked, that limit was lowered after the failure was applied.
    */
   waitIfRefused({ replayedIn }: OpenEvent, failure: Failure, attemptsMax: number): boolean {
     const isRefused = replayedIn === undefined && (failure.parks || failure.attempt >= attemptsMax)

@@ -237,7 +237,8 @@ export class PartitionFeed {
   reject(position: number, parks: boolean, reason: string): boolean {
     const held = this.#held.get(position)
     if (held === undefined) return false
-    // If the rejection comes after the deadline, `attempts` may already include this attempt.
+    // A missed deadline counts as a failed attempt too. So if the rejection comes after the deadline, `attempts` may
+    // already include this attempt.
     const attempt = held.stage === 'atConsumer' || held.isRejected ? held.attempts + 1 : held.attempts
     held.isRejected = true
     this.#fail(held, attempt, parks, reason)

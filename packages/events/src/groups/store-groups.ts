@@ -120,7 +120,8 @@ export class StoreGroups implements ConsumerGroups {
     // Build only one list at a time, because a list may describe a million partitions.
     const deadline = this.#scheduler.now() + timeoutMs
     const list = this.#listed.then(() => this.#list(deadline))
-    // A `JobQueue` would start the next list one microtask earlier, before the caller has received this one.
+    // This does not use a `JobQueue`, which would start the next list one microtask earlier, before the caller has
+    // received this list.
     this.#listed = Promise.allSettled([list]).then(() => {})
     return list
   }
@@ -243,7 +244,8 @@ export class StoreGroups implements ConsumerGroups {
     this.#consumers++
     const dispatcher = this.#dispatcher(group)
     const consumer = dispatcher.add(name, options)
-    // Remove the consumer at once, so that it leaves before a consumer that is added in the same tick joins.
+    // Remove the consumer as soon as the signal aborts. If another consumer is added in the same turn of the event
+    // loop, the leave is then proposed before the join.
     const abort = (): void => dispatcher.remove(consumer, signal?.reason instanceof EventStoreError ? signal.reason : undefined)
     signal?.addEventListener('abort', abort)
     onJoin({ dispatcher, consumer })

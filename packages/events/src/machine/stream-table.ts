@@ -20,7 +20,10 @@ const namesMax = 4096
 /** The maximum number of streams in a cluster. The read side stores a stream's number as a signed 32-bit integer. */
 export const streamsMax = 2 ** 31 - 1
 
-/** Maps each watched stream's name to the state that the cache evicted, or to undefined before the eviction. */
+/**
+ * Maps each watched stream's name to its state at the time the cache evicted it, or to undefined if it has not been
+ * evicted.
+ */
 type Watch = Map<string, StreamState | undefined>
 
 export class StreamTable {

@@ -153,8 +153,8 @@ export class Wakeups {
       if (event === 0 || streams[event] !== streams[event - 1]) streamKeys = this.#streamKeys(name)
       for (const key of content === undefined ? streamKeys : [typeKey(content.type), ...content.tags.map(tagKey), ...streamKeys]) {
         for (const waiter of this.#keyed.get(key) ?? []) {
-          // Removing a ticket from hundreds of keys is slow, so a fired ticket keeps its other keys until it is
-          // cancelled.
+          // Unregister the ticket from this key only. Removing it from hundreds of keys would be slow, so a fired
+          // ticket stays registered under its other keys until it is cancelled.
           leave(this.#keyed, key, waiter)
           if (waiter.position !== undefined) continue
           const { filter = {} } = waiter.interest

@@ -147,7 +147,8 @@ export class StoreReads {
       }
       return []
     } catch (error) {
-      // Say how far the read got. A plain retry would run out of time at the same position again.
+      // Report how far the read got, so that the caller can continue from there. A retry from the start would run out
+      // of time at the same position again.
       throw considered !== undefined && options.signal?.aborted === true
         ? new UnfinishedReadError(considered, backward)
         : readFailure(error)

@@ -42,7 +42,7 @@ export async function* visibleParts(index: Index, from: Slot, to: Slot): AsyncIt
   const { readSide } = index
   const { flushedPosition } = index.postings
   let lastPosition = 0
-  // A jump in the positions is valid only if the skipped events are in slots before `from`.
+  // A gap in the positions means that a row is missing, unless the events in the gap are in slots before `from`.
   const checkJumpTo = async (position: number): Promise<void> => {
     const { slot } = (await readSide.slotsAt([position - 1]))[0]!
     if (slot >= from) throw new ReadSideError('damaged', `the read side does not list slot ${slot}: ${rebuildHint}`)

@@ -27,8 +27,8 @@ export class KeyExchange {
   readonly #own: OwnTrees
   #peers: MachinePeers | undefined
   /**
-   * A search may conclude that the tree is lost although some removed peers did not answer. This list holds those
-   * peers. A peer leaves the list when it answers a later search. Undefined until a search has reached that conclusion.
+   * The removed peers that had not answered when a search concluded that the tree is lost. A peer leaves the list when
+   * it answers a later search. Undefined until a search has reached that conclusion.
    */
   #ignored: readonly NodeId[] | undefined
 
@@ -43,9 +43,11 @@ export class KeyExchange {
 
   /**
    * True once all peers have said that they lack the tree too. A peer that has been removed from the cluster need not
-   * answer, unless it is added again. The value stays true if a peer stops answering later. Otherwise there could be a
-   * deadlock: a peer answers no questions while it waits for a snapshot, and a node without the keys provides a
-   * snapshot only while this value is true.
+   * answer, unless it is added again.
+   *
+   * The value stays true if a peer stops answering later. Otherwise two nodes could deadlock: the peer answers no
+   * questions while it waits for a snapshot, and this node, which lacks the keys, provides a snapshot only while the
+   * value is true.
    */
   get isLost(): boolean {
     return this.#ignored !== undefined && this.#areRemoved(this.#ignored)

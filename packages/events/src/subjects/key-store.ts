@@ -93,8 +93,8 @@ export function keyFolder(folder: string): KeyStore {
 /**
  * Gives access to a file's content, skipping the hash at its start. Reading is synchronous, because keys are needed
  * while commands are applied. Each block that is read is compared with a checksum in memory. Without that check, a
- * damaged key could look forgotten, and the next append for its subject would destroy the intact key on all other
- * nodes.
+ * damaged key could look forgotten. The next append for its subject would then renew the key, which destroys the intact
+ * copies on all other nodes.
  */
 function contentOf(path: string, content: Bytes): SavedKeys {
   const { length } = content

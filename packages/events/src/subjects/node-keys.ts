@@ -282,8 +282,8 @@ export class NodeKeys {
         try {
           return saved.subarray(from, to)
         } catch (cause) {
-          // If this node is the only member, it keeps running: after a restart, it would be unable to use even the keys
-          // that are still intact.
+          // Stop the node, so that it fetches the keys from its peers when it restarts. If it is the only member, keep
+          // it running, because after a restart it could not use even the keys that are still intact.
           if (cause instanceof StoreError && cause.code === 'damaged' && this.#exchange.hasOtherMembers) this.#options.onFailure(cause)
           throw new EventStoreError(
             'unavailable',

@@ -14,9 +14,15 @@ import type { EventReader } from '../read/event-reader.ts'
 
 /** The default `room` function. It reports room for one byte, so the reader gets one event at a time. */
 const oneEvent = (): number => 1
-/** When another node fails, thousands of its subscribers may reconnect to this node at once. */
+/**
+ * Limits how many subscriptions are opened in one turn of the event loop. When another node fails, thousands of its
+ * subscribers may reconnect to this node at once.
+ */
 const subscriptionsOpenedPerTurn = 256
-/** Passed to `abort`. Otherwise, each call would create its own error with a stack trace, which is slow. */
+/**
+ * The reason that is passed to `abort`. Without a reason, each call would create its own error with a stack trace,
+ * which is slow.
+ */
 const ended = new Error('the subscription has ended')
 
 export class StoreSubscriptions {
@@ -115,7 +121,7 @@ export class StoreSubscriptions {
       subscription?.close()
       this.#subscriptions.delete(ending)
       signal?.removeEventListener('abort', abort)
-      abort() // `isCurrent` may still be waiting
+      abort() // ends `isCurrent`, which may still be waiting
     }
   }
 

@@ -70,7 +70,10 @@ interface End {
 }
 
 const nothing: readonly StoredRecord[] = []
-/** How long personal data is withheld before the subscription fails. It is longer than `cutOffMs` (read-barrier.ts). */
+/**
+ * A subscription withholds personal data while this node may lag behind. It fails after waiting this long. The time is
+ * longer than `cutOffMs` (read-barrier.ts).
+ */
 const withheldMsMax = 30_000
 
 export class Subscription {
@@ -355,8 +358,8 @@ export class Subscription {
   }
 
   #reportCheckpoint(): void {
-    // A subscription from a revision has no position until it has delivered an event or reached the end. If it sent
-    // position 0, the subscriber would resume at the beginning of the stream.
+    // A subscription that starts at a revision has no position until it has delivered an event or reached the end. If
+    // it sent position 0 as a checkpoint, the subscriber would resume at the beginning of the stream.
     if (this.#considered === 0 && this.#range.stream !== undefined && this.#range.from > 0) return
     const isDue = this.#isCheckpointDue || this.#considered - this.#checkpointed >= this.#parts.limits.checkpointEventsMax
     this.#isCheckpointDue = false

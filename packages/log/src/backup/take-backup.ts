@@ -126,8 +126,8 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
   const found: WantedPage[] = []
   let keptAliveAt = scheduler.now()
   for (const page of wanted) {
-    // Keep the node's snapshot alive. On a network file system, it takes many minutes to find the first missing page of
-    // a long log.
+    // Request a page now and then, so that the node keeps its snapshot. With a long log on a network file system, this
+    // loop may run for many minutes before it finds a page that it has to fetch.
     if (scheduler.now() - keptAliveAt >= keepAliveMs) {
       await peer.page(page.part, page.place, page.digest)
       keptAliveAt = scheduler.now()
@@ -135,9 +135,9 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
     if (await folder.hasPage(page.digest)) found.push(page)
     else await store(page, true)
   }
-  // Check the pages that were already in the folder, because a damaged page would make every later backup unusable. The
-  // check may take so long that the node drops its snapshot, so the missing pages were fetched first. If the snapshot
-  // is gone after the check, the next attempt fetches the pages that were removed as damaged.
+  // Check the pages that were already in the folder, because a damaged page would make every later backup unusable.
+  // This check comes after the missing pages have been fetched, because it may take so long that the node drops its
+  // snapshot. If the snapshot is gone after the check, the next attempt fetches the pages that were removed as damaged.
   const damaged: WantedPage[] = []
   for (const page of found) {
     if ((await folder.removeIfDamaged?.(page.digest)) === true) damaged.push(page)

@@ -38,7 +38,8 @@ async function lost(store: LogStore): Promise<Index[]> {
 
 /**
  * Repairs all missing or damaged slots in two calls: first one slot, and then the rest. The first call may turn other
- * damaged slots into missing ones. This tests that they can still be repaired (see `LogStore.repair`).
+ * damaged slots into missing ones. The second call tests that those slots can still be repaired (see
+ * `LogStore.repair`).
  */
 async function repairAll(store: LogStore): Promise<void> {
   const [first] = await lost(store)

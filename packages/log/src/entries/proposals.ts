@@ -30,8 +30,8 @@ interface Batch<O> {
   readonly number: number
   proposals: readonly Proposal<O>[]
   /**
-   * The encoded entry. Undefined before the first offer, and again if every offer so far was refused. In that state the
-   * batch can still change, so a command is removed from it if the command's caller gives up.
+   * The encoded entry. Undefined before the first offer, and again if every offer so far was refused. While it is
+   * undefined, the batch can still change: if a caller gives up, that caller's command is removed from the batch.
    */
   entry: Bytes | undefined
 }

@@ -127,8 +127,8 @@ export class Reads {
     const { running, chain } = this.#options.epochs
     const { record, loglet } = running
     const { epoch } = record.configuration
-    // A sealed epoch stays open until its last slots are applied, which can take long. Its barriers would be void, and
-    // the reads would request new ones in a busy loop.
+    // A sealed epoch stays open until its last slots are applied, which can take long. Without this check, its barriers
+    // would all be void, and the reads would request new ones in a busy loop.
     if (chain.endOf(epoch) !== undefined) throw new LogError('unavailable', `epoch ${epoch} has ended, and the next one is not open yet`)
     return { epoch, slot: record.base + (await loglet.barrier()) }
   }

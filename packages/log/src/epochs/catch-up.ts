@@ -26,8 +26,9 @@ interface CatchUpOptions {
   /** Sends one request, as `LogExchange.ask` does, and decodes the answer. */
   readonly ask: (peer: NodeId, range: IndexRange, timeout: AnswerTimeout) => Promise<EntriesAnswer>
   /**
-   * How long to wait for a peer that has not been heard for `silentMs`, and so may be dead. Set this only if `onHeard`
-   * is called for the peers' other messages, because a peer that is simply not asked would look silent.
+   * How long to wait for an answer from a peer that has been silent for `silentMs`, and so may be dead. Set this only
+   * if you also call `onHeard` for the peers' other messages. Otherwise, a healthy peer would look silent just because
+   * it has not been asked recently.
    */
   readonly silentAnswerMs?: number
   /**
@@ -41,7 +42,7 @@ interface CatchUpOptions {
   readonly onMiss?: (peer: NodeId, silenceMs: number) => void
 }
 
-/** One pass over all peers. Its identity tells it apart from later rounds. */
+/** One pass over all peers. Rounds are told apart by object identity. */
 interface Round {
   readonly startedAt: number
 }
@@ -66,7 +67,8 @@ export class CatchUp {
   readonly #workingAt = new Map<NodeId, number>()
   /**
    * The peers that have been asked since the last chunk or the last complete round, in the order of asking. If `want`
-   * replaces a round, the new round asks them last. Otherwise, a few slow peers could use up every round.
+   * replaces a round, the new round asks them last. Without this rule, every round could begin with the same slow
+   * peers, and be replaced before it reaches the others.
    */
   #asked: readonly NodeId[] = []
   #wanted: IndexRange = probeRange

@@ -166,9 +166,9 @@ export class EpochChain {
   }
 
   /**
-   * Returns the last slot of the epoch that has this hash. If a node is still in that epoch but has applied a later
-   * slot, its history differs. Returns Infinity for the current epoch. Returns undefined if this chain has no such
-   * epoch, or if the epoch was ended by force, which may have discarded slots.
+   * Returns the last slot of the epoch that has this hash. Returns Infinity for the current epoch. Returns undefined if
+   * this chain has no such epoch, or if the epoch was ended by force, which may have discarded slots. If another node
+   * is still in that epoch but has applied a slot after the returned one, its history differs from this node's.
    */
   endOfEpochWith(epochHash: Bytes): Slot | undefined {
     const at = this.#records.findLastIndex((each) => bytesEqual(each.hash, epochHash))

@@ -175,7 +175,8 @@ export class OtherEpochs {
     // epoch's remaining entries, so its votes no longer match those that the forced end took into account. That
     // mismatch must not be mistaken for a split.
     if (answer === undefined || current !== chain().current || current === this.#over) return
-    // The seal may belong to another history, for example if the peer comes from a copy of the cluster.
+    // Ignore the seal until this node has compared histories with the peer and found no difference. The seal could
+    // belong to another history, for example if the peer comes from a copy of the cluster.
     if (isOver && !accepts(peer)) return
     if (isOver) this.#over = current
     // @fault epoch-left-on-hearsay

@@ -132,7 +132,8 @@ export class ForcedEnd {
     const { self, exchange } = this.#options
     const question = encode(slotsFromShape, { epoch, from })
     const answer = await exchange.ask(node, 'voterState', question, answerMs).catch((error: unknown) => {
-      // The operator must not be advised to abandon a voter that is merely slow.
+      // A voter that is merely slow gets its own error, because the error below advises the operator to abandon the
+      // voter.
       if (error instanceof SlowPeerError)
         throw new LogError('unavailable', `${node} is still reading its log: try again. If its disk is stuck for good, stop ${node} first`)
       if (error instanceof LogError && error.code === 'refused') throw error

@@ -188,8 +188,8 @@ export class HistoryComparison {
   #isReplaying(): boolean {
     const { epochs, state, recovered, flushed } = this.#options
     if (!this.#hasBegun) return true
-    // A node that takes no part in its epoch does not wait for missing slots. It fetches those slots from its peers,
-    // and may have to compare histories with the peers before it can do so.
+    // If this node takes no part in its epoch, comparisons do not wait for the slots that are missing from its store.
+    // The node fetches those slots from its peers, and may have to compare histories with the peers first.
     if (epochs.running.isFollowed) return state.slot < flushed && epochs.filled === undefined
     // Look up the current epoch on every call. An epoch's decided slots may include a seal with void entries after it.
     // Those entries are never applied, so once the epoch has ended, this node must stop waiting for them.
@@ -347,8 +347,8 @@ export class HistoryComparison {
   async #onDifference(peer: NodeId, members: readonly Member[]): Promise<void> {
     const { self, store, state, warn, onFailure } = this.#options
     const what = `${self} and ${peer} have applied different entries at or before slot ${state.slot}`
-    // Count only the members whose history matches at least up to the slot that differs. A member that was compared
-    // only at earlier slots could have either history.
+    // Count only the members whose history matches this node's at least up to the slot at which `peer` differs. A
+    // member that was compared only at earlier slots could have either history.
     const { differsAt } = this.#member(peer)
     const same = members.filter(({ isSame, sameThrough }) => isSame === true && sameThrough >= differsAt).length + 1
     if (same * 2 > members.length + 1) {

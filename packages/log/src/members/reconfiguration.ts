@@ -61,9 +61,9 @@ export class Reconfiguration {
   constructor(options: ReconfigurationOptions) {
     this.#options = options
     this.#forcedEnd = new ForcedEnd({ ...options, provide: (next, to) => this.#provide(next, to) })
-    // Answer only while this node is serving. The answer allows the cluster to raise its formats for good, and after
-    // that, the previous build can no longer run. If an upgraded node fails to start serving, an operator must still be
-    // able to roll it back.
+    // Answer only while this node is serving, so that an operator can still roll back an upgraded node that fails to
+    // start serving. The answer allows the cluster to raise its formats for good, and after that, the previous build
+    // can no longer run.
     options.exchange.answer('formats', () => (options.isServing() ? encode(formatsShape, options.known) : undefined))
   }
 
@@ -122,8 +122,8 @@ export class Reconfiguration {
       if (next === undefined) {
         await this.#options.read(signal)
         if (hasCaughtUp || epochs.running.record.configuration === configuration) return epochs.running.record.configuration
-        // This node was behind, so there may be something to do after all. It looks again only once. Otherwise, two
-        // opposite requests could keep undoing each other.
+        // The read has shown that `configuration` was outdated, so the change may be needed after all. Check again, but
+        // only once. Otherwise, two opposite requests could keep undoing each other.
         hasCaughtUp = true
         continue
       }

@@ -40,7 +40,10 @@ export class FrameRouter {
   /** Frames from epochs later than the current one. */
   #early: EarlyFrame[] = []
   #earlyBytes = 0
-  /** Called with the sender of each frame that belongs to another epoch, even if that epoch has the same number. */
+  /**
+   * Called with the sender of each frame that belongs to another epoch. This includes an epoch of another branch, which
+   * may have the same number but a different hash.
+   */
   onOtherEpoch: (from: NodeId, epoch: Epoch) => void = () => {}
   readonly #unknown = new Set<NodeId>()
   /** Called once for each voter whose address the transport does not know. */

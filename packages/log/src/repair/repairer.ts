@@ -43,8 +43,9 @@ export class Repairer {
   }
 
   /**
-   * Starts to repair a slot that a peer has asked for, unless an earlier repair of it has failed. Without this
-   * exception, nodes with the same damaged slot would restart each other's repairs forever.
+   * Starts to repair a slot that a peer has asked for, unless an earlier repair of it has failed. A repair asks the
+   * peers for the slot. So if failed repairs were started again here, two nodes with the same damaged slot would
+   * trigger each other's repairs forever.
    */
   repairForPeer(epoch: Epoch, index: Index, why: StoreError): void {
     if (this.#options.damage.isLost(slotPart(epoch, index))) return
@@ -111,7 +112,10 @@ export class Repairer {
     throw fetched === undefined ? why : new IrreparableError(why.code, why.message)
   }
 
-  /** Writes the slot at `index`, and the fetched slots after it for as long as they are damaged too. */
+  /**
+   * Writes the fetched copy of the slot at `index`. Also writes the fetched slots after it, but stops at the first one
+   * that is intact or undecided on this node.
+   */
   async #replaceSlots(epoch: Epoch, index: Index, fetched: FetchedSlots, why: StoreError): Promise<void> {
     const { store, damage, decidedThrough, warn } = this.#options
     const slots = fetched.slots.slice(0, 1)

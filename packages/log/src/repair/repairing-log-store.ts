@@ -186,7 +186,7 @@ export class RepairingLogStore implements LogStore {
       await this.#store.reclaim(epoch, piece, keep)
       this.#damage.forgetLost(epoch, piece)
     } catch (error) {
-      // A kept part that the disk has lost looks like a reclaimed one.
+      // The store also reports `reclaimed` for a kept part that the disk has lost, so check the piece for lost parts.
       if (isReclaimed(error)) await this.#repairer.repairLostParts(epoch, piece.from)
       if (!isDamage(error)) throw error
       const { from, to, keptBytes } = piece

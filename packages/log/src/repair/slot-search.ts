@@ -19,7 +19,10 @@ export interface SlotQuestion<T> {
   readonly chain: EpochChain
   readonly topic: Topic
   readonly question: Bytes
-  /** Returns a string if the peer will never have the slots, and undefined if the peer should be asked again. */
+  /**
+   * Decodes a peer's answer. Returns the slots if the answer has them, a string if the peer will never have them, or
+   * undefined if the peer should be asked again.
+   */
   readonly decode: (answer: Bytes) => T | undefined
   /** Resolves with true if the slots are no longer needed. */
   readonly isOver: () => Promise<boolean>

@@ -49,7 +49,7 @@ export class SlotSource {
    * Resolves with the slot at `from`, and perhaps some of the following ones. Resolves with `reclaimed` if no peer has
    * the complete slot any more, or with undefined if no peer sends the slot within half a minute. A disk failure may be
    * temporary, so `isOver` is called during the search to check whether this node can read its own copy again. If it
-   * can, the search stops.
+   * can, the search stops, and the result is undefined.
    */
   async fetch(
     chain: EpochChain,

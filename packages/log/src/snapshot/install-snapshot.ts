@@ -92,8 +92,9 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
     } catch (error) {
       if (!(error instanceof SnapshotError)) throw error
       options.onRefused?.()
-      // Reset the count of failures after any progress. With another snapshot, the machine's pages start over. So if an
-      // earlier attempt installed 10 machine pages, only the 11th page of a new attempt counts as progress.
+      // Reset the count of failures after any progress. An attempt with a different snapshot installs the machine's
+      // pages from the beginning, and repeating that work is not progress. For example, if an earlier attempt installed
+      // 10 machine pages, a new attempt makes progress only from its 11th page.
       if (installation.furthest > best) failures = 0
       best = installation.furthest
       const canSkip = isOptional && !installation.hasBegun
@@ -180,8 +181,8 @@ class Installation {
   /**
    * Throws a LogError if this node's decided entries differ from those in the snapshot. Without this check, the
    * installation would keep the wrong entries but overwrite the log's hash, and the difference could no longer be
-   * detected. The comparison begins at the slot of the log's saved state. Earlier slots can be skipped, because two
-   * histories that diverged earlier differ in that slot too.
+   * detected. The comparison begins at the slot of the log's saved state. It skips earlier slots, on the assumption
+   * that two histories that diverged earlier also have different entries in that slot.
    */
   async #compareLog(peer: PeerSnapshot, { slot, meta, logPages }: Manifest): Promise<void> {
     const saved = logValue(this.#options.recovered, stateKey)

@@ -193,7 +193,7 @@ export class SnapshotSource {
   /**
    * Returns a refusal if the snapshot has stalled, for example because the disk hangs. The refusal sends the asking
    * node to another peer. But the disk may be merely slow, and this node may be the only one that can help. So the work
-   * continues, and at most one refusal per `stalledMs` is sent to nodes.
+   * continues, and nodes get at most one refusal per `stalledMs`. This limit does not apply to backups.
    */
   #refusalIfStalled(isBackup: boolean): SnapshotReply | undefined {
     const { scheduler, warn } = this.#options

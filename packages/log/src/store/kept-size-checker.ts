@@ -5,9 +5,9 @@ import type { Epoch, Index } from '../slot.ts'
 const trustMs = 600_000
 
 /**
- * Finds reclaimed pieces that have lost kept parts. A lost part looks like a part that was never kept, so only the total
- * size of the piece reveals the loss. A store runs this check before `readKept` returns anything, because a reader may
- * pass on the first batch and never ask for the rest.
+ * Finds reclaimed pieces that have lost kept parts. A lost part looks like a part that was never kept, so only the
+ * total size of the piece reveals the loss. A store runs this check before `readKept` returns anything, because a
+ * reader may send the first batch to a peer and never ask for the rest.
  */
 export class KeptSizeChecker {
   /** The pieces that were recently found to be complete. */

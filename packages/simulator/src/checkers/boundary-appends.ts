@@ -82,8 +82,8 @@ function reasonToRefuse({ checks = [], condition, visible = [] }: BoundaryAppend
 /**
  * Splits an append into one append per write, so that the other checkers can check them. If the append was refused,
  * each part gets the outcome `unknown`, because the refusal proves nothing about the individual streams. If the append
- * writes to a stream twice, the second write is given the expected revision `any`, because the original one does not
- * account for the first write.
+ * writes to a stream twice, the second write is given the expected revision `any`, because the original expectation
+ * describes the stream before the first write.
  */
 export function singleAppends({ client, call, returned, session, identity, writes, outcome }: BoundaryAppend): AppendOperation[] {
   let position = outcome.kind === 'appended' ? outcome.position - writes.reduce((sum, { count }) => sum + count, 0) : 0

@@ -232,7 +232,10 @@ export class LogModel {
     return `violated ${wrong.join(' ')} ${match}`
   }
 
-  /** True if the node's earlier search for events that match the condition is outdated, and has to be repeated. */
+  /**
+   * The node searched for events that match the condition before it proposed the append. Returns true if that search is
+   * outdated, and has to be repeated.
+   */
   #isOutdated({ after, items, through, found }: Condition): boolean {
     if (found === 'tooBroad') return false
     if (found !== undefined) return this.#events[found.position - 1]?.hiddenAfter !== undefined

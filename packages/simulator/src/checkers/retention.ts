@@ -62,7 +62,10 @@ function asAnswered({ custom, ...rest }: StreamChange['metadata']): object {
   return custom === undefined ? rest : { ...rest, custom: JSON.parse(custom) as object }
 }
 
-/** Returns the highest version of the stream's retention that any client had received before the time `call`. */
+/**
+ * Returns the highest version number of the stream's retention settings that any client had received before the time
+ * `call`.
+ */
 function versionBefore(operations: readonly RetentionOperation[], stream: string, call: number): number {
   return operations.reduce((most, other) => (other.stream === stream && other.returned < call ? Math.max(most, other.version) : most), 0)
 }

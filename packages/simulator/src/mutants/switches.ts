@@ -38,7 +38,8 @@ export function changedText(text: string, { switchName, replacement, form }: Cha
       `the expression at the switch ${switchName} now has the form ${actualForm}, but its fault was written for ${form}`,
     )
   const parts = partsOf(expression)
-  // The first alternative skips string literals, because SQL has placeholders such as $1, too.
+  // The first alternative in the pattern skips string literals, because SQL in a string may have its own placeholders,
+  // such as $1.
   const filled = replacement.replaceAll(/'[^']*'|\$\w*/g, (word) => {
     if (word.startsWith("'")) return word
     const part = parts.get(word)

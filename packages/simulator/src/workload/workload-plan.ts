@@ -39,8 +39,8 @@ export interface WorkloadPlan {
    */
   readonly boundaryClients: number
   /**
-   * The chance that a boundary client ignores an acknowledgement, and sends the append again. Network faults alone
-   * rarely cause a retry of a successful append whose own events match its condition.
+   * The chance that a boundary client ignores an acknowledgement, and sends the append again. This tests the retry of a
+   * successful append whose own events match its condition. Network faults alone rarely cause such a retry.
    */
   readonly repeatRate: number
   readonly filteredSubscribers: number

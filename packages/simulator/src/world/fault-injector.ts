@@ -160,7 +160,7 @@ export class FaultInjector {
 
   /**
    * Clogs the links of a node one after another, and later reconnects them in a different order, which releases the
-   * delayed messages. For example, a deposed leader gets old answers before it learns that it was replaced.
+   * delayed messages. As a result, a deposed leader may get old answers before it learns that it was replaced.
    */
   #swizzle(): void {
     const { world, dice, network, nodes } = this.#options

@@ -310,8 +310,8 @@ export class SimNode {
     if ((error as LogError).code === 'restart') this.#isRestarting = true
     // A node exits if it needs a damaged slot in order to start, and no peer provides that slot in time.
     const isForDamage = this.disk.isDamaged && (error as StoreError).code === 'damaged'
-    // The cluster raises its formats without waiting for nodes that have no vote. If such a node has not been upgraded,
-    // it fails with `unknown_version` the next time it learns entries from the others.
+    // The cluster switches to newer formats without waiting for nodes that have no vote. If such a node has not been
+    // upgraded, it fails with `unknown_version` the next time it learns entries from the others.
     const isOutdated = !this.#runsNextVersion && !this.hasVote && (error as LogError).code === 'unknown_version'
     if (isOutdated) this.#isUpgraded = true
     // This error is expected if the disk was set back while the node was installing a snapshot. The next start resumes

@@ -88,7 +88,7 @@ async function chaos(
 ): Promise<number> {
   const ending = new AbortController()
   for (const name of endingSignals) process.on(name, () => ending.abort())
-  process.on('message', () => ending.abort()) // the process outside the namespaces got the signal
+  process.on('message', () => ending.abort()) // a signal, forwarded from outside the namespaces
   if (isInside) await settleInside()
   const folder = mkdtempSync(join(tmpdir(), 'synod-chaos-'))
   const report = (text: string): void => void process.stderr.write(`${(performance.now() / 1000).toFixed(0).padStart(4)} s  ${text}\n`)

@@ -6,7 +6,8 @@ const betweenBackupsMilliseconds = 30_000
 
 /**
  * Takes one backup after another. Each backup is verified immediately, because the next backup would repair any damage
- * in it. A backup may fail during a fault. The last backup is taken after the faults are over, so it must succeed.
+ * in it, and so hide that damage. A backup may fail during a fault. The last backup is taken after the faults are over,
+ * so it must succeed.
  */
 export async function backUp(
   cluster: Pick<Cluster, 'synod' | 'verify'>,

@@ -61,7 +61,7 @@ export class AccessDocument {
    * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
    */
   save(): Promise<void> {
-    // The proxy keeps the names in order. A plain object would move integer-like names to the front.
+    // The `Proxy` keeps the names in order. A plain object would move integer-like names to the front.
     const names = new Proxy(Object.fromEntries(this.names), { ownKeys: () => [...this.names.keys()] })
     const text = JSON.stringify({ ...this.#content, names }, undefined, 2)
     return writeWhole(this.path, `${text}\n`, { mode: 0o600, keepsReaders: true, beforeRename: checkAccessFile })

@@ -66,7 +66,7 @@ class LinesRun {
   #bytesRead = 0
   /** Resolves when the results so far have been written out. */
   #reported: Promise<void> = Promise.resolve()
-  /** Ends the wait for the next line, because a pipe may never send one. */
+  /** Ends the wait for the next line. Without this, the command could wait forever on an idle pipe. */
   #stopWaiting = (): void => {}
 
   constructor(options: AppendLinesOptions, run: CommandRun, input: Input, head: bigint) {

@@ -32,7 +32,7 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
   return runCommand(options, async (run) => {
     const last = isStream ? undefined : (await new BackupFolder(path).backups()).at(-1)?.node
     const nodes = await nodesToAsk(options, last, run)
-    setPriority(constants.priority.PRIORITY_LOW) // the nodes on this machine come first
+    setPriority(constants.priority.PRIORITY_LOW) // so that the backup does not slow down local nodes
     const archive = isStream ? new BackupArchive(process.stdout) : undefined
     const { id, file, position, bytes, seconds, deleted } = await backUpFromAnyNode(nodes, run, async (node) => {
       const bar = new ProgressBar('{bar} {percentage} %  {mebibytes} MiB fetched', { mebibytes: 0 })

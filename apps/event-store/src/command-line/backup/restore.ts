@@ -77,8 +77,8 @@ function newClusterId(idFile: string, configFile: string): string {
   const kept = statSync(idFile).isDirectory() ? '' : readFileSync(idFile, 'utf8')
   if (!idPattern.test(kept))
     throw new InputError(`${idFile} is damaged, so the interrupted restore cannot continue: remove it, and restore into an empty store`)
-  // If the config file already contains the kept id, the earlier restore was completed. A new cluster must never reuse
-  // that id.
+  // If the config file already contains the id from `idFile`, the earlier restore was completed. A new cluster must
+  // never reuse that id.
   return config.includes(kept) ? randomId() : kept
 }
 

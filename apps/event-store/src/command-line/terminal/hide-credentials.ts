@@ -5,7 +5,7 @@
 export function hideCredentials(message: string): string {
   return (
     message
-      // An unknown option may be a guess such as `--token=…` or `-p…`.
+      // Hide the value of an unknown option, because the user may have tried `--token=…` or `-p…`.
       .replace(/(unknown option '(?:--[^=']+=|-\w)).+(?=')/s, '$1…')
       // A password may contain any character, so hide everything up to the last `@`.
       .replace(/(?<=:\/\/).*@/s, '…@')

@@ -120,7 +120,7 @@ export class IdentityProvider {
         return await fetched(header, token)
       } catch (error) {
         if (error instanceof errors.JWKSNoMatchingKey || error instanceof errors.JWKSMultipleMatchingKeys) throw error
-        // The caller is not authenticated, and the rest of the URL may contain a secret.
+        // Show only the URL's origin. The rest of the URL may contain a secret, and the caller is not authenticated.
         throw unavailable(
           `this node cannot fetch the keys of the identity provider from ${url.origin} (${(error as Error).message}): try again`,
         )

@@ -97,7 +97,8 @@ async function readPage(store: EventStore, { stream, filter }: Selection, option
   if (filter !== undefined) return store.query({ ...options, filter })
   try {
     const events = await (stream === undefined ? store.readAll(options) : store.readStream(stream, options))
-    // A client cannot ask for the page before revision 0, because revisions are never negative.
+    // Report the end as soon as a backward read reaches revision 0. The client could not ask for a further page,
+    // because revisions are never negative.
     const isAtStart = stream !== undefined && options.direction === 'backward' && events.at(-1)?.revision === 0
     return { events, isEnd: events.length === 0 || isAtStart }
   } catch (error) {

@@ -116,8 +116,8 @@ abstract class Feed implements OpenRequest {
     } catch (error) {
       why = error
     }
-    // End the feed first, and then release its room in the outbox. A consumer may still be waiting for room. In the
-    // opposite order, it could be granted new room that nothing would ever release.
+    // End the feed first, and then release its room in the outbox. In the opposite order, a consumer that is still
+    // waiting for room could be granted new room that nothing would ever release.
     this.cancel()
     this.room.release()
     if (requests.close(this.#request, this)) refuse(this.#request, why ?? unavailable(`this node is stopping: ${this.#advice}`))

@@ -80,8 +80,8 @@ function refusedFrames({ log, transport }: NodeCounters): [Labels, number][] {
   // value of a series as an increase.
   const counts: Record<string, number> = { stranger: 0, impostor: 0, cluster: 0, doppelganger: 0, misaddressed: 0 }
   for (const [name, count] of Object.entries(log)) if (name.startsWith('dropped_')) counts[name.slice('dropped_'.length)] = count
-  // The log never sees a sender that the transport has refused. Of the three counters below, the first is from the TCP
-  // transport, and the others are from the NATS transport.
+  // Add the transport's own refusals, because the log never sees those senders and cannot count them. Of the three
+  // counters below, the first is from the TCP transport, and the others are from the NATS transport.
   const { strangersRefused = 0, messagesFromStrangers = 0, messagesMisaddressed = 0 } = transport
   counts['transport'] = strangersRefused + messagesFromStrangers + messagesMisaddressed
   return Object.entries(counts).map(([reason, count]) => [{ reason }, count])
