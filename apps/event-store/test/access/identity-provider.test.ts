@@ -136,6 +136,15 @@ test.for(['https://ada:hunter2@id', 'https://ada:hunter/2@id', 'https:/ada:hunte
   },
 )
 
+test.for(['hunter2', '{"keys":[{"kty":"oct","k":hunter2}]}'])('the error for the key file %s does not quote it', (text) => {
+  const path = join(folder, 'damaged.json')
+  writeFileSync(path, JSON.stringify({ jwt: { ...jwt, keys: 'secret.json' }, names }))
+  writeFileSync(join(folder, 'secret.json'), text)
+  const open = () => new AccessFile({ path, cluster: '', passes: { holderOf: () => Promise.resolve(undefined) }, warn: () => undefined })
+  expect(open).not.toThrow('hunter2')
+  expect(open).toThrow('secret.json is not JSON')
+})
+
 test('a token is refused if its provider is removed while the keys are being fetched', async () => {
   const fetching = Promise.withResolvers<ServerResponse>()
   const provider = createServer((_request, response) => fetching.resolve(response.setHeader('connection', 'close')))

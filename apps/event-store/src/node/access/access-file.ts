@@ -200,6 +200,7 @@ function openProvider(settings: ProviderSettings, path: string): IdentityProvide
   try {
     return new IdentityProvider(settings, dirname(path))
   } catch (cause) {
+    if (cause instanceof ConfigError) throw cause
     throw new ConfigError(
       'config_invalid',
       `${path}: jwt.keys: ${settings.keys} cannot be used (${(cause as Error).message}): copy the provider's key set to that file`,

@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import type { JWTPayload, JWTVerifyGetKey } from 'jose'
 import { z } from 'zod'
 import { isLoopback } from '../../config/is-loopback.ts'
+import { parseJson } from '../../config/parse-json.ts'
 import { unauthenticated, unavailable } from '../http/http-error.ts'
 
 const isUrl = (keys: string): boolean => /^https?:/i.test(keys)
@@ -76,7 +77,8 @@ export class IdentityProvider {
    */
   constructor(settings: ProviderSettings, folder: string) {
     this.#settings = settings
-    this.#given = isUrl(settings.keys) ? undefined : keySetShape.parse(JSON.parse(readFileSync(resolve(folder, settings.keys), 'utf8')))
+    const path = resolve(folder, settings.keys)
+    this.#given = isUrl(settings.keys) ? undefined : keySetShape.parse(parseJson(path, readFileSync(path, 'utf8')))
   }
 
   /** The settings that determine which tokens are valid, as text. The text changes whenever one of them does. */
