@@ -20,16 +20,24 @@ const closeMillisecondsMax = 1_000
 /** Sets up tracing for a node. `url` is the address of a collector that accepts OTLP over HTTP. */
 export function openTracing(url: string, node: Pick<NodeFacade, 'id' | 'status'>, warn: (message: string) => void): Tracing {
   const ignore = (): void => {}
-  diag.setLogger({ error: warn, warn, info: ignore, debug: ignore, verbose: ignore }, DiagLogLevel.WARN)
+  const report = (message: string): void => warn(withoutHeader(message))
+  diag.setLogger({ error: report, warn: report, info: ignore, debug: ignore, verbose: ignore }, DiagLogLevel.WARN)
   const resource = defaultResource().merge(
     resourceFromAttributes({ 'service.name': 'synod', 'service.version': version, 'service.instance.id': node.id }),
   )
   const exporter = new OTLPTraceExporter({ url: `${url}/v1/traces` })
   const provider = new TracerProvider({ resource, spanProcessors: [new BatchSpanProcessor({ exporter })] })
   const tracer = provider.getTracer('synod', version)
-  const onUnsent = (error: Error): void => warn(`the last spans were not sent: ${error.message}`)
+  const onUnsent = (error: Error): void => report(`the last spans were not sent: ${error.message}`)
   return {
     trace: (store) => tracedStore(store, tracer, node),
     close: () => atMost(systemScheduler, closeMillisecondsMax, provider.shutdown().catch(onUnsent)),
   }
+}
+
+/** Replaces Node's error about a malformed header. That error quotes the header's name, which may contain a token. */
+function withoutHeader(message: string): string {
+  return /header (name|content)/i.test(message)
+    ? 'spans cannot be sent, because a header is malformed: write OTEL_EXPORTER_OTLP_HEADERS as name=value,name=value'
+    : message
 }
