@@ -19,6 +19,10 @@ export function checkOptions<D extends { readonly schema: string }>(
   // A `#`, `?` or `/` in the password ends the host early. pg could then quote a part of the password as the host.
   if (/#|^[^?]*\?[^=]*@|^\w+:\/\/[^/?]*\/[^?]*@[^?]*[:/]/.test(connectionString))
     throw invalid('connectionString', 'a URL whose password is percent-encoded (%23 for #, %3F for ?, %2F for /)')
+  // A `password=` that does not begin a parameter becomes a part of another value, such as the name of the database.
+  // Postgres would quote that value.
+  if (/^[^?]*password=|\?.*[?;,\s]password=/is.test(connectionString.replace(/^\w+:\/\/[^/?]*@/, '')))
+    throw invalid('connectionString', 'a URL with the password before the host, as in postgres://user:password@host:port/database')
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {
     if (!(name in defaults)) throw invalid(name, `one of connectionString, ${Object.keys(defaults).join(', ')}`)

@@ -3,6 +3,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { appendFileSync, chownSync, copyFileSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import type { Socket } from 'node:net'
 import { dirname, join } from 'node:path'
+import { inspect } from 'node:util'
 import { CertificateFolder } from '@synod/certificates'
 import { postgresReadSide } from '@synod/events-postgres'
 import { freePort, temporaryPostgres, testDatabase, type TemporaryPostgres, type TestDatabase } from '@synod/local-servers'
@@ -80,6 +81,26 @@ describe.for(
       await expect(opening).rejects.not.toThrow('hunter2')
     },
   )
+
+  test.for<[string, () => string, string]>([
+    ['an unescaped password, if there is no port and no database', () => 'postgres://u:a@hunter2.invalid/b@host', 'percent-encoded'],
+    ['an unescaped password that looks like a parameter', () => 'postgres://u:a@hunter2.invalid?b=c@host/d', 'percent-encoded'],
+    ['password= in the host', () => 'postgres://host;password=hunter2', 'postgres://user:password@'],
+    ['password= in the database', () => `${plain.connectionString}&password=hunter2`, 'postgres://user:password@'],
+    ['password= after a space', () => `${plain.connectionString} Password=hunter2@`, 'postgres://user:password@'],
+    ['password= in another parameter', () => `${plain.connectionString}?user=u?password=hunter2`, 'postgres://user:password@'],
+  ])('does not quote %s', async ([, connectionString, advice]) => {
+    const error: unknown = await open(connectionString()).catch((thrown: unknown) => thrown)
+    // The node logs the causes of an error too.
+    expect(inspect(error)).not.toContain('hunter2')
+    expect(String(error)).toContain(advice)
+  })
+
+  test('accepts a password as a parameter, and other parameters whose names end in password', async () => {
+    const withoutPassword = plain.connectionString.replace(`:${plain.password}`, '')
+    await open(`${withoutPassword}?password=${plain.password}`)
+    await open(`${withoutPassword}?options=-c app.password=a&sslpassword=b&password=${plain.password}`)
+  })
 
   test('gives advice about a server without TLS that also works if sslrootcert is set', async () => {
     const withMode = (mode: string): string => `${plain.connectionString}?sslrootcert=${authority}&${mode}`
