@@ -53,6 +53,10 @@ describe('usage errors', () => {
     [['status', 'postgres://ada:hunter2@db/synod'], 'postgres://…@db/synod'],
     [['status', '-phunter2'], "unknown option '-p…'"],
     [['status', '--nodes', 'hunter2@n1'], "'…@n1'"],
+    [['status', '--nodes', 'ada:hunter2 hunter2@n1'], "option '--nodes <urls>' argument '…@n1' is invalid"],
+    [['status', "ada:hunter2' hunter2 @n1"], 'got 1: …@n1'],
+    [['ada:hunter2 hunter2@n1'], "unknown command '…@n1'"],
+    [['status', '--ada:hunter2 hunter2@n1'], "unknown option '…@n1'"],
     [['status', '@synod/consensus-raft'], 'got 1: @synod/consensus-raft'],
   ])('the error for %j shows no password', async (given, message) => {
     const { code, err } = await runSynodHere(given, nowhere)

@@ -7,9 +7,8 @@ export function hideCredentials(message: string): string {
     message
       // Hide the value of an unknown option, because the user may have tried `--token=…` or `-p…`.
       .replace(/(unknown option '(?:--[^=']+=|-\w)).+(?=')/s, '$1…')
-      // A password may contain any character, so hide everything up to the last `@`.
-      .replace(/(?<=:\/\/).*@/s, '…@')
-      // This is `user:password@host` or `token@host` without a scheme. A package name may begin with `@`.
-      .replaceAll(/(?<=[\s'"])(?!\w+:\/\/)[^\s'"@]\S*@/g, '…@')
+      // A password may contain any character, so hide everything from the first argument up to the last `@`, except for
+      // a scheme. Commander repeats arguments in quotes, or after their number. A package name may begin with `@`.
+      .replace(/(?<=(?<!error: option|arguments for) '|\d: )(\w+:\/\/)?.+@/s, '$1…@')
   )
 }
