@@ -14,7 +14,7 @@ export interface PostgresFailure {
 
 /** Describes any error from pg. The log store and the read side use the result in their error messages. */
 export function describeFailure(error: unknown): PostgresFailure {
-  const cause = error instanceof Error ? withoutHost(error) : new Error(String(error))
+  const cause = error instanceof Error ? error : new Error(String(error))
   const code = error instanceof pg.DatabaseError ? (error.code ?? '') : ''
   const isDamaged =
     code === 'XX001' ||
@@ -22,15 +22,6 @@ export function describeFailure(error: unknown): PostgresFailure {
     (code === '58P01' && cause.message.includes('base/')) ||
     (code === 'XX000' && cause.message.includes('bad magic number'))
   return { cause, code, isDamaged, said: `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
-}
-
-/**
- * Removes the host from the error of a failed lookup, because that host may be a part of a password. In
- * `postgres://u:a@b/c@d`, the password may be `a@b/c`. Such a URL cannot be refused, because `c@d` may be a database.
- */
-function withoutHost(error: NodeJS.ErrnoException): Error {
-  const { code, syscall } = error
-  return syscall === 'getaddrinfo' ? Object.assign(new Error(`${syscall} ${code}`), { code, syscall }) : error
 }
 
 /** pg's own errors have no code, so they are recognised by their message. */
@@ -44,7 +35,6 @@ function remedyFor({ code = '', syscall, message }: NodeJS.ErrnoException): stri
   if (message.includes('does not support SSL')) return 'turn on TLS in Postgres, or set sslmode=disable in the connection string'
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return 'connect to the host that is named in its certificate'
   if (/CERT|SIGNATURE/.test(code)) return 'check that its certificate is valid, and set sslrootcert to the file of its authority'
-  if (syscall === 'getaddrinfo') return 'check that the host in the connection string exists, and that the password is percent-encoded'
   if (syscall === 'open') return 'check the files that sslrootcert, sslcert and sslkey name in the connection string'
   return 'make sure that it is running and reachable'
 }

@@ -83,8 +83,6 @@ describe.for(
   )
 
   test.for<[string, () => string, string]>([
-    ['an unescaped password, if there is no port and no database', () => 'postgres://u:a@hunter2.invalid/b@host', 'percent-encoded'],
-    ['an unescaped password that looks like a parameter', () => 'postgres://u:a@hunter2.invalid?b=c@host/d', 'percent-encoded'],
     ['password= in the host', () => 'postgres://host;password=hunter2', 'postgres://user:password@'],
     ['password= in the database', () => `${plain.connectionString}&password=hunter2`, 'postgres://user:password@'],
     ['password= after a space', () => `${plain.connectionString} Password=hunter2@`, 'postgres://user:password@'],
