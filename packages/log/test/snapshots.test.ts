@@ -7,7 +7,7 @@ import { hash } from 'node:crypto'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { EpochChain, SnapshotError, type KeptSlot, type OrderedLog, type Piece, type Recovered } from '@synod/log'
+import { EpochChain, noopEntry, SnapshotError, type KeptSlot, type OrderedLog, type Piece, type Recovered } from '@synod/log'
 import {
   BackupFolder,
   installSnapshot,
@@ -196,6 +196,64 @@ it('a voter that was down keeps its promises and every slot after the snapshot',
   for await (const batch of again.read(1, 1, 20)) found.push(...batch.map(({ index }) => index))
   expect(found).toHaveLength(20)
   await expectSame(sequencer, on, from)
+})
+
+/** Returns the disks of a node that has applied these entries, and has saved its state at the last one. */
+async function disksWith(entries: readonly Bytes[]): Promise<NodeDisks> {
+  const [sequencer, on] = [new Sequencer(), disks()]
+  sequencer.entries.push(...entries)
+  const { log } = await start(sequencer, on)
+  await log.read()
+  await log.close()
+  return on
+}
+
+/** Returns the entries of another copy of the cluster. Each has one command. */
+async function otherEntries(count: number): Promise<Bytes[]> {
+  const sequencer = new Sequencer()
+  await propose(await start(sequencer, disks()), count)
+  return sequencer.entries
+}
+
+const differs = { code: 'invalid_configuration', message: expect.stringMatching(/its entry in slot \d+ differs/) as string }
+
+it('a node notices that its log differs, although the sender has kept nothing of the newest slots of that node', async () => {
+  const from = await start(new Sequencer(), disks())
+  await propose(from, 150)
+  const { space } = from.log
+  const [first, ...later] = space.pieces(space.reclaimableThrough() - 1)
+  expect([first!.to < 60, later.at(-1)!.to > 60]).toEqual([true, true])
+  for (const piece of later) await space.reclaim(piece, (async function* () {})())
+  const on = await disksWith(await otherEntries(60))
+  const { list } = structuredClone(on.list)
+  await expect(install(on, asking(sourceOf(from)))).rejects.toMatchObject(differs)
+  expect(on.list.list).toEqual(list)
+})
+
+it('a node notices that its log differs, although both logs have no-ops in the newest slots of that node', async () => {
+  const noops = Array.from({ length: 200 }, () => noopEntry)
+  const sequencer = new Sequencer()
+  sequencer.entries.push(...(await otherEntries(5)), ...noops)
+  const from = await start(sequencer, disks())
+  await propose(from, 12)
+  const on = await disksWith([...(await otherEntries(5)), ...noops])
+  await expect(install(on, asking(sourceOf(from)))).rejects.toMatchObject(differs)
+})
+
+it('a node whose log is the same does not fetch its oldest slots to compare them', async () => {
+  const sequencer = new Sequencer()
+  const from = await sender(sequencer)
+  const ask = asking(sourceOf(from))
+  const countPages = async (on: NodeDisks): Promise<number> => {
+    let pages = 0
+    await install(on, (request) => {
+      if (request[1] === 3) pages++
+      return ask(request)
+    })
+    await expectSame(sequencer, on, from)
+    return pages
+  }
+  expect(await countPages(await disksWith(sequencer.entries.slice(0, 130)))).toBeLessThan((await countPages(disks())) / 2)
 })
 
 it('contains every epoch up to its slot, and shows no epoch as sealed of which it lacks slots', async () => {

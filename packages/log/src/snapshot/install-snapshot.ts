@@ -5,9 +5,10 @@
  * the store has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation.
  * This node's promises and votes are left unchanged, and so is every slot after the snapshot.
  */
-import { bytesEqual, MalformedError, type Bytes } from '@synod/codec'
+import { bytesEqual, hasAt, MalformedError, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import { EpochChain } from '../epochs/epoch-chain.ts'
+import { noopEntry } from '../entries/entry-codec.ts'
 import { LogState } from '../entries/log-state.ts'
 import { StoreError, type LogStore, type Recovered, type RecoveredEpoch, type StoreOperation } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
@@ -181,25 +182,29 @@ class Installation {
   /**
    * Throws a LogError if this node's decided entries differ from those in the snapshot. Without this check, the
    * installation would keep the wrong entries but overwrite the log's hash, and the difference could no longer be
-   * detected. The comparison begins at the slot of the log's saved state. It skips earlier slots, on the assumption
-   * that two histories that diverged earlier also have different entries in that slot.
+   * detected.
+   *
+   * The comparison goes backward, from the newest page. It ends at an entry that matches and is not newer than the
+   * log's saved state, on the assumption that two histories with such an entry also agree on all earlier ones.
    */
   async #compareLog(peer: PeerSnapshot, { slot, meta, logPages }: Manifest): Promise<void> {
-    const saved = logValue(this.#options.recovered, stateKey)
-    const first = Math.min(slot, saved === undefined ? 0 : LogState.decode(saved).slot)
+    const { store, recovered, signal } = this.#options
+    const saved = logValue(recovered, stateKey)
+    const savedSlot = Math.min(slot, saved === undefined ? 0 : LogState.decode(saved).slot)
     const [, chain] = this.#chains(meta)
-    for (const [place, digest] of logPages.entries()) {
+    for (const [place, digest] of [...logPages.entries()].toReversed()) {
       const { base = 0 } = chain?.of(digest.epoch) ?? {}
       const { decidedThrough, reclaimedThrough = 0 } = this.#epoch(digest.epoch)
-      const [from, to] = [Math.max(digest.from, first - base, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
+      const [from, to] = [Math.max(digest.from, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
       if (from > to) continue
-      this.#options.signal?.throwIfAborted()
-      const index = await firstDifference(this.#options.store, decoded(await peer.page('log', place, digest), digest), from, to)
-      if (index !== undefined)
+      signal?.throwIfAborted()
+      const { firstMatch, firstDifference } = await comparePage(store, decoded(await peer.page('log', place, digest), digest), from, to)
+      if (firstDifference !== undefined)
         throw new LogError(
           'invalid_configuration',
-          `this node needs a snapshot, but its entry in slot ${base + index} differs from its peer's: empty its store, and replace the node`,
+          `this node needs a snapshot, but its entry in slot ${base + firstDifference} differs from its peer's: empty its store, and replace the node`,
         )
+      if (firstMatch !== undefined && base + firstMatch <= savedSlot) return
     }
   }
 
@@ -287,22 +292,32 @@ class Installation {
 }
 
 /**
- * Compares the stored slots from `from` to `to` with a page, and returns the first index at which they differ. Stops at
- * a damaged slot, which does not count as a difference.
+ * Compares the stored slots from `from` to `to` with a page. A slot is skipped if the peer has kept nothing of it.
+ * Two no-ops do not count as a match, because any two histories can have a no-op in the same slot. The comparison stops
+ * at a damaged slot, which does not count as a difference.
  */
-async function firstDifference(store: LogStore, page: LogPage, from: Index, to: Index): Promise<Index | undefined> {
+async function comparePage(
+  store: LogStore,
+  page: LogPage,
+  from: Index,
+  to: Index,
+): Promise<{ readonly firstMatch?: Index | undefined; readonly firstDifference?: Index }> {
   const given =
     page.kind === 'whole' ? page.slots.map(({ index, entry }) => ({ index, parts: [{ offset: 0, bytes: entry }] })) : page.entries
+  if (given.length === 0) return {}
   const partsAt = new Map(given.map(({ index, parts }) => [index, parts]))
+  let firstMatch: Index | undefined
   try {
     for await (const batch of store.read(page.epoch, from, to))
       for (const { index, entry } of batch)
-        if (partsAt.get(index)?.some(({ offset, bytes }) => !bytesEqual(entry.subarray(offset, offset + bytes.length), bytes)) === true)
-          return index
+        for (const { offset, bytes } of partsAt.get(index) ?? []) {
+          if (!hasAt(entry, offset, bytes)) return { firstDifference: index }
+          if (!bytesEqual(entry, noopEntry)) firstMatch ??= index
+        }
   } catch (error) {
     if (!(error instanceof StoreError && error.code === 'damaged')) throw error
   }
-  return undefined
+  return { firstMatch }
 }
 
 /** Decodes a page. Its hash has already been verified, so an invalid page is the sender's fault. */
