@@ -3,12 +3,12 @@
  * events are stored. So if a filter or a condition names a current type, `widen` adds the stored types that can be
  * upcast to that type. The node may then return events that do not match the original filter, and `apply` drops those.
  */
+import { messageOf } from '@synod/codec'
 import { contentMatches, formatUuid, parseUuid } from '@synod/event-record'
 import { toObject } from './arguments.ts'
 import { InvalidArgumentError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { isBytes } from './json.ts'
-import { messageOf } from './message-of.ts'
 import type { EventFilter } from './vocabulary.ts'
 
 const example = '{ NewType: ({ name }) => ({ student: name }) }'

@@ -14,10 +14,10 @@
  * The acknowledgement for a successful handler may reach the node after the generation has ended. If the event is then
  * redelivered to this consumer, it is acknowledged without running the handler a second time.
  */
+import { messageOf } from '@synod/codec'
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { handleEvent } from './handle-event.ts'
-import { messageOf } from './message-of.ts'
 import { optionValueMax } from './options.ts'
 import type { WaitingDelivery } from './group-membership.ts'
 

@@ -15,9 +15,9 @@ import {
   unauthenticatedCode,
 } from '@synod/client-protocol'
 import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
+import { messageOf } from '@synod/codec'
 import type { ClientCounters } from './client-status.ts'
 import { isRenewalDue } from './is-renewal-due.ts'
-import { messageOf } from './message-of.ts'
 import { tickMilliseconds } from './ticker.ts'
 
 export type AnswerMessage = Extract<NodeMessage, { readonly request: number }>

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createInbox, PermissionViolationError, type Msg, type NatsConnection } from '@nats-io/transport-node'
-import type { Bytes } from '@synod/codec'
+import { messageOf, type Bytes } from '@synod/codec'
 import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
 import type { NatsServers } from '@synod/nats-dial/nats-url'
@@ -219,7 +219,6 @@ class JetstreamSequencer implements Sequencer {
 
   #onFailed(error: unknown): void {
     this.#counters.natsDialsFailed++
-    const what = error instanceof Error ? error.message : String(error)
-    this.#why = `this node cannot connect to any of the NATS servers ${this.#nats.servers.join(', ')} (${what})`
+    this.#why = `this node cannot connect to any of the NATS servers ${this.#nats.servers.join(', ')} (${messageOf(error)})`
   }
 }

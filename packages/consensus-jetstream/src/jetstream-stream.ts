@@ -17,6 +17,7 @@ import {
   type StreamConfig,
 } from '@nats-io/jetstream'
 import { createInbox, headers, PermissionViolationError, RequestError, TimeoutError, type NatsConnection } from '@nats-io/transport-node'
+import { messageOf } from '@synod/codec'
 import type { Configuration } from '@synod/log'
 import { SequencerError } from './sequencer.ts'
 
@@ -243,5 +244,5 @@ function causesOf(error: unknown): Error[] {
 
 function asSequencerError(error: unknown, what: string): SequencerError {
   if (error instanceof SequencerError) return error
-  return new SequencerError('unavailable', `${what} (${error instanceof Error ? error.message : String(error)})`, { cause: error })
+  return new SequencerError('unavailable', `${what} (${messageOf(error)})`, { cause: error })
 }

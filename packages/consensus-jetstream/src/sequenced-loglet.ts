@@ -6,7 +6,7 @@
  * If the stream has lost messages that this node has already read, the epoch is broken at this node. From then on, the
  * node reports this and takes no part in the epoch. It never withdraws entries that it has delivered.
  */
-import { unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
+import { asError, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
 import { LogError, type Capabilities, type DecidedEntry, type Index, type Loglet, type LogletOptions, type LogletStatus } from '@synod/log'
 import { DurableEntries } from '@synod/log/loglet-parts'
 import { BarrierRounds } from './barrier-rounds.ts'
@@ -296,6 +296,6 @@ export class SequencedLoglet implements Loglet {
   #fail(error: unknown): void {
     if (this.#closed) return
     this.#stop()
-    this.#options.onFailure(error instanceof Error ? error : new Error(String(error)))
+    this.#options.onFailure(asError(error))
   }
 }

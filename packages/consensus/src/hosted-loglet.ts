@@ -18,7 +18,7 @@ import {
   type LogletStatus,
   type StoreOperation,
 } from '@synod/log'
-import type { Bytes, NodeId } from '@synod/codec'
+import { asError, type Bytes, type NodeId } from '@synod/codec'
 import { tickMs } from './core-parts/core-settings.ts'
 import { copyOf } from './core-parts/plain-data.ts'
 import { Delivery } from './delivery.ts'
@@ -321,7 +321,7 @@ export class HostedLoglet<M> implements Loglet {
   #fail(error: unknown): void {
     if (this.#closed) return
     this.#stop()
-    this.#options.onFailure(error instanceof Error ? error : new Error(String(error)))
+    this.#options.onFailure(asError(error))
   }
 }
 

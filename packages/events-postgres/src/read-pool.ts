@@ -3,6 +3,7 @@
  * records the owner of the read side and the last flushed slot. If a connection is lost, its read is repeated on
  * another one, which is safe because a read changes nothing.
  */
+import { asError } from '@synod/codec'
 import {
   applySessionSettings,
   connectionOptions,
@@ -126,7 +127,7 @@ export class ReadPool {
       const [last, { schema }] = [this.lastMark, this.#settings]
       if (last !== undefined) checkMark(schema, await readMark(client, schema), last)
     } catch (error) {
-      failure = error instanceof Error ? error : new Error(String(error))
+      failure = asError(error)
     }
     done(failure)
   }

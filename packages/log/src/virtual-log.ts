@@ -7,7 +7,7 @@
  * A node applies a slot when the slot's entry is decided and durable in the node's own store, and all earlier slots
  * have been applied.
  */
-import { bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
+import { asError, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import { Applier } from './entries/applier.ts'
 import { RecentHashes } from './history/chain-hash.ts'
 import type { Change } from './members/change.ts'
@@ -464,7 +464,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     if (this.#failure !== undefined) return
     // Closing the log ends any repair that a read is waiting for. That is not a failure.
     if (this.#closing !== undefined && reason instanceof StoreError && reason.code === 'closed') return
-    const error = reason instanceof Error ? reason : new Error(String(reason))
+    const error = asError(reason)
     this.#failure = error
     this.#proposals.close()
     this.#waiters.close(new LogError('closed', `the log has stopped: ${error.message}`))

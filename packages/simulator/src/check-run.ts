@@ -2,6 +2,7 @@
  * The checks at the end of a run. They read the log from one node, and compare it with all nodes and their disks, with
  * a sequential model, and with what the clients saw.
  */
+import { asError } from '@synod/codec'
 import type { StoredRecord } from '@synod/event-record'
 import { commandKind } from '@synod/events'
 import { decodeEntry, StoreError, type Entry } from '@synod/log'
@@ -34,7 +35,7 @@ export async function checkRun(run: Run): Promise<void> {
   let isDone = false
   let failure: Error | undefined
   check(run)
-    .catch((error: unknown) => (failure = error instanceof Error ? error : new Error(String(error))))
+    .catch((error: unknown) => (failure = asError(error)))
     .finally(() => (isDone = true))
   // The checks read the log twice: once as events, and once as slots.
   const msMax = checkMsMax + 2 * logReadMs(run)

@@ -2,7 +2,7 @@
  * The connection of this node to its NATS servers. Without a connection, `publish` refuses messages, so that messages
  * are not queued and then sent when they are out of date.
  */
-import type { Bytes, NodeId } from '@synod/codec'
+import { messageOf, type Bytes, type NodeId } from '@synod/codec'
 import { PersistentConnection } from '@synod/nats-dial'
 import type { WarningThrottle } from '@synod/transport'
 import { errors, type Msg, type NatsConnection } from '@nats-io/transport-node'
@@ -140,7 +140,7 @@ export class ServerConnection {
     const { counters, throttle, self, address } = this.#with
     counters.dialsFailed++
     const servers = address.servers.join(', ')
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = messageOf(error)
     if (error instanceof errors.AuthorizationError)
       throttle.warn('dial', `NATS at ${servers} refuses the credentials of ${self}: correct user, password or token in transport.options`)
     else throttle.warn('dial', `${self} cannot connect to NATS at ${servers} (${reason}), and keeps trying`)

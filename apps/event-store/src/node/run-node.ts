@@ -5,6 +5,7 @@
  */
 import { dirname, resolve } from 'node:path'
 import type { CertificateFiles } from '@synod/certificates'
+import { asError } from '@synod/codec'
 import { lockFolder } from '@synod/local-servers'
 import type { InstallProgress } from '@synod/log'
 import { atMost, systemScheduler } from '@synod/scheduler'
@@ -251,7 +252,7 @@ class ExitReason {
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => this.#resolve(signal))
     if (process.send !== undefined) process.once('disconnect', () => this.#resolve('its supervisor has ended'))
     process.on('uncaughtException', (error) => this.fail(error))
-    process.on('unhandledRejection', (error) => this.fail(error instanceof Error ? error : new Error(String(error))))
+    process.on('unhandledRejection', (error) => this.fail(asError(error)))
   }
 
   fail(error: Error): void {

@@ -12,6 +12,7 @@
  * exception is a join: if it is applied after its consumer has left, the replicated state lists a consumer that no
  * longer exists. `StoreGroups` removes such consumers.
  */
+import { messageOf } from '@synod/codec'
 import type { GroupRecord, Rejection } from '@synod/event-record'
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
@@ -388,8 +389,7 @@ export class GroupDispatcher {
 /** Returns the error for a consumer whose node can no longer serve the group. */
 function asStoreError(error: unknown): EventStoreError {
   if (error instanceof EventStoreError) return error
-  const message = error instanceof Error ? error.message : String(error)
-  return new EventStoreError('unavailable', `this node can no longer serve the group: ${message}. Consume at another node`, {
+  return new EventStoreError('unavailable', `this node can no longer serve the group: ${messageOf(error)}. Consume at another node`, {
     cause: error,
   })
 }

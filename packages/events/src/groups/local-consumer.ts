@@ -3,6 +3,7 @@
  * are queued here. Events stay in the dispatcher until the consumer asks for them and has room. The number of notices
  * is bounded by the number of delivered events.
  */
+import { asError } from '@synod/codec'
 import type { GroupNotice, GroupRecord } from '@synod/event-record'
 import type { EventStoreError } from '../event-store-error.ts'
 import type { ConsumeOptions, GroupMessage } from './consumer-groups.ts'
@@ -259,7 +260,7 @@ export class LocalConsumer {
         this.wake()
       },
       (error: unknown) => {
-        this.#ended ??= { error: error instanceof Error ? error : new Error(String(error)) }
+        this.#ended ??= { error: asError(error) }
         this.wake()
       },
     )

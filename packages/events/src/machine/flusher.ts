@@ -6,7 +6,7 @@
  * A failed flush is not retried, because it is unknown whether it took effect. Instead, the node stops. The read side
  * stores a mark that records how far it has been flushed. After a restart, the slots after that mark are applied again.
  */
-import type { Bytes } from '@synod/codec'
+import { asError, type Bytes } from '@synod/codec'
 import type { Slot } from '@synod/log'
 import type { Scheduler } from '@synod/scheduler'
 import { encodeCell, readCell } from '../read-side/cells.ts'
@@ -174,7 +174,7 @@ export class Flusher {
     this.#cancelTimer = undefined
     this.#running = this.#flush().then(
       () => this.#onFlushed(),
-      (error: unknown) => this.#onFailed(error instanceof Error ? error : new Error(String(error))),
+      (error: unknown) => this.#onFailed(asError(error)),
     )
   }
 

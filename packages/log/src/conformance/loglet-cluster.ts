@@ -3,7 +3,7 @@
  * frames. Their disks are in memory, and a crash loses whatever was not durable.
  */
 import type { Transport } from '@synod/transport'
-import type { NodeId } from '@synod/codec'
+import { asError, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { memoryNetwork, type MemoryNetwork } from '@synod/transport/memory'
@@ -190,6 +190,6 @@ async function collect(loglet: Loglet, delivered: DecidedEntry[], failures: Erro
   try {
     for await (const batch of loglet.decided(1)) delivered.push(...batch)
   } catch (error) {
-    failures.push(error instanceof Error ? error : new Error(String(error)))
+    failures.push(asError(error))
   }
 }

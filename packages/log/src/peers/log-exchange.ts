@@ -18,7 +18,7 @@
  *   answer   = id u53 · 1 u8 · body, or id u53 · 0 u8 · reason of the refusal string
  *   notice   = id u53
  */
-import { ByteReader, type Bytes, ByteWriter, decode, encode, type NodeId, u53 } from '@synod/codec'
+import { ByteReader, ByteWriter, decode, encode, messageOf, u53, type Bytes, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { LogError } from '../ordered-log.ts'
 import { repeat } from '../waiting.ts'
@@ -252,8 +252,8 @@ export class LogExchange {
       if (body === undefined) return
       answer.u8(1).raw(body)
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error)
-      answer.u8(0).string(why.slice(0, reasonBytesMax / 4).toWellFormed())
+      const why = messageOf(error).slice(0, reasonBytesMax / 4)
+      answer.u8(0).string(why.toWellFormed())
     } finally {
       stopNotices()
     }

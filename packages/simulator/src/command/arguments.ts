@@ -1,5 +1,6 @@
 /** Parsers for command-line arguments. */
 import { InvalidArgumentError } from 'commander'
+import { messageOf } from '@synod/codec'
 import { faultNamed } from '../mutants/all-faults.ts'
 
 export function whole(text: string): number {
@@ -12,6 +13,6 @@ export function faultNames(name: string, before: readonly string[] = []): readon
   try {
     return [...before, faultNamed(name).name]
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? error.message : String(error))
+    throw new InvalidArgumentError(messageOf(error))
   }
 }

@@ -5,7 +5,7 @@
  * state".
  */
 import { hash } from 'node:crypto'
-import { bytesToHex, type NodeId } from '@synod/codec'
+import { bytesToHex, messageOf, type NodeId } from '@synod/codec'
 import { eventText } from '../specification/event-text.ts'
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { ExploredNode, NodeInput, NodeOutcome, NodeSetting } from './node.ts'
@@ -161,7 +161,7 @@ export class NodeTable {
         items: '',
         events: [],
         isOutOfBounds: false,
-        broken: `the core of ${node.id} throws: ${error instanceof Error ? error.message : String(error)}`,
+        broken: `the core of ${node.id} throws: ${messageOf(error)}`,
       }
     }
   }

@@ -5,7 +5,7 @@
  */
 import { createEventMachine, openEventStore, type EventMachine, type EventStore, type ReadSideError, type Verdict } from '@synod/events'
 import { openVirtualLog, type Genesis, type LogError, type OrderedLog, type StateMachine, type StoreError } from '@synod/log'
-import type { NodeId } from '@synod/codec'
+import { messageOf, type NodeId } from '@synod/codec'
 import { verdictText } from '../checkers/log-model.ts'
 import { loadLoglet } from '../cores/load-loglet.ts'
 import type { Dice } from './dice.ts'
@@ -306,7 +306,7 @@ export class SimNode {
 
   #onFailure(simProcess: SimProcess, error: unknown): void {
     if (!simProcess.isAlive) return
-    const message = error instanceof Error ? error.message : String(error)
+    const message = messageOf(error)
     if ((error as LogError).code === 'restart') this.#isRestarting = true
     // A node exits if it needs a damaged slot in order to start, and no peer provides that slot in time.
     const isForDamage = this.disk.isDamaged && (error as StoreError).code === 'damaged'

@@ -7,6 +7,7 @@
  * Tasks that belong to a process of a node run only while that process is alive. While the process is paused,
  * its tasks are queued in order.
  */
+import { asError } from '@synod/codec'
 import { TimerHeap } from '@synod/scheduler/virtual'
 import type { SimProcess } from './sim-process.ts'
 
@@ -121,7 +122,7 @@ export class World {
           if (condition()) return resolve(true)
           if (!this.#runNext(deadline)) return resolve(false)
         } catch (error) {
-          return reject(error instanceof Error ? error : new Error(String(error)))
+          return reject(asError(error))
         }
         if (++turns % turnsPerYield === 0) setImmediate(turn)
         else void resolved.then(whenSettled)

@@ -1,0 +1,11 @@
+/** JavaScript can throw any value, not only an Error. These functions make such a value usable. */
+
+/** Returns the message of an Error, or any other value as text. */
+export function messageOf(thrown: unknown): string {
+  return thrown instanceof Error ? thrown.message : String(thrown)
+}
+
+/** Returns an Error as it is, and wraps any other value in one. */
+export function asError(thrown: unknown): Error {
+  return thrown instanceof Error ? thrown : new Error(String(thrown))
+}
