@@ -20,9 +20,8 @@ export function checkSessions(history: readonly HistoryOperation[], witness: Wit
     // The earlier operations set a lower bound only if all of them returned before this one was called. Concurrent
     // operations have no defined order.
     const bound = before === undefined || before.returned > operation.call ? 0 : before.coordinate
-    const coordinate = operation.kind === 'append' && operation.outcome.kind === 'appended' ? interval.low : Math.max(interval.low, bound)
-    const isOldAnswer = operation.kind === 'append' && coordinate < bound
-    if (coordinate >= interval.high && !isOldAnswer)
+    const coordinate = Math.max(interval.low, bound)
+    if (coordinate >= interval.high)
       violations.push({
         kind: 'session',
         message: `${key}: ${operation.kind} called at ${operation.call} saw [${interval.low}, ${interval.high}), but the session had seen ${bound} before`,
@@ -35,13 +34,15 @@ export function checkSessions(history: readonly HistoryOperation[], witness: Wit
   return violations
 }
 
+/**
+ * Returns the states that an operation may have seen. For an append, the interval has no upper bound, because a retry
+ * can get the answer to an earlier attempt, and that answer may be older than what the session has seen since. So
+ * appends only raise the bound for later reads. linearizability.ts checks their order.
+ */
 function intervalIn(operation: HistoryOperation, witness: Witness): Interval | undefined {
   if (operation.kind !== 'append') return intervalOf(operation, witness)
   const { outcome, identity, stream } = operation
   if (outcome.kind === 'unknown') return undefined
-  // If the append had an idempotency key, the refusal may be the remembered answer to an earlier attempt at another
-  // node. Such a refusal describes the stream as it was during that attempt, so it may be older than what the session
-  // has seen. The interval has no upper bound, so that an old refusal does not count as going back in time.
   if (outcome.kind === 'rejected')
     return operation.mayFollowRefusal === true ? undefined : { low: whileRevisionIs(stream, outcome.actual, witness).low, high: Infinity }
   const place = witness.placeOf(identity)

@@ -1,6 +1,7 @@
 /** Faults that wrap the event store. A planted fault's `replacement` expression calls them as `decorators.name($)`. */
-import { contentMatches, decodeRecordBody, streamMatches, type Expected, type StoredRecord } from '@synod/event-record'
+import { contentMatches, decodeRecordBody, streamMatches, type StoredRecord } from '@synod/event-record'
 import { WrongExpectedRevisionError, type EventStore, type OpenedEventStore } from '@synod/events'
+import { isAsExpected } from '../checkers/history.ts'
 
 /** Appends the first write of a request, and then the other writes in a second command. */
 export function splitsWrites(store: OpenedEventStore): OpenedEventStore {
@@ -84,10 +85,4 @@ function lastRevisionOf(store: EventStore, stream: string): Promise<number> {
     ({ lastRevision }) => lastRevision,
     () => -1,
   )
-}
-
-function isAsExpected(expected: Expected, lastRevision: number): boolean {
-  if (expected === 'any') return true
-  if (expected === 'streamExists') return lastRevision >= 0
-  return lastRevision === (expected === 'noStream' ? -1 : expected)
 }
