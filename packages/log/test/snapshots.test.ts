@@ -240,6 +240,20 @@ it('a node notices that its log differs, although both logs have no-ops in the n
   await expect(install(on, asking(sourceOf(from)))).rejects.toMatchObject(differs)
 })
 
+it('a node notices that its log differs, although the slot before the difference is damaged', async () => {
+  const sequencer = new Sequencer()
+  const from = await start(sequencer, disks())
+  await propose(from, 60)
+  const { to } = from.store.pieces(1, 60)[1]!
+  const on = await disksWith([...sequencer.entries.slice(0, to - 2), ...(await otherEntries(2))])
+  on.log.damage(1, to - 2)
+  await expect(install(on, asking(sourceOf(from)))).rejects.toMatchObject(differs)
+  // The damage alone is not a difference.
+  const same = await disksWith(sequencer.entries.slice(0, to))
+  same.log.damage(1, to - 2)
+  expect(isInstalling(await install(same, asking(sourceOf(from))))).toBe(false)
+})
+
 it('a node whose log is the same does not fetch its oldest slots to compare them', async () => {
   const sequencer = new Sequencer()
   const from = await sender(sequencer)

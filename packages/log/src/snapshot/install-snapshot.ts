@@ -10,7 +10,7 @@ import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import { EpochChain } from '../epochs/epoch-chain.ts'
 import { noopEntry } from '../entries/entry-codec.ts'
 import { LogState } from '../entries/log-state.ts'
-import { StoreError, type LogStore, type Recovered, type RecoveredEpoch, type StoreOperation } from '../log-store.ts'
+import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type StoredSlot, type StoreOperation } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
 import { chainKey, installingKey, logValue, snapshotNeeded, stateKey } from '../store/log-values.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
@@ -293,8 +293,8 @@ class Installation {
 
 /**
  * Compares the stored slots from `from` to `to` with a page. A slot is skipped if the peer has kept nothing of it.
- * Two no-ops do not count as a match, because any two histories can have a no-op in the same slot. The comparison stops
- * at a damaged slot, which does not count as a difference.
+ * Two no-ops do not count as a match, because any two histories can have a no-op in the same slot. A damaged slot is
+ * skipped too.
  */
 async function comparePage(
   store: LogStore,
@@ -307,17 +307,27 @@ async function comparePage(
   if (given.length === 0) return {}
   const partsAt = new Map(given.map(({ index, parts }) => [index, parts]))
   let firstMatch: Index | undefined
-  try {
-    for await (const batch of store.read(page.epoch, from, to))
-      for (const { index, entry } of batch)
-        for (const { offset, bytes } of partsAt.get(index) ?? []) {
-          if (!hasAt(entry, offset, bytes)) return { firstDifference: index }
-          if (!bytesEqual(entry, noopEntry)) firstMatch ??= index
-        }
-  } catch (error) {
-    if (!(error instanceof StoreError && error.code === 'damaged')) throw error
-  }
+  for await (const batch of undamagedSlots(store, page.epoch, from, to))
+    for (const { index, entry } of batch)
+      for (const { offset, bytes } of partsAt.get(index) ?? []) {
+        if (!hasAt(entry, offset, bytes)) return { firstDifference: index }
+        if (!bytesEqual(entry, noopEntry)) firstMatch ??= index
+      }
   return { firstMatch }
+}
+
+/** Reads the slots from `from` to `to`, and leaves out the damaged ones. A slot may be yielded more than once. */
+async function* undamagedSlots(store: LogStore, epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
+  try {
+    yield* store.read(epoch, from, to)
+  } catch (error) {
+    if (!isDamage(error)) throw error
+    if (from === to) return
+    // The error does not say which slot is damaged, so read each half separately.
+    const middle = Math.floor((from + to) / 2)
+    yield* undamagedSlots(store, epoch, from, middle)
+    yield* undamagedSlots(store, epoch, middle + 1, to)
+  }
 }
 
 /** Decodes a page. Its hash has already been verified, so an invalid page is the sender's fault. */
