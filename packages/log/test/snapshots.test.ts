@@ -20,6 +20,7 @@ import {
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { pause, systemScheduler, type Scheduler } from '@synod/scheduler'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { encodeEntry } from '../src/entries/entry-codec.ts'
 import { isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { LogPageHashes } from '../src/snapshot/log-page-hashes.ts'
 import { ListMachine } from './support/list-machine.ts'
@@ -252,6 +253,30 @@ it('a node notices that its log differs, although the slot before the difference
   const same = await disksWith(sequencer.entries.slice(0, to))
   same.log.damage(1, to - 2)
   expect(isInstalling(await install(same, asking(sourceOf(from))))).toBe(false)
+})
+
+it('a node notices that its log differs if it has ended an epoch that the sender has continued', async () => {
+  const sequencer = new Sequencer()
+  const from = await start(sequencer, disks())
+  await propose(from, 150)
+  const { space } = from.log
+  const [, second] = space.pieces(space.reclaimableThrough() - 1)
+  await space.reclaim(second!, (async function* () {})())
+  // The seal is in a slot of which the sender has kept nothing.
+  const seal = encodeEntry({ kind: 'seal', next: { ...genesis.configuration, epoch: 2 } })
+  const on = disks()
+  const store = memoryLogStore(on.log)
+  await store.writeGenesis(genesis)
+  await store.open('n1')
+  const entries = [...sequencer.entries.slice(0, second!.to - 1), seal]
+  const chain = EpochChain.begin(genesis.configuration).sealed(entries.length, { ...genesis.configuration, epoch: 2 })
+  await store.write([
+    ...entries.map((entry, at) => ({ op: 'slot', epoch: 1, index: at + 1, header: Uint8Array.of(7), entry }) as const),
+    { op: 'decidedThrough', epoch: 1, index: entries.length },
+    { op: 'meta', epoch: 0, key: 'chain', value: chain.encode() },
+  ])
+  await store.close()
+  await expect(install(on, asking(sourceOf(from)))).rejects.toMatchObject(differs)
 })
 
 it('a node whose log is the same does not fetch its oldest slots to compare them', async () => {

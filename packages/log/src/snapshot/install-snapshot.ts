@@ -191,7 +191,11 @@ class Installation {
     const { store, recovered, signal } = this.#options
     const saved = logValue(recovered, stateKey)
     const savedSlot = Math.min(slot, saved === undefined ? 0 : LogState.decode(saved).slot)
-    const [, chain] = this.#chains(meta)
+    const [own, chain] = this.#chains(meta)
+    // The snapshot's last epoch has no seal up to `slot`. If this node has one there, the logs differ, even if the peer
+    // has kept nothing of that slot.
+    const sealSlot = chain && own?.endOf(chain.current.configuration.epoch)
+    if (sealSlot !== undefined && sealSlot <= slot) throw differenceAt(sealSlot)
     for (const [place, digest] of [...logPages.entries()].toReversed()) {
       const { base = 0 } = chain?.of(digest.epoch) ?? {}
       const { decidedThrough, reclaimedThrough = 0 } = this.#epoch(digest.epoch)
@@ -199,11 +203,7 @@ class Installation {
       if (from > to) continue
       signal?.throwIfAborted()
       const { firstMatch, firstDifference } = await comparePage(store, decoded(await peer.page('log', place, digest), digest), from, to)
-      if (firstDifference !== undefined)
-        throw new LogError(
-          'invalid_configuration',
-          `this node needs a snapshot, but its entry in slot ${base + firstDifference} differs from its peer's: empty its store, and replace the node`,
-        )
+      if (firstDifference !== undefined) throw differenceAt(base + firstDifference)
       if (firstMatch !== undefined && base + firstMatch <= savedSlot) return
     }
   }
@@ -289,6 +289,13 @@ class Installation {
     const copies = Array.from(values, ([key, value]) => [key, Uint8Array.from(value)] as const)
     this.#epochs.set(0, { ...known, meta: new Map([...known.meta, ...copies]) })
   }
+}
+
+function differenceAt(slot: Slot): LogError {
+  return new LogError(
+    'invalid_configuration',
+    `this node needs a snapshot, but its entry in slot ${slot} differs from its peer's: empty its store, and replace the node`,
+  )
 }
 
 /**
