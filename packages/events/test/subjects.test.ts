@@ -182,6 +182,27 @@ test('a node with wrong keys shows no data, and its subscriptions end', async ()
   expect((damaged.store as OpenedEventStore).counters()).toMatchObject({ subscriptions: 0 })
 })
 
+test('a node that cannot decrypt an event ends the consumer without counting its running handlers as failed', async () => {
+  const { store, machine } = await openNode()
+  await appendEvents(store, { stream: 'plain', events: [event('Seen')] })
+  await appendEvents(store, { stream: 's', events: [personal('Ada')] })
+  await store.groups.put('g', { partitions: 1, attemptsMax: 1 })
+  vi.spyOn(machine.index.keys, 'key').mockReturnValue(new Uint8Array(32))
+  const consumer = store.groups.consume('g', {})
+  const begun: number[] = []
+  const consume = async (): Promise<void> => {
+    for await (const message of consumer.messages()) {
+      if (message.kind !== 'events') continue
+      begun.push(...message.events.map(({ position }) => position))
+      consumer.begin(message.generation, begun)
+    }
+  }
+  await expect(consume()).rejects.toMatchObject({ code: 'unavailable', message: expect.stringMatching(/cannot decrypt/) as string })
+  expect(begun).toEqual([1])
+  await expect.poll(async () => (await store.groups.get('g')).consumers).toEqual([])
+  expect(await store.groups.get('g')).toMatchObject({ parked: 0, settled: 0 })
+})
+
 test.each(['', 'x'.repeat(2049)])('a subject of %j is refused', async (wrong) => {
   const { store } = await openNode()
   await expect(store.subjects.forget(wrong)).rejects.toThrow(/subject/)

@@ -252,6 +252,11 @@ export class StoreGroups implements ConsumerGroups {
     try {
       for await (const message of consumer.messages(dispatcher))
         yield message.kind === 'events' ? this.#options.subjects.decryptMessage(message) : message
+    } catch (error) {
+      // This node cannot serve the consumer, for example because it lacks the keys for an event. That is not the
+      // consumer's fault, so its running handlers must not count as failed attempts.
+      if (error instanceof EventStoreError) dispatcher.remove(consumer, error)
+      throw error
     } finally {
       this.#consumers--
       signal?.removeEventListener('abort', abort)
