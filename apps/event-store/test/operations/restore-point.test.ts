@@ -22,12 +22,12 @@ const memory = (): Required<SoloMemory> => ({
 })
 let taken = 1
 
-/** Takes a backup. Each backup is dated one hour after the previous one. */
-async function backUp(node: SoloNode, chain?: EpochChain): Promise<Backup> {
+/** Takes a backup. By default, each backup is dated one hour after the previous one. */
+async function backUp(node: SoloNode, chain?: EpochChain, takenAt = Date.now() + 3_600_000 * taken++): Promise<Backup> {
   const source = node.source(chain)
   try {
     const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
-    return (await takeBackup({ folder, ask, node: 'n1', now: () => new Date(Date.now() + 3_600_000 * taken++) })).backup
+    return (await takeBackup({ folder, ask, node: 'n1', now: () => new Date(takenAt) })).backup
   } finally {
     await source.close()
   }
@@ -152,6 +152,24 @@ test('a restore up to a time is refused if reclaimed slots may have events from 
   await node.reclaim()
   await backUp(node)
   await expect(restore({ time })).rejects.toThrow(`Use "--backup ${file}" alone, which ends at position 2`)
+})
+
+test('a restore up to a time leaves out later events that a backup with an earlier date has, and that were then reclaimed', async () => {
+  await using node = await openSoloNode(memory())
+  await append(node, 1)
+  const events = await all(node.events)
+  const time = recordTimeOf(events.at(-1)!.record)
+  await new Promise((resolve) => setTimeout(resolve, 2))
+  for (let number = 401; number <= 420; number++) await append(node, number)
+  // This backup began before these appends, or was dated by a clock that is behind.
+  await backUp(node, undefined, time - 1)
+  await append(node, 421)
+  for (let stream = 0; stream < 7; stream++) await node.events.retention.setMetadata(`s-${stream}`, { maxCount: 1 })
+  await node.reclaim()
+  await backUp(node)
+  const restored = await restore({ time })
+  expect(restored.position).toBe(events.length)
+  expect(restored.events).toEqual(events)
 })
 
 test.each(['remaining', 'abandoned'] as const)(

@@ -134,11 +134,14 @@ class History {
   /** Returns the last position before the first event that was recorded after this time. */
   async positionAt(time: number): Promise<number> {
     const at = new Date(time).toISOString()
+    // Begin with the last backup that is dated before `time`. It may have events from after `time`, because its date is
+    // the moment at which it began, and may come from another clock. The next backup may lack them after reclaiming.
+    const start = this.#backups.findLastIndex(({ backup }) => backup.takenAt.getTime() < time)
     // Search the later backups too. The first backup taken after `time` may lack events from before `time`, if it was
     // taken on a node that was cut off from the other nodes.
     let searched: KnownBackup | undefined
-    for (const later of this.#backups) {
-      if (later.backup.takenAt.getTime() < time || later.position <= (searched?.position ?? -1)) continue
+    for (const later of this.#backups.slice(Math.max(0, start))) {
+      if (later.position <= (searched?.position ?? -1)) continue
       for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, (searched?.manifest.slot ?? 0) + 1, Infinity)) {
         // Skipping reclaimed slots is safe. If one of them held the first event after `time`, the result is too high.
         // But `pointAt` then refuses that position, because the log before it was reclaimed.
@@ -153,7 +156,7 @@ class History {
       }
       searched = later
     }
-    if (searched !== undefined) return searched.position
+    if (searched !== undefined && start < this.#backups.length - 1) return searched.position
     throw new RestorePointError(`the newest backup was taken at ${this.#backups.at(-1)!.backup.takenAt.toISOString()}, before ${at}`)
   }
 
