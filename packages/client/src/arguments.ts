@@ -123,11 +123,12 @@ export function toChecks(checks: unknown): readonly StreamCheck[] {
 
 export function toVisible(visible: unknown): readonly EventPlace[] {
   return toArray(visible, 'visible').map((event) => {
-    const { stream, revision, position } = toObject(event, 'an event in visible', '{ stream, revision, position }')
-    const place = { revision: toPlace(revision, 'revision'), position: toPlace(position, 'position') }
-    if (place.revision === undefined || place.position === undefined)
+    const place = toObject(event, 'an event in visible', '{ stream, revision, position }')
+    const revision = toPlace(place['revision'], 'revision')
+    const position = toPlace(place['position'], 'position')
+    if (revision === undefined || position === undefined)
       throw new InvalidArgumentError('each event in visible needs a revision and a position')
-    return { stream: toStream(stream), revision: place.revision, position: place.position }
+    return { stream: toStream(place['stream']), revision, position }
   })
 }
 

@@ -64,14 +64,14 @@ export class ClientAppends {
 
   /** Like `append`, but also returns the new events. */
   async appendAndRead(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents> {
-    const sent: AppendMessage[] = []
+    let sent!: AppendMessage
     const appended = await this.#append(
       () => toUnencodedAppend(request),
       { signal },
-      (message) => sent.push(message),
+      (message) => (sent = message),
     )
     const events: RecordedEvent[] = []
-    for (const stored of storedRecords(sent[0]!, appended)) {
+    for (const stored of storedRecords(sent, appended)) {
       events.push(...(await this.#codec.decode(stored)))
     }
     return { appended, events }
@@ -106,13 +106,13 @@ export class ClientAppends {
    * `after` moved past the events that it has just checked.
    */
   async #submitUpcast(message: AppendMessage, signal: AbortSignal | undefined): Promise<Appended> {
-    const { condition, ...rest } = message
+    const { condition } = message
     if (condition === undefined) return this.#submit(message, signal)
     const { failIfEventsMatch: query } = condition
     const failIfEventsMatch = this.#codec.upcasting.widen(query)
     for (let { after } = condition; ;) {
       try {
-        return await this.#submit({ ...rest, condition: { failIfEventsMatch, after } }, signal)
+        return await this.#submit({ ...message, condition: { failIfEventsMatch, after } }, signal)
       } catch (error) {
         if (!(error instanceof ConditionFailedError)) throw error
       }
@@ -191,8 +191,7 @@ function bytesOf({ writes, checks = [], condition, visible = [] }: AppendMessage
     bytes += 3 * stream.length + 32
     for (const record of records) bytes += record.length + 4
   }
-  for (const { stream } of checks) bytes += 3 * stream.length + 32
-  for (const { stream } of visible) bytes += 3 * stream.length + 32
+  for (const { stream } of [...checks, ...visible]) bytes += 3 * stream.length + 32
   for (const { types = [], tags = [] } of condition?.failIfEventsMatch.items ?? []) {
     bytes += 8
     for (const text of [...types, ...tags]) bytes += 3 * text.length + 4

@@ -35,7 +35,7 @@ export class ClientReads {
 
   async query(filter: EventFilter, options: QueryOptions): Promise<QueryResult> {
     const limit = toCount(toOptions(options, ...queryKeys).limit ?? queryEventsDefault, 'limit', queryEventsMax)
-    const reading = this.#begin(toRange(undefined, { ...options, limit, direction: 'forward', filter: toFilter(filter) ?? {} }))
+    const reading = this.#begin(toRange(undefined, { ...options, limit, filter: toFilter(filter) ?? {} }))
     const events: RecordedEvent[] = []
     await takeAll(reading, (event) => events.push(event))
     return { events, position: BigInt(reading.considered ?? 0), isEnd: reading.isAtEnd }

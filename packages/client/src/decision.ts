@@ -114,20 +114,21 @@ const backoffMillisecondsMax = 1000
 export async function runDecision<S>(
   store: DecisionStore,
   source: string | EventQuery,
-  { initialState, evolve, decide }: StreamDecider<S> | QueryDecider<S>,
+  decider: StreamDecider<S> | QueryDecider<S>,
   { id, attemptsMax, signal }: DecideOptions,
 ): Promise<Decided<S>> {
+  checkDecider(decider)
   if (attemptsMax !== undefined) toCount(attemptsMax, 'attemptsMax')
   const ids = id === undefined ? undefined : new DecisionIds(id)
   const isStream = typeof source === 'string'
   const end = performance.now() + store.timeoutMs
   for (let attempts = 1; ; attempts++) {
-    const folding = new StateFolder({ initialState, evolve }, ids)
+    const folding = new StateFolder(decider, ids)
     // This is the last revision of the stream, or the last position that the query has considered.
     const last = await (isStream ? readStream(store, source, folding, signal) : store.readQuery(source, folding.take, signal))
     if (folding.former.length > 0) return { ...folding.repeat(), attempts }
     // The list holds events if the source is a stream, and writes if it is a query.
-    const decided = toList<object>(await decide(folding.state)) as readonly (NewEvent & StreamWrite)[]
+    const decided = toList<object>(await decider.decide(folding.state)) as readonly (NewEvent & StreamWrite)[]
     if (decided.length === 0) return { state: folding.state, events: [], appended: undefined, attempts }
     const request = isStream
       ? { writes: [{ stream: source, events: ids?.assign(decided) ?? decided, expected: last ?? ('noStream' as const) }] }
@@ -145,6 +146,16 @@ export async function runDecision<S>(
     await new Promise((resolve) =>
       setTimeout(resolve, Math.random() * Math.min(backoffMillisecondsMin * 2 ** attempts, backoffMillisecondsMax)),
     )
+  }
+}
+
+/**
+ * Refuses a decider that has an option of `decide`. An `id` would have no effect there, so a repeated call would append
+ * its events again. Other keys are allowed, because a decider is often spread from a module that exports more.
+ */
+export function checkDecider(decider: object): void {
+  for (const key of ['id', 'attemptsMax', 'signal'] as const) {
+    if ((decider as DecideOptions)[key] !== undefined) throw new InvalidArgumentError(`${key} belongs in the options, not the decider`)
   }
 }
 

@@ -73,6 +73,23 @@ describe('decisions on a stream', { concurrent: true }, () => {
     expect(nodes[0].messages('append')).toEqual([])
   })
 
+  it('refuse an option that was put into the decider, where it would have no effect', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const client = world.client(nodes) as Client<SeatEvent>
+    const opening = { ...seats, decide: () => ({ type: 'Opened', data: { seats: 1 } }) as const }
+    for (const option of [{ id: crypto.randomUUID() }, { attemptsMax: 1 }, { signal: AbortSignal.abort() }]) {
+      const error = await rejection(client.decide('s', { ...opening, ...option }))
+      expect(error).toMatchObject({
+        code: 'invalid_argument',
+        message: `${Object.keys(option)[0]} belongs in the options, not the decider`,
+      })
+    }
+    expect(nodes[0].messages('append')).toEqual([])
+    // Other keys are allowed, because a decider is often spread from a module that exports more.
+    const extended = { ...opening, isFinal: () => false, id: undefined }
+    expect(await client.decide('s', extended)).toMatchObject({ state: 1 })
+  })
+
   it('pass on a conflict that the caller’s own functions throw, and do not start again', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes) as Client<SeatEvent>

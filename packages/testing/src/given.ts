@@ -5,7 +5,7 @@
  */
 import { deepStrictEqual, throws } from 'node:assert/strict'
 import type { EventType, Fold, NewEvent, RecordedEvent, StreamWrite } from '@synod/client'
-import { EventCodec, toUnencodedAppend } from '@synod/client/internal'
+import { checkDecider, EventCodec, toUnencodedAppend } from '@synod/client/internal'
 import {
   projectEvents,
   reactToEvents,
@@ -66,18 +66,20 @@ const codec = new EventCodec(undefined, 'refuse')
 /** Begins a test with the events that have happened, in their order. */
 export function given<E extends EventType = EventType>(...events: readonly GivenEvent<E>[]): Given<E> {
   return {
-    when<S>({ initialState, evolve, decide }: TestedDecider<S, E>) {
-      const fold = (): S => (recorded(events) as readonly RecordedEvent<E>[]).reduce((state, event) => evolve(state, event), initialState())
-      const make = (): readonly Decision<E>[] => toList(decide(fold()))
+    when<S>(decider: TestedDecider<S, E>) {
+      checkDecider(decider)
+      const fold = (): S =>
+        (recorded(events) as readonly RecordedEvent<E>[]).reduce((state, event) => decider.evolve(state, event), decider.initialState())
+      const make = (): readonly Decision<E>[] => toList(decider.decide(fold()))
       return {
         thenAppends: (...expected) => deepStrictEqual(make().map(comparable), expected.map(comparable)),
         thenNothing: () => deepStrictEqual(make(), []),
         thenThrows(expected) {
           // Only an error thrown by `decide` counts. Any other error makes the test fail.
           const state = fold()
-          let decided: ReturnType<typeof decide>
+          let decided: ReturnType<typeof decider.decide>
           try {
-            throws(() => (decided = decide(state)), expected as RegExp)
+            throws(() => (decided = decider.decide(state)), expected as RegExp)
           } finally {
             toList(decided)
           }

@@ -101,6 +101,11 @@ describe('given events,', () => {
     },
   )
 
+  test('a decider with an id is refused, as by the client', () => {
+    const decider = { ...enrolling('ada'), id: crypto.randomUUID() }
+    expect(() => given<CourseEvent>(opened).when(decider)).toThrow(InvalidArgumentError)
+  })
+
   test('a decider may have the type that the client declares, but must be synchronous', () => {
     const decider: StreamDecider<number> = { initialState: () => 0, evolve: (count) => count + 1, decide: () => undefined }
     given(opened).when(decider).thenNothing()
