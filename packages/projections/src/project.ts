@@ -9,7 +9,7 @@ import {
   type RecordedEvent,
   type SubscriptionMessage,
 } from '@synod/client'
-import { abortable, messageOf, toStrictObject } from '@synod/client/internal'
+import { abortable, messageOf, projectionKeys, toStrictObject } from '@synod/client/internal'
 import { BackgroundWork } from './background-work.ts'
 import { LagMetric } from './lag-metric.ts'
 import { MessageQueue } from './message-queue.ts'
@@ -32,13 +32,12 @@ const waitMsDefault = 30_000
 const stopMsMax = 30_000
 const pollMsMin = 2
 const pollMsMax = 200
-const optionKeys = ['client', 'store', 'name', 'version', 'filter', 'create', 'handle', 'leaseMs', 'onError']
 
 /** Defines a projection. It does nothing until you start it. */
 export function project<In extends EventType, Out extends EventType, Db, const F extends EventFilter = EventFilter>(
   options: ProjectionOptions<In, Out, Db, F>,
 ): Projection {
-  toStrictObject(options, 'options', optionKeys)
+  toStrictObject(options, 'options', projectionKeys)
   const { name, version = 1, leaseMs = 5000 } = options
   if (typeof name !== 'string' || !/^[a-z_]\w{0,40}$/i.test(name)) {
     throw new InvalidArgumentError(

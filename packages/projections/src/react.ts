@@ -1,5 +1,5 @@
 import type { Client, EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
-import { messageOf, toStrictObject } from '@synod/client/internal'
+import { messageOf, reactorKeys, toStrictObject } from '@synod/client/internal'
 import { backOff } from './back-off.ts'
 import { BackgroundWork } from './background-work.ts'
 import { FollowUps } from './follow-ups.ts'
@@ -11,14 +11,12 @@ import type { FollowUpTime, Reaction, Reactor, ReactorOptions, ReactorProgress }
 const attemptsMaxDefault = 20
 const retryMsMin = 1000
 const retryMsMax = 5 * 60_000
-const groupKeys = ['filter', 'from', 'partitionBy', 'ackDeadlineMs', 'attemptsMax', 'parkedMax']
-const optionKeys = ['client', 'name', 'handle', 'concurrencyMax', 'onError', ...groupKeys]
 
 /** Defines a reactor. It does nothing until you start it. */
 export function react<In extends EventType, Out extends EventType, const F extends EventFilter = EventFilter>(
   options: ReactorOptions<In, Out, F>,
 ): Reactor {
-  toStrictObject(options, 'options', optionKeys)
+  toStrictObject(options, 'options', reactorKeys)
   // The cast is safe, because the client only delivers events that pass the filter.
   return new RunningReactor(options as unknown as ReactorOptions<In, Out>)
 }

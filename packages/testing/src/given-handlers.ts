@@ -1,6 +1,6 @@
 /** Runs the handlers of projections and reactors with given events, without a store. */
 import type { EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
-import { checkFollowUp, toFilter } from '@synod/client/internal'
+import { checkFollowUp, projectionKeys, reactorKeys, toFilter, toStrictObject } from '@synod/client/internal'
 import { contentMatches, streamMatches } from '@synod/event-record'
 
 /** Where a projection writes: the database, and the name of the projection's table. */
@@ -40,6 +40,7 @@ export async function projectEvents<E extends EventType, Db>(
   projection: TestedProjection<E, Db>,
   db: Db,
 ): Promise<ProjectedTo<Db>> {
+  toStrictObject(projection, 'the projection', projectionKeys)
   const { name, version = 1, filter } = projection
   const target = { db, table: `${name}_v${version}` }
   await projection.create?.(target)
@@ -51,6 +52,7 @@ export async function reactToEvents<E extends EventType>(
   events: readonly RecordedEvent<E>[],
   reactor: TestedReactor<E>,
 ): Promise<readonly FollowUp<E>[]> {
+  toStrictObject(reactor, 'the reactor', reactorKeys)
   const followUps: FollowUp<E>[] = []
   for (const event of matching(events, reactor.filter)) {
     const followUp: TestedReaction<E>['followUp'] = async (stream, next, time) => {

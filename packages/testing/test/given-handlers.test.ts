@@ -118,3 +118,9 @@ test('a follow-up without a stream is refused, as it is by a real reactor', asyn
   const event = { type: 'T', data: 1 }
   await expect(given(event).react({ handle: (_, { followUp }) => followUp('', event, { after: 0 }) })).rejects.toThrow('must not be empty')
 })
+
+test('an unknown key is refused, as it is by a real projection or reactor', async () => {
+  const handlers = { name: 'seats', filters: { categories: ['room'] }, handle: () => {} }
+  await expect(given<CourseEvent>(enrolled).project(handlers, undefined)).rejects.toThrow('unknown key "filters"')
+  await expect(given<CourseEvent>(enrolled).react(handlers)).rejects.toThrow('unknown key "filters"')
+})
