@@ -2,6 +2,7 @@ import { toStream } from './arguments.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import { EventCodec } from './event-codec.ts'
 import type { NewEvent } from './event-types.ts'
+import { toJson } from './json.ts'
 
 /**
  * Checks a reactor's follow-up before it is scheduled. A malformed one would otherwise fail forever once it is due.
@@ -15,5 +16,7 @@ export function checkFollowUp(stream: string, event: NewEvent, due: Date): void 
     throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
   toStream(stream)
   void new EventCodec(undefined, 'refuse').encode([event])
+  // The whole event is stored as JSON, including the keys that an append ignores, such as `position`.
+  toJson(event, 'the follow-up')
   due.toISOString() // throws if the time is invalid
 }

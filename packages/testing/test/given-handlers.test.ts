@@ -124,3 +124,10 @@ test('an unknown key is refused, as it is by a real projection or reactor', asyn
   await expect(given<CourseEvent>(enrolled).project(handlers, undefined)).rejects.toThrow('unknown key "filters"')
   await expect(given<CourseEvent>(enrolled).react(handlers)).rejects.toThrow('unknown key "filters"')
 })
+
+test('a follow-up with the bigints of an event that was read is refused, as it is by a real reactor', async () => {
+  const reacting = given(enrolled as GivenEvent).react({
+    handle: (event, { followUp }) => followUp('a', { ...event, type: 'T' }, { after: 0 }),
+  })
+  await expect(reacting).rejects.toThrow('the follow-up cannot be represented as JSON')
+})
