@@ -62,7 +62,7 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
 
   async #consume(signal: AbortSignal, succeeded: () => void): Promise<void> {
     const { client, name, handle, concurrencyMax = 1, onError = console.error, ...definition } = this.#options
-    await client.groups.put(name, { attemptsMax: attemptsMaxDefault, ...definition }, { signal })
+    await client.groups.put(name, { ...definition, attemptsMax: definition.attemptsMax ?? attemptsMaxDefault }, { signal })
     await client.groups.handle(
       name,
       async (event, { attempt }) => {

@@ -96,6 +96,13 @@ test('an event that fails too often is parked, and others continue', async () =>
   await expect.poll(() => reactor.progress()).toEqual({ lag: 0, parked: 1 })
 })
 
+test('an attemptsMax of undefined means the default of reactors, not the lower default of groups', async () => {
+  const options = orders(() => undefined, { attemptsMax: undefined as never })
+  await using reactor = react(options)
+  reactor.start()
+  await expect.poll(() => client.groups.get(options.name)).toMatchObject({ definition: { attemptsMax: 20 } })
+})
+
 test('a follow-up is appended once, when it is due, even if the handler is called again', async () => {
   const day = 24 * 60 * 60 * 1000
   const options = orders(async ({ stream, data }, { followUp, attempt }) => {
