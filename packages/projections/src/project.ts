@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import {
   handleEvent,
   InvalidArgumentError,
+  SchemaError,
   UnknownPositionError,
   type Client,
   type EventFilter,
@@ -141,8 +142,14 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   async #hasMatch(from: bigint, to: bigint, signal: AbortSignal): Promise<boolean> {
     const { client, filter } = this.#options
     const range = { from, limit: 1, consistency: 'local', atLeast: to, signal } as const
-    for await (const event of client.readAll({ ...range, ...(filter !== undefined && { filter }) })) return event.position <= to
-    return false
+    try {
+      for await (const event of client.readAll({ ...range, ...(filter !== undefined && { filter }) })) return event.position <= to
+      return false
+    } catch (error) {
+      // Only the event's position matters here. The active instance may run a newer release that can read it.
+      if (error instanceof SchemaError && error.at !== undefined) return error.at.position <= to
+      throw error
+    }
   }
 
   /** Handles events while this instance has the lease. If another instance has it, waits a moment. */

@@ -109,6 +109,25 @@ test('the lag of a projection counts every event, also those that its client ref
   }
 })
 
+test('waitFor is not disturbed by an event that its own client refuses', async () => {
+  await using strict = connect({ nodes: node.urls, events: followUpEvents })
+  const options = {
+    store: sqliteStore(new DatabaseSync(':memory:')),
+    name: 'rows',
+    filter: { categories: ['desk'] },
+    handle: () => undefined,
+  }
+  const before = await old.append('other-1', { type: 'PageViewed', data: null })
+  const { position } = await old.append('desk-1', { type: 'OfNewerRelease', data: null })
+  const waiting = project({ ...options, client: strict })
+  await waiting.waitFor(before.position)
+  await expect(waiting.waitFor(position, { signal: AbortSignal.timeout(100) })).rejects.toMatchObject({ name: 'TimeoutError' })
+  // An instance of the newer release handles the event.
+  await using active = project({ ...options, client: old })
+  active.start()
+  await waiting.waitFor(position)
+})
+
 test('a reactor has a key for each part of an event, and only gets those that its filter names', async () => {
   await old.append('hall-1', { type: 'CourseCreated', data: { seats: 1, teacher: 'kurt' } })
   const seen: string[][] = []
