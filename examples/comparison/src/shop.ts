@@ -5,7 +5,7 @@ import type { Decide } from './stock.ts'
  * time.
  */
 interface Shop {
-  /** Runs `decide` for a product. Concurrent calls are safe. Resolves once the result is visible through `pieces`. */
+  /** Makes a decision about a product, and resolves once the stock count shows it. Concurrent calls are safe. */
   decide(product: string, decide: Decide): Promise<void>
   /** Returns how many units of the product are in stock, without reading the events. */
   pieces(product: string): Promise<number | undefined>

@@ -127,7 +127,7 @@ export async function runDecision<S>(
     // This is the last revision of the stream, or the last position that the query has considered.
     const last = await (isStream ? readStream(store, source, folding, signal) : store.readQuery(source, folding.take, signal))
     if (folding.former.length > 0) return { ...folding.repeat(), attempts }
-    // The list holds events if the source is a stream, and writes if it is a query.
+    // A decider for a stream returns events. A decider for a query returns `StreamWrite` objects.
     const decided = toList<object>(await decider.decide(folding.state)) as readonly (NewEvent & StreamWrite)[]
     if (decided.length === 0) return { state: folding.state, events: [], appended: undefined, attempts }
     const request = isStream

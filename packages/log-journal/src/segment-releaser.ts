@@ -69,7 +69,7 @@ export class SegmentReleaser {
       for (const segment of this.#filled) if (segment.last < sequence) segment.writtenTo ??= writtenTo
       this.#neededFrom = neededFrom
     } catch {
-      // Continue without the checkpoint, so that `bytesMax` is enforced even if the inner store never reports one.
+      // The inner store has not reported the state of its WAL. Continue anyway, so that `bytesMax` is still enforced.
       this.#failures++
     }
     try {
