@@ -35,6 +35,7 @@ test.each([
   ['switch', '{}', /consensus/],
   ['switch', '{"consensus":"x","acceptDurability":"none"}', /acceptDurability/],
   ['switch', '{"consensus":"x","options":[]}', /options/],
+  ['switch', '{"consensus":"x","option":{}}', /^the body: has the unknown key "option"$/],
   ['members', '{}', /one of add, replace, remove and force/],
   ['members', '{"add":{"id":"n4"}}', /add\.address/],
   ['members', '{"add":{"id":"N 4","address":"a:1","url":"http://a"}}', /add\.id/],

@@ -112,6 +112,12 @@ export function refuseShape(issue: z.core.$ZodIssue | undefined, what: string): 
     .map(String)
     .filter((part) => part !== '')
     .join('.')
-  const unknown = issue?.code === 'unrecognized_keys' ? `has the unknown key ${JSON.stringify(issue.keys[0]?.slice(0, 64))} and ` : ''
-  return invalidArgument(`${field === '' ? 'the body' : field}: ${unknown}${issue?.message ?? 'is invalid'}`, { field })
+  return invalidArgument(`${field === '' ? 'the body' : field}: ${issue === undefined ? 'is invalid' : problemOf(issue)}`, { field })
+}
+
+function problemOf(issue: z.core.$ZodIssue): string {
+  if (issue.code !== 'unrecognized_keys') return issue.message
+  const unknown = `has the unknown key ${JSON.stringify(issue.keys[0]?.slice(0, 64))}`
+  // If the shape has no message of its own, zod's message only repeats all the unknown keys, at their full length.
+  return issue.message.startsWith('Unrecognized key') ? unknown : `${unknown} and ${issue.message}`
 }
