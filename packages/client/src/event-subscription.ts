@@ -57,7 +57,8 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
       case 'checkpoint':
       case 'fellBehind': {
         const reached = { position: answer.position, log: this.log, fingerprint: answer.fingerprint }
-        const place = { position: BigInt(answer.position), checkpoint: checkpointText(reached) }
+        // A node that has not passed the start yet may send a notice. Its checkpoint must still count the parts taken.
+        const place = toResumePoint(reached, this.#partsTakenAfter(answer.position))
         const notice: Notice =
           answer.kind === 'fellBehind' ? { kind: answer.kind, ...place, lag: BigInt(answer.lag) } : { kind: answer.kind, ...place }
         return this.#onNotice(notice, reached)
@@ -91,20 +92,20 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
 
   /** Creates the messages for one stored event. `events` is the result of upcasting it. */
   #toMessages(events: readonly RecordedEvent[], checkpoint: Checkpoint): readonly SubscriptionMessage[] {
-    const { start, partsTaken } = this.#range
-    const messages = events.map((event, at): SubscriptionMessage => {
-      const { position } = event
-      if (at === events.length - 1) return { kind: 'event', event, position, checkpoint: checkpointText(checkpoint) }
-      const before = position - 1n
-      return {
+    const before = { position: checkpoint.position - 1, log: checkpoint.log }
+    return events
+      .map((event, at): SubscriptionMessage => ({
         kind: 'event',
         event,
-        position: before,
-        checkpoint: `${checkpointText({ position: Number(before), log: checkpoint.log })}+${at + 1}`,
-      }
-    })
-    if (partsTaken === 0 || start.kind !== 'afterPosition' || events[0]?.position !== BigInt(start.position) + 1n) return messages
-    return messages.slice(partsTaken)
+        ...(at === events.length - 1 ? toResumePoint(checkpoint, 0) : toResumePoint(before, at + 1)),
+      }))
+      .slice(this.#partsTakenAfter(before.position))
+  }
+
+  /** How many parts of the stored event after this position the reader had taken before the subscription started. */
+  #partsTakenAfter(position: number): number {
+    const { start, partsTaken } = this.#range
+    return start.kind === 'afterPosition' && start.position === position ? partsTaken : 0
   }
 
   #onEvents(events: readonly StoredRecord[]): void {
@@ -138,4 +139,9 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
   get #position(): number {
     return this.#received?.position ?? 0
   }
+}
+
+/** Returns the position and the checkpoint of a message. `parts` counts the delivered parts of the next stored event. */
+function toResumePoint(reached: Checkpoint, parts: number): Pick<SubscriptionMessage, 'position' | 'checkpoint'> {
+  return { position: BigInt(reached.position), checkpoint: checkpointText(reached) + (parts > 0 ? `+${parts}` : '') }
 }

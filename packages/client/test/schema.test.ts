@@ -310,6 +310,21 @@ describe('events of older releases', () => {
     expect((await client.query({}, { from: position + 1n })).events).toMatchObject([{ data: 'grace' }])
   })
 
+  it('are not repeated in part after a notice of a node that does not have the split event yet', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const old = world.client(nodes)
+    await old.append('s', { type: 'T', data: null })
+    await using client = connect({ nodes: [nodes[0].url], upcast: { Old: { First: () => 1, Second: () => 2 } } })
+    const first = async (after: string) => {
+      for await (const message of client.subscribe({ after })) return message
+      throw new Error('it has ended')
+    }
+    const notice = await first('1@0c+1')
+    expect(notice).toMatchObject({ kind: 'caughtUp', position: 1n })
+    await old.append('s', { type: 'Old', data: null })
+    expect(await first(notice.checkpoint)).toMatchObject({ event: { type: 'Second' } })
+  })
+
   it('can only become current events', () => {
     const nodes = ['http://127.0.0.1:1']
     // The compiler refuses each of these functions, except the last.
