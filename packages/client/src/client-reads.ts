@@ -3,6 +3,7 @@ import type { PageParameters } from '@synod/client-protocol'
 import { consistencies, directions } from '@synod/event-record'
 import { toChoice, toCount, toFilter, toLimit, toOptions, toPlace, toQuery, toStream } from './arguments.ts'
 import type { QueryOptions, QueryResult, ReadAllOptions } from './client.ts'
+import type { EventTaker } from './decision.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { EventFilter, EventQuery } from './vocabulary.ts'
 import { EventReading, type ReadRange } from './event-reading.ts'
@@ -38,24 +39,15 @@ export class ClientReads {
     const reading = this.#begin(toRange(undefined, { ...options, limit, filter: toFilter(filter) ?? {} }))
     const events: RecordedEvent[] = []
     await takeAll(reading, (event) => events.push(event))
-    return { events, position: BigInt(reading.considered ?? 0), isEnd: reading.isAtEnd }
+    return { events, position: BigInt(reading.reached ?? 0), isEnd: reading.isAtEnd }
   }
 
-  /**
-   * Calls `take` with every event of a stream. Returns the revision of the stream's last event, even if the client
-   * skips that event because its type is not declared. Returns undefined if no event is visible.
-   */
-  async readStream(stream: string, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint | undefined> {
-    const reading = this.#begin(toRange(toStream(stream), { signal }))
+  /** Reads all events of a stream or a query for a decision (`DecisionStore` in decision.ts). */
+  async read(source: string | EventQuery, { take, onLeftOut }: EventTaker, signal: AbortSignal | undefined): Promise<bigint | undefined> {
+    const range = typeof source === 'string' ? toRange(toStream(source), {}) : toRange(undefined, { filter: toQuery(source) })
+    const reading = this.#begin({ ...range, signal, onLeftOut })
     await takeAll(reading, take)
-    return reading.lastRevision === undefined ? undefined : BigInt(reading.lastRevision)
-  }
-
-  /** Calls `take` with every matching event. Returns the position up to which all events were searched. */
-  async readQuery(query: EventQuery, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint> {
-    const reading = this.#begin(toRange(undefined, { filter: toQuery(query), signal }))
-    await takeAll(reading, take)
-    return BigInt(reading.considered ?? 0)
+    return reading.reached === undefined ? undefined : BigInt(reading.reached)
   }
 
   #begin(range: ReadRange): EventReading {

@@ -89,19 +89,24 @@ export interface AppendedEvents {
   readonly events: readonly RecordedEvent[]
 }
 
+export interface EventTaker {
+  readonly take: (event: RecordedEvent) => void
+  /** Gets the stored events that the client leaves out, because of `upcast` or because their type is not declared. */
+  readonly onLeftOut: (event: RecordedEvent) => void
+}
+
 /** The parts of a client that a decision uses. */
 export interface DecisionStore {
   /** A conflict is not retried once the decision has been running for this long. */
   readonly timeoutMs: number
   append(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents>
   /**
-   * Calls `take` with each event. Returns the revision of the stream's last event, even if the client skips that event
-   * because its type is not declared. Returns undefined if no event is visible.
+   * Reads all events of a stream or a query. For a stream, returns the revision of its last event, even if the client
+   * leaves that event out, or undefined if no event is visible. For a query, returns the position up to which all
+   * events were searched.
    */
-  readStream(stream: string, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint | undefined>
+  read(source: string | EventQuery, taker: EventTaker, signal: AbortSignal | undefined): Promise<bigint | undefined>
   streamInfo(stream: string, options: StreamInfoOptions): Promise<Pick<StreamInfo, 'lastRevision'>>
-  /** Calls `take` with each matching event. Returns the position up to which all events were searched. */
-  readQuery(query: EventQuery, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint>
 }
 
 const backoffMillisecondsMin = 10
@@ -125,7 +130,7 @@ export async function runDecision<S>(
   for (let attempts = 1; ; attempts++) {
     const folding = new StateFolder(decider, ids)
     // This is the last revision of the stream, or the last position that the query has considered.
-    const last = await (isStream ? readStream(store, source, folding, signal) : store.readQuery(source, folding.take, signal))
+    const last = await (isStream ? readStream(store, source, folding, signal) : store.read(source, folding, signal))
     if (folding.former.length > 0) return { ...folding.repeat(), attempts }
     // A decider for a stream returns events. A decider for a query returns `StreamWrite` objects.
     const decided = toList<object>(await decider.decide(folding.state)) as readonly (NewEvent & StreamWrite)[]
@@ -181,8 +186,10 @@ class StateFolder<S> {
   /** The first event read from each stream. */
   readonly #first = new Map<string, EventPlace>()
   readonly #ids: DecisionIds | undefined
-  /** The events of an earlier decision with the same id. */
+  /** The events of an earlier decision with the same id, including those that the client leaves out. */
   readonly former: RecordedEvent[] = []
+  /** Those of them that the caller gets. */
+  readonly #returned: RecordedEvent[] = []
   state: S
 
   constructor(fold: Fold<S>, ids: DecisionIds | undefined) {
@@ -194,8 +201,16 @@ class StateFolder<S> {
   readonly take = (event: RecordedEvent): void => {
     const { stream, revision, position } = event
     if (!this.#first.has(stream)) this.#first.set(stream, { stream, revision, position })
-    if (this.#ids?.includes(event.id)) this.former.push(event)
+    if (this.#ids?.includes(event.id)) {
+      this.former.push(event)
+      this.#returned.push(event)
+    }
     if (!event.forgotten) this.state = this.#fold.evolve(this.state, event)
+  }
+
+  /** An event that is left out does not change the state, but it still shows that its decision was made. */
+  readonly onLeftOut = (event: RecordedEvent): void => {
+    if (this.#ids?.includes(event.id)) this.former.push(event)
   }
 
   /**
@@ -210,13 +225,13 @@ class StateFolder<S> {
   repeat(): Omit<Decided<S>, 'attempts'> {
     const { position, revision } = this.former.at(-1)!
     const revisions = new Map(this.former.map((event) => [event.stream, event.revision]))
-    return { state: this.state, events: this.former, appended: { position, revision, revisions: [...revisions.values()] } }
+    return { state: this.state, events: this.#returned, appended: { position, revision, revisions: [...revisions.values()] } }
   }
 
   /** Starts again from the initial state, because the stream no longer exists. */
   restart(): void {
     this.#first.clear()
-    this.former.length = 0
+    this.former.length = this.#returned.length = 0
     this.state = this.#fold.initialState()
   }
 }
@@ -231,7 +246,7 @@ async function readStream<S>(
   folding: StateFolder<S>,
   signal: AbortSignal | undefined,
 ): Promise<bigint | undefined> {
-  const read = (): Promise<bigint | undefined> => store.readStream(stream, folding.take, signal)
+  const read = (): Promise<bigint | undefined> => store.read(stream, folding, signal)
   try {
     const revision = await read()
     if (revision !== undefined) return revision

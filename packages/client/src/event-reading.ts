@@ -26,6 +26,8 @@ const firstPageEvents = 256
  */
 export interface ReadRange extends PageParameters {
   readonly signal: AbortSignal | undefined
+  /** Called with each event that the client leaves out, in its stored form. */
+  readonly onLeftOut?: ((event: RecordedEvent) => void) | undefined
 }
 
 export class EventReading implements AsyncIterator<RecordedEvent, undefined, undefined> {
@@ -43,10 +45,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   readonly #decoded: RecordedEvent[] = []
   #page: readonly StoredRecord[] = []
   #at = 0
-  #last: StoredRecord | undefined
   /** The last revision or position that the received pages cover. Undefined before the first page. */
   #reached: number | undefined
-  #considered: number | undefined
   /**
    * The position that a node must have applied before it sends the next page. Otherwise, a lagging node could leave a
    * gap.
@@ -77,14 +77,12 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     this.#place = range.stream === undefined ? ({ position }) => position : ({ revision }) => revision
   }
 
-  /** The revision of the last event received, even if the client skips that event because its type is not declared. */
-  get lastRevision(): number | undefined {
-    return this.#last?.revision
-  }
-
-  /** For a filtered read: the position up to which the node has searched the log for the pages received so far. */
-  get considered(): number | undefined {
-    return this.#considered
+  /**
+   * The last revision or position that the read covers so far. This includes the events that the client leaves out, and
+   * those that the node has searched for a filter.
+   */
+  get reached(): number | undefined {
+    return this.#reached
   }
 
   /** Whether everything available has been received. */
@@ -113,6 +111,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
         if (events.length === 0) {
           this.#left++
           this.#leftOut++
+          this.#range.onLeftOut?.(this.#codec.decodeAsStored(stored))
         } else if (++this.#taken === this.#range.limit) this.#stopAfter(stored)
       }
     } catch (error) {
@@ -174,7 +173,6 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
         `a node answered a ${direction} read with revision ${stored.revision} of stream ${JSON.stringify(stored.stream)}, position ${stored.position}, which is out of order`,
       )
     }
-    this.#last = stored
     this.#reached = place
   }
 
@@ -193,14 +191,14 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
         `a node answered a ${direction} query with ${considered} as the last position considered, after ${before}`,
       )
     }
-    this.#considered = this.#reached = considered
+    this.#reached = considered
   }
 
   /** Ends the read because the caller has as many events as it wanted. The page may have more. */
-  #stopAfter({ position }: StoredRecord): void {
+  #stopAfter(stored: StoredRecord): void {
     if (this.#at < this.#page.length) {
       this.#isAtEnd = false
-      if (this.#considered !== undefined) this.#considered = position
+      this.#reached = this.#place(stored)
     }
     this.#end()
   }

@@ -150,8 +150,7 @@ export class EventStoreClient extends StreamCalls implements Client {
       timeoutMs: this.#limits.appendTimeout,
       append: this.#appends.appendAndRead.bind(this.#appends),
       streamInfo: this.streamInfo.bind(this),
-      readStream: this.#reads.readStream.bind(this.#reads),
-      readQuery: this.#reads.readQuery.bind(this.#reads),
+      read: this.#reads.read.bind(this.#reads),
     }
     return withCorrelation(() => abortable(runDecision(store, source, decider, options), signal))
   }

@@ -325,6 +325,23 @@ describe('events of older releases', () => {
     expect(await first(notice.checkpoint)).toMatchObject({ event: { type: 'Second' } })
   })
 
+  it('still show that a decision was made, even if they are left out', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    await using dropping = connect({ nodes: [nodes[0].url], upcast: { Paid: {} } })
+    await using skipping = withSchemas(nodes, { events: { Opened: z.null() }, undeclared: 'skip' })
+    const fold = { initialState: () => 0, evolve: (count: number) => count + 1 }
+    const id = crypto.randomUUID()
+    const { appended } = await world
+      .client(nodes)
+      .decide('s', { ...fold, decide: () => ({ type: 'Paid', data: null, tags: ['t'] }) }, { id })
+    const again = { ...fold, decide: () => expect.unreachable('it was decided again') }
+    const repeated = { state: 0, events: [], appended, attempts: 1 }
+    for (const client of [dropping, skipping] as Client[]) {
+      expect(await client.decide('s', again, { id })).toEqual(repeated)
+      expect(await client.decide({ items: [{ tags: ['t'] }] }, again, { id })).toEqual(repeated)
+    }
+  })
+
   it('can only become current events', () => {
     const nodes = ['http://127.0.0.1:1']
     // The compiler refuses each of these functions, except the last.
