@@ -110,6 +110,26 @@ describe('the memory of all subscriptions is limited', () => {
     else expect(pages()).toBeGreaterThanOrEqual(least)
   })
 
+  test('stalled readers whose next page could not be read do not keep others from reading ahead', async () => {
+    const { node, pages } = await stored({})
+    const slices = node.log.slices.bind(node.log)
+    const stalled = Array.from({ length: 8 }, () => node.store.subscribe({})[Symbol.asyncIterator]())
+    for (const messages of stalled) {
+      let reads = 0
+      node.log.slices = (requests) => (++reads === 2 ? Promise.reject(new Error('the database is away')) : slices(requests))
+      await messages.next()
+      await turns()
+      expect(reads).toBe(2)
+    }
+    node.log.slices = slices
+    const before = pages()
+    const other = node.store.subscribe({})[Symbol.asyncIterator]()
+    await other.next()
+    await turns()
+    expect(pages() - before).toBe(2)
+    for (const messages of [...stalled, other]) await messages.return?.()
+  })
+
   test('a page that was read ahead does not take the place of the rest of a page that was let go', async () => {
     const { node } = await stored({ subscriptionBytesMax: 900_000 }, 32_000)
     const stalled = node.store.subscribe({})[Symbol.asyncIterator]()

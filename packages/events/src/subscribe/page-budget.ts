@@ -280,12 +280,9 @@ export class PageAhead {
       this.drop()
       return undefined
     }
-    const { held, page } = this.#reading
+    const { page } = this.#reading
     this.#reading = undefined
-    return page.then((delivery) => {
-      if (delivery === undefined) held.release()
-      return delivery
-    })
+    return page
   }
 
   drop(): void {
@@ -300,6 +297,8 @@ async function keep(held: HeldPage, read: () => ScanResult | Promise<ScanResult>
     if (!held.isReleased) held.keep(events)
     return { held, next }
   } catch {
+    // Release the page at once. It counts as a running read, and its reader may not continue for a long time.
+    held.release()
     return undefined
   }
 }
