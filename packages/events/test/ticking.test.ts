@@ -8,12 +8,12 @@ import { appendEvents, event, openNode, type TestNode } from './node.ts'
 
 const start = 1_700_000_000_000
 const minuteMs = 60_000
-const voters = ['n3', 'n1', 'n2']
 
 interface Ticked extends TestNode {
   readonly scheduler: VirtualScheduler
   readonly tickings: readonly Ticking[]
   state: string
+  voters: readonly string[]
   /** If true, no proposal is answered. */
   isStuck: boolean
   /** Returns how long it takes to decide a tick. */
@@ -26,7 +26,8 @@ interface Ticked extends TestNode {
 async function ticked(offsetsMs: readonly number[] = [0, 0, 0], decideMs = (): number => 0): Promise<Ticked> {
   const node = await openNode()
   const scheduler = new VirtualScheduler()
-  const all: Ticked = { ...node, scheduler, tickings: [], state: 'serving', isStuck: false, decideMs, underWay: 0, underWayMost: 0 }
+  const voters = ['n3', 'n1', 'n2']
+  const all: Ticked = { ...node, voters, scheduler, tickings: [], state: 'serving', isStuck: false, decideMs, underWay: 0, underWayMost: 0 }
   const log = {
     async propose(command: Envelope, { signal }: { readonly signal: AbortSignal }): Promise<Outcome<Verdict>> {
       all.underWayMost = Math.max(all.underWayMost, ++all.underWay)
@@ -43,7 +44,7 @@ async function ticked(offsetsMs: readonly number[] = [0, 0, 0], decideMs = (): n
       machine: node.machine,
       self,
       nonce: at,
-      voters: () => voters,
+      voters: () => all.voters,
       now: () => start + scheduler.now() + offsetsMs[at]!,
       scheduler,
     }),
@@ -113,6 +114,20 @@ test('without a maxAge, nodes only tick after a flush, and at most once a minute
   const before = told(node)
   await node.scheduler.run(60 * minuteMs)
   expect(told(node)).toEqual(before)
+})
+
+test('after a dead voter is removed, an idle cluster can reclaim what was written in its absence', async () => {
+  const node = await ticked()
+  node.tickings[2]!.stop()
+  await node.store.retention.setMetadata('s', { maxCount: 1 })
+  await appendEvents(node.store, { stream: 's', events: [event('E')], expected: 'any' })
+  await node.machine.flush()
+  await node.scheduler.run(10 * minuteMs)
+  expect(node.machine.ticks.reclaimable()).toBe(0)
+  node.voters = ['n2', 'n1']
+  await node.scheduler.run(10 * minuteMs)
+  expect(node.machine.ticks.reclaimable()).toBeGreaterThan(0)
+  expect(told(node)).toEqual([2, 2, 0])
 })
 
 test('nodes that do not serve or were stopped do not tick, and no node has two ticks in flight', async () => {

@@ -2,7 +2,8 @@
  * Reports this node's clocks and progress to all nodes, but only as often as needed. If some stream has a `maxAge`, the
  * interval between ticks is a tenth of the shortest `maxAge`, but at least a second and at most a minute. If no stream
  * has one but retention has been used, ticks are needed only for reclaiming. The node then ticks only after it has
- * flushed new events, so an idle node does not tick. If retention was never used, no node ticks.
+ * flushed new events or a voter has been removed, so an idle node does not tick. If retention was never used, no node
+ * ticks.
  *
  * A tick that fails is not tried again, because the next one contains newer values.
  */
@@ -56,6 +57,8 @@ class Ticker implements Ticking {
   #lastAt = -Infinity
   /** The position up to which this node had flushed when it proposed its last decided tick. */
   #reportedPosition = 0
+  /** The voters that this node's last decided tick listed. Reclaiming waits for them until a tick lists others. */
+  #reportedVoters: readonly NodeId[] | undefined
   #ticks = 0
   #failures = 0
 
@@ -94,7 +97,8 @@ class Ticker implements Ticking {
     const { isUsed, shortestAgeSeconds, flushedPosition } = machine.retention
     if (!isUsed || log.status().state !== 'serving') return false
     const pauseMs = shortestAgeSeconds > 0 ? Math.min(minuteMs, Math.max(secondMs, (shortestAgeSeconds * secondMs) / 10)) : minuteMs
-    return scheduler.now() - this.#lastAt >= pauseMs && (shortestAgeSeconds > 0 || flushedPosition > this.#reportedPosition)
+    const isVoterGone = this.#reportedVoters?.some((voter) => !voters().includes(voter)) === true
+    return scheduler.now() - this.#lastAt >= pauseMs && (shortestAgeSeconds > 0 || flushedPosition > this.#reportedPosition || isVoterGone)
   }
 
   /** Proposes one tick and waits for the outcome. Never rejects. */
@@ -115,6 +119,7 @@ class Ticker implements Ticking {
     if (outcome.fate === 'answered' && outcome.output.kind === 'retention') {
       this.#ticks++
       this.#reportedPosition = flushedPosition
+      this.#reportedVoters = tick.voters
     } else this.#failures++
   }
 }
