@@ -8,7 +8,7 @@ import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
 import { EpochChain } from '@synod/log'
 import { BackupFolder, restoreBackup, takeBackup, type Backup } from '@synod/log/backup'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { openSoloNode, soloGenesis, type SoloMemory, type SoloNode } from '../fixtures/solo-node.ts'
 
 const path = mkdtempSync(join(tmpdir(), 'synod-restore-point-'))
@@ -128,6 +128,27 @@ test('a cluster is restored up to an event in the middle of a slot, and up to a 
   await expect(restore({ position: events.length + 1 })).rejects.toThrow(`the newest backup ends at position ${events.length}`)
   await expect(restore({ time: times[0]! - 1 })).rejects.toThrow(/the first event was recorded after/)
   await expect(restore({ time: Date.now() + 1e12 })).rejects.toThrow(/the newest backup was taken at/)
+})
+
+test('a restore up to a time does not stop at an append that a node with a fast clock received, and that was refused', async () => {
+  let now = Date.now()
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => now)
+  onTestFinished(() => clock.mockRestore())
+  const time = now
+  await using node = await openSoloNode(memory())
+  for (let number = 1; number <= 2; number++) {
+    await append(node, number)
+    now = time + 60_000
+    const records = [encodeRecord({ type: 'Refused', data: new Uint8Array(1) }, new Uint8Array(16), 0)]
+    await expect(node.events.append({ writes: [{ stream: 's', expected: 999, records }] })).rejects.toThrow()
+    now = time
+  }
+  await append(node, 4)
+  const events = await all(node.events)
+  now = time + 1
+  await append(node, 5)
+  await backUp(node)
+  expect((await restore({ time })).position).toBe(events.length)
 })
 
 test('a cluster is restored up to a time even if the next backup came from a node that was cut off', async () => {

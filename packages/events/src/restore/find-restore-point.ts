@@ -74,6 +74,12 @@ interface KnownBackup {
   readonly position: number
 }
 
+/** The place of a record in the log. `offset` counts from the beginning of the slot's entry. */
+interface Place {
+  readonly slot: Slot
+  readonly offset: number
+}
+
 /** The backups of one cluster. */
 class History {
   readonly #options: FindRestorePointOptions
@@ -142,16 +148,23 @@ class History {
     let searched: KnownBackup | undefined
     for (const later of this.#backups.slice(Math.max(0, start))) {
       if (later.position <= (searched?.position ?? -1)) continue
+      // Refused appends are in the log too, but only the index shows which they are. Searching the index is slow, so
+      // remember where the next event is. Any records before that place were refused.
+      let next: Place = { slot: 0, offset: 0 }
       for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, (searched?.manifest.slot ?? 0) + 1, Infinity)) {
         // Skipping reclaimed slots is safe. If one of them held the first event after `time`, the result is too high.
         // But `pointAt` then refuses that position, because the log before it was reclaimed.
         if (page.kind === 'reclaimed') continue
         for (const { index, entry } of page.slots) {
-          const late = eventsIn(entry).find((record) => recordTimeOf(record) > time)
-          if (late === undefined) continue
-          const position = await this.#positionBefore(later, base + index, late.byteOffset - entry.byteOffset)
-          if (position === 0) throw new RestorePointError(`the first event was recorded after ${at}`)
-          return position
+          for (const record of eventsIn(entry)) {
+            if (recordTimeOf(record) <= time) continue
+            const place = { slot: base + index, offset: record.byteOffset - entry.byteOffset }
+            if (isBefore(next, place)) next = await this.#firstEventFrom(later, place)
+            if (isBefore(place, next)) continue
+            const position = await this.#positionBefore(later, place.slot, place.offset)
+            if (position === 0) throw new RestorePointError(`the first event was recorded after ${at}`)
+            return position
+          }
         }
       }
       searched = later
@@ -184,6 +197,17 @@ class History {
       }
     }
     throw new Error(`the backup ${backup.backup.file} has no position ${position}`)
+  }
+
+  /** Returns the place of the first event at or after this place. Its slot is Infinity if there is no such event. */
+  async #firstEventFrom(backup: KnownBackup, from: Place): Promise<Place> {
+    let first: Place = { slot: Infinity, offset: 0 }
+    for await (const row of this.#rows(backup)) {
+      if (row.slot < from.slot || row.slot > first.slot) continue
+      const offset = decodeSlotIndex(row).offsets.find((each) => row.slot > from.slot || each >= from.offset)
+      if (offset !== undefined) first = { slot: row.slot, offset }
+    }
+    return first
   }
 
   /** Returns the position of the last event before this place in the log. */
@@ -234,6 +258,10 @@ function isOneHistory(one: Manifest, other: Manifest): boolean {
   if (one.logIdentity !== other.logIdentity) return false
   const [left, right] = [chainOf(one), chainOf(other)]
   return left.isOnSameBranchAs(right) && !left.discards(right, other.slot) && !right.discards(left, one.slot)
+}
+
+function isBefore(one: Place, other: Place): boolean {
+  return one.slot < other.slot || (one.slot === other.slot && one.offset < other.offset)
 }
 
 function positionOf({ header }: Manifest): number {
