@@ -315,6 +315,23 @@ test('a node that stops disconnects clients that do not close', async () => {
   await stalled.closed
 })
 
+test('a page fits into a frame even if its events have the longest stream names', async () => {
+  const event = { ...storedWith(Buffer.from('1')), record: new Uint8Array(2048) }
+  served.store.onRead = async (_, bytesMax = Infinity) => {
+    // Like the store, this counts only the records. 4,096 of them fill its largest page exactly.
+    const length = Math.min(4096, Math.floor(bytesMax / event.record.length))
+    return Array.from({ length }, (_, at) => ({ ...event, stream: String(at).padEnd(2048, 's') }))
+  }
+  // The link seems very fast, because the clock stands still.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now())
+  onTestFinished(() => clock.mockRestore())
+  await using strict = await FrameClient.connect(served.port, { maxPayload: frameBytesMax })
+  for (const request of [1, 2, 3]) {
+    strict.send(read(request, { limit: 4096 }))
+    await strict.next('page')
+  }
+})
+
 test('closed connections leave nothing behind', async () => {
   served.store.onSubscribe = async function* ({ signal }) {
     yield { kind: 'caughtUp', position: 1 }

@@ -66,7 +66,7 @@ export class ScriptedStore implements EventStore {
     cursor: '42.41.3',
   })
   onAppend: (this: void, signal: AbortSignal) => Promise<Appended> = async () => appendedAt(2, 1)
-  onRead: (this: void, signal: AbortSignal) => Promise<readonly StoredRecord[]> = async () => [stored]
+  onRead: (this: void, signal: AbortSignal, bytesMax?: number) => Promise<readonly StoredRecord[]> = async () => [stored]
   onSubscribe: (this: void, options: SubscribeOptions) => AsyncIterable<SubscriptionMessage> = async function* () {
     yield { kind: 'events', events: [stored] }
     yield { kind: 'caughtUp', position: 42 }
@@ -79,12 +79,12 @@ export class ScriptedStore implements EventStore {
 
   readStream(stream: string, options: ReadOptions): Promise<readonly StoredRecord[]> {
     this.reads.push({ stream, ...options })
-    return this.onRead(options.signal ?? new AbortController().signal)
+    return this.onRead(options.signal ?? new AbortController().signal, options.bytesMax)
   }
 
   readAll(options: ReadOptions): Promise<readonly StoredRecord[]> {
     this.reads.push(options)
-    return this.onRead(options.signal ?? new AbortController().signal)
+    return this.onRead(options.signal ?? new AbortController().signal, options.bytesMax)
   }
 
   query(options: QueryOptions): Promise<QueryPage> {

@@ -9,6 +9,11 @@ import type { StoredRecord } from '@synod/event-record'
 
 const firstPageBytes = 256 * 1024
 const pageBytesMin = 64 * 1024
+/**
+ * Only the records count towards a page's size. The stream names of 4,096 events can add a little more than 8 MiB, and
+ * the whole page must fit into a frame of 16 MiB.
+ */
+const recordBytesMax = 7 * 1024 * 1024
 const pageMilliseconds = 1000
 /** The ping's payload, which distinguishes its pong from other pongs. */
 const mark = Buffer.from('page')
@@ -25,7 +30,7 @@ export class PageSize {
   }
 
   get bytesMax(): number {
-    return this.#bytesMax
+    return Math.min(this.#bytesMax, recordBytesMax)
   }
 
   /** Called when a page has been added to the outbox. */
