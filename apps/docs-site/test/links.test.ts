@@ -37,7 +37,9 @@ test('no link leads nowhere', async () => {
 })
 
 test('every source file that ARCHITECTURE.md names exists', () => {
-  const sources = globSync('{apps,packages,tooling}/*/src/**/*.{ts,tsx}', { cwd: clone }).map((path) => `/${path.replaceAll(sep, '/')}`)
+  const sources = globSync('{apps,examples,packages,tooling}/*/src/**/*.{ts,tsx}', { cwd: clone }).map(
+    (path) => `/${path.replaceAll(sep, '/')}`,
+  )
   const named = readFileSync(join(clone, 'ARCHITECTURE.md'), 'utf8').match(/(?<=`)[\w/.-]+\.tsx?(?=`)/g) ?? []
   expect(named.length).toBeGreaterThan(50)
   expect(named.filter((name) => !sources.some((path) => path.endsWith(`/${name}`)))).toEqual([])

@@ -169,7 +169,7 @@ test('the first page of a connection is small, and later ones are as large as th
   onTestFinished(() => now.mockRestore())
   let time = Math.ceil(performance.now())
   now.mockImplementation(() => time)
-  for (const [request, milliseconds] of [500, 10, 5000, 0].entries()) {
+  for (const [request, milliseconds] of [500, 20, 10, 5000, 0].entries()) {
     const pinged = once(slow.webSocket, 'ping')
     slow.send(read(request + 1))
     await slow.next('page')
@@ -179,5 +179,5 @@ test('the first page of a connection is small, and later ones are as large as th
     slow.webSocket.pong(data)
   }
   const { length } = large.record
-  expect(served.store.reads.map(({ bytesMax }) => bytesMax)).toEqual([256 * 1024, length * 2, length * 100, 64 * 1024])
+  expect(served.store.reads.map(({ bytesMax }) => bytesMax)).toEqual([256 * 1024, length * 2, length * 50, 7 * 1024 * 1024, 64 * 1024])
 })
