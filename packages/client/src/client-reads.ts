@@ -39,7 +39,7 @@ export class ClientReads {
     const reading = this.#begin(toRange(undefined, { ...options, limit, filter: toFilter(filter) ?? {} }))
     const events: RecordedEvent[] = []
     await takeAll(reading, (event) => events.push(event))
-    return { events, position: BigInt(reading.reached ?? 0), isEnd: reading.isAtEnd }
+    return { events, position: reading.reached ?? 0n, isEnd: reading.isAtEnd }
   }
 
   /** Reads all events of a stream or a query for a decision (`DecisionStore` in decision.ts). */
@@ -47,7 +47,7 @@ export class ClientReads {
     const range = typeof source === 'string' ? toRange(toStream(source), {}) : toRange(undefined, { filter: toQuery(source) })
     const reading = this.#begin({ ...range, signal, onLeftOut })
     await takeAll(reading, take)
-    return reading.reached === undefined ? undefined : BigInt(reading.reached)
+    return reading.reached
   }
 
   #begin(range: ReadRange): EventReading {

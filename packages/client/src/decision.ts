@@ -53,7 +53,8 @@ export interface DecideOptions {
   /**
    * A UUID that identifies the decision, such as the id of the request that led to the decision. If the decision was
    * already made, its events are returned and the decider's `decide` function is not called. If all of the decision's
-   * events have been hidden, the decision is made again.
+   * events have been hidden, the decision is made again. Events that this client leaves out of its reads are not
+   * returned, so `events` can be empty although `appended` is set.
    *
    * For a decision on a query, a repeated call finds the earlier events through that query. So at least one of the
    * decision's events has to match the query, and a repeated call returns only the matching events.
@@ -92,7 +93,7 @@ export interface AppendedEvents {
 export interface EventTaker {
   readonly take: (event: RecordedEvent) => void
   /** Gets the stored events that the client leaves out, because of `upcast` or because their type is not declared. */
-  readonly onLeftOut: (event: RecordedEvent) => void
+  readonly onLeftOut: ((event: RecordedEvent) => void) | undefined
 }
 
 /** The parts of a client that a decision uses. */
@@ -190,11 +191,19 @@ class StateFolder<S> {
   readonly former: RecordedEvent[] = []
   /** Those of them that the caller gets. */
   readonly #returned: RecordedEvent[] = []
+  readonly onLeftOut: EventTaker['onLeftOut']
   state: S
 
   constructor(fold: Fold<S>, ids: DecisionIds | undefined) {
     this.#fold = fold
     this.#ids = ids
+    // An event that is left out does not change the state, but it still shows that its decision was made. Without an
+    // id, there is no listener, so such events are not decoded a second time.
+    this.onLeftOut =
+      ids &&
+      ((event) => {
+        if (ids.includes(event.id)) this.former.push(event)
+      })
     this.state = fold.initialState()
   }
 
@@ -206,11 +215,6 @@ class StateFolder<S> {
       this.#returned.push(event)
     }
     if (!event.forgotten) this.state = this.#fold.evolve(this.state, event)
-  }
-
-  /** An event that is left out does not change the state, but it still shows that its decision was made. */
-  readonly onLeftOut = (event: RecordedEvent): void => {
-    if (this.#ids?.includes(event.id)) this.former.push(event)
   }
 
   /**

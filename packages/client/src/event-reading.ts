@@ -81,8 +81,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
    * The last revision or position that the read covers so far. This includes the events that the client leaves out, and
    * those that the node has searched for a filter.
    */
-  get reached(): number | undefined {
-    return this.#reached
+  get reached(): bigint | undefined {
+    return this.#reached === undefined ? undefined : BigInt(this.#reached)
   }
 
   /** Whether everything available has been received. */
