@@ -17,6 +17,4 @@ export const client = connect({ nodes: [nodeUrl], token, parseJson: (text) => te
 /** An event whose data and metadata are each either unparsed JSON text or, if they are not JSON, bytes. */
 export type StoredEvent = RecordedEvent
 
-export function explain(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
-}
+export { messageOf as explain } from '@synod/codec'

@@ -189,7 +189,7 @@ class StateFolder<S> {
   readonly #ids: DecisionIds | undefined
   /** The events of an earlier decision with the same id, including those that the client leaves out. */
   readonly former: RecordedEvent[] = []
-  /** Those of them that the caller gets. */
+  /** The events in `former` that the client does not leave out. A repeated call returns these. */
   readonly #returned: RecordedEvent[] = []
   readonly onLeftOut: EventTaker['onLeftOut']
   state: S

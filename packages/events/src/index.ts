@@ -31,7 +31,7 @@ export { keyFolder, memoryKeyStore, type KeyStore } from './subjects/key-store.t
 export { requestedActions, requestedChanges, type RequestedChange } from './audit/requested-changes.ts'
 export { findRestorePoint, RestorePointError, type RestoreUntil } from './restore/find-restore-point.ts'
 
-// What a package needs to implement a read side.
+// A package that implements a read side needs these exports.
 export {
   ReadSideError,
   rebuildHint,

@@ -19,7 +19,7 @@ export function isTableGone(error: unknown): boolean {
 /**
  * Whether a statement on a table of slots or kept parts has found damage. Postgres reports an entry with a missing part
  * as XX000, and a missing file as 58P01. These codes can also have other meanings, but not when a slot is being read.
- * That is why this function accepts more codes than `isDamaged` in describe-failure.ts, which has to work for any
+ * This function therefore accepts more codes than `isDamaged` in describe-failure.ts, which has to work for any
  * statement. A null checksum (23502) means that a write has found the wrong row (write-statement.ts).
  */
 export function isSlotDamage(error: unknown): boolean {

@@ -148,24 +148,11 @@ class History {
     let searched: KnownBackup | undefined
     for (const later of this.#backups.slice(Math.max(0, start))) {
       if (later.position <= (searched?.position ?? -1)) continue
-      // Refused appends are in the log too, but only the index shows which they are. Searching the index is slow, so
-      // remember where the next event is. Any records before that place were refused.
-      let next: Place = { slot: 0, offset: 0 }
-      for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, (searched?.manifest.slot ?? 0) + 1, Infinity)) {
-        // Skipping reclaimed slots is safe. If one of them held the first event after `time`, the result is too high.
-        // But `pointAt` then refuses that position, because the log before it was reclaimed.
-        if (page.kind === 'reclaimed') continue
-        for (const { index, entry } of page.slots) {
-          for (const record of eventsIn(entry)) {
-            if (recordTimeOf(record) <= time) continue
-            const place = { slot: base + index, offset: record.byteOffset - entry.byteOffset }
-            if (isBefore(next, place)) next = await this.#firstEventFrom(later, place)
-            if (isBefore(place, next)) continue
-            const position = await this.#positionBefore(later, place.slot, place.offset)
-            if (position === 0) throw new RestorePointError(`the first event was recorded after ${at}`)
-            return position
-          }
-        }
+      const late = await this.#firstEventAfter(later, time, (searched?.manifest.slot ?? 0) + 1)
+      if (late !== undefined) {
+        const position = await this.#positionBefore(later, late.slot, late.offset)
+        if (position === 0) throw new RestorePointError(`the first event was recorded after ${at}`)
+        return position
       }
       searched = later
     }
@@ -197,6 +184,26 @@ class History {
       }
     }
     throw new Error(`the backup ${backup.backup.file} has no position ${position}`)
+  }
+
+  /** Returns the place of the first event that was recorded after this time. The search begins at the slot `from`. */
+  async #firstEventAfter(backup: KnownBackup, time: number, from: Slot): Promise<Place | undefined> {
+    // Refused appends are in the log too, but only the index shows which they are. Searching the index is slow, so
+    // remember where the next event is. Any records before that place were refused.
+    let next: Place = { slot: 0, offset: 0 }
+    for await (const { page, base } of backedUpLog(this.#options.folder, backup.manifest, from, Infinity)) {
+      // Skipping reclaimed slots is safe. If one of them held the first event after `time`, the result is too high.
+      // But `pointAt` then refuses that position, because the log before it was reclaimed.
+      if (page.kind === 'reclaimed') continue
+      for (const { index, entry } of page.slots)
+        for (const record of eventsIn(entry)) {
+          if (recordTimeOf(record) <= time) continue
+          const place = { slot: base + index, offset: record.byteOffset - entry.byteOffset }
+          if (isBefore(next, place)) next = await this.#firstEventFrom(backup, place)
+          if (!isBefore(place, next)) return place
+        }
+    }
+    return undefined
   }
 
   /** Returns the place of the first event at or after this place. Its slot is Infinity if there is no such event. */

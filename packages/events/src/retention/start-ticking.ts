@@ -58,7 +58,7 @@ class Ticker implements Ticking {
   /** The position up to which this node had flushed when it proposed its last decided tick. */
   #reportedPosition = 0
   /** The voters that this node's last decided tick listed. Reclaiming waits for them until a tick lists others. */
-  #reportedVoters: readonly NodeId[] | undefined
+  #reportedVoters: readonly NodeId[] = []
   #ticks = 0
   #failures = 0
 
@@ -97,7 +97,7 @@ class Ticker implements Ticking {
     const { isUsed, shortestAgeSeconds, flushedPosition } = machine.retention
     if (!isUsed || log.status().state !== 'serving') return false
     const pauseMs = shortestAgeSeconds > 0 ? Math.min(minuteMs, Math.max(secondMs, (shortestAgeSeconds * secondMs) / 10)) : minuteMs
-    const isVoterGone = this.#reportedVoters?.some((voter) => !voters().includes(voter)) === true
+    const isVoterGone = this.#reportedVoters.some((voter) => !voters().includes(voter))
     return scheduler.now() - this.#lastAt >= pauseMs && (shortestAgeSeconds > 0 || flushedPosition > this.#reportedPosition || isVoterGone)
   }
 
