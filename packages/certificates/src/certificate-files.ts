@@ -100,7 +100,9 @@ export class CertificateFiles implements Credentials {
       throw new CertificateError(`${certificate} does not belong to ${node}: ${doubt}. To correct it, ${renewalAdvice}`)
     const path = pathToAuthority(own!, chain, authorities)
     if (path === undefined)
-      throw new CertificateError(`${certificate} was not issued by the authority in ${authority}: copy both from the same folder`)
+      throw new CertificateError(
+        `${certificate} was not issued by the authority in ${authority}: copy both from the same folder. If that is an intermediate authority, add its issuers to the file, up to the root`,
+      )
     const expiresAt = new Date(Math.min(...path.map(({ validTo }) => Date.parse(validTo))))
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${certificate}, or its authority, expired on ${expiresAt.toISOString()}: ${renewalAdvice}`)
@@ -111,7 +113,10 @@ export class CertificateFiles implements Credentials {
   }
 }
 
-/** Returns the certificate and its issuers up to one of the authorities, or undefined if the chain leads to none. */
+/**
+ * Returns the certificate and its issuers up to one of the authorities, or undefined if the chain leads to none. As in
+ * TLS, the path has to end at a root, which is an authority that has issued its own certificate.
+ */
 function pathToAuthority(
   certificate: X509Certificate,
   chain: readonly X509Certificate[],
@@ -119,12 +124,9 @@ function pathToAuthority(
 ): readonly X509Certificate[] | undefined {
   const issuer = [...authorities, ...chain].find((other) => certificate.checkIssued(other) && certificate.verify(other.publicKey))
   if (issuer === undefined) return undefined
-  if (authorities.includes(issuer)) return [certificate, issuer]
-  const rest = pathToAuthority(
-    issuer,
-    chain.filter((other) => other !== issuer),
-    authorities,
-  )
+  if (authorities.includes(issuer) && issuer.checkIssued(issuer)) return [certificate, issuer]
+  const isUnused = (other: X509Certificate): boolean => other !== issuer
+  const rest = pathToAuthority(issuer, chain.filter(isUnused), authorities.filter(isUnused))
   return rest && [certificate, ...rest]
 }
 

@@ -155,3 +155,14 @@ test('a certificate that comes with its issuer must still lead to the authority'
   await other.createAuthority(100)
   expect(() => open({ authority: other.authority })).toThrow(/node-n1.pem was not issued by the authority in .*other/)
 })
+
+test('an intermediate authority is refused without its root, because TLS would accept no certificate', async () => {
+  const authority = { certificate: readFileSync(certificates.authority, 'utf8'), key: readFileSync(certificates.authorityKey, 'utf8') }
+  const between = await issueCertificate({ authority, title: 'between', name: 'synod://between', hosts: [], days: 50 })
+  const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
+  writeFileSync(certificates.pathOf('n1'), own.certificate + own.key)
+  writeFileSync(certificates.authority, between.certificate)
+  expect(() => open()).toThrow(/authority.pem.*add its issuers/)
+  writeFileSync(certificates.authority, between.certificate + authority.certificate)
+  expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
+})
