@@ -91,7 +91,8 @@ export class CertificateFiles implements Credentials {
 
   #check({ ca, cert, key }: Certificates): ValidCertificates {
     const { authority, certificate, key: keyFile, node } = this.#with
-    const authorities = parse(authority, ca)
+    // An authority that was extended with the same key may be in the file twice. The certificate that lasts longer counts.
+    const authorities = parse(authority, ca).toSorted((left, right) => Date.parse(right.validTo) - Date.parse(left.validTo))
     const [own, ...chain] = parse(certificate, cert)
     if (!own!.checkPrivateKey(orExplain(keyFile, () => createPrivateKey(key))))
       throw new CertificateError(`${keyFile} is not the key of ${certificate}: copy both again`)

@@ -1,8 +1,9 @@
-import { X509Certificate } from 'node:crypto'
+import { createPrivateKey, webcrypto, X509Certificate } from 'node:crypto'
 import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CertificateError, CertificateFiles, CertificateFolder, clientNameIn } from '@synod/certificates'
+import { Certificate } from 'pkijs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { issueCertificate } from '../src/issue-certificate.ts'
 
@@ -164,5 +165,15 @@ test('an intermediate authority is refused without its root, because TLS would a
   writeFileSync(certificates.authority, between.certificate)
   expect(() => open()).toThrow(/authority.pem.*add its issuers/)
   writeFileSync(certificates.authority, between.certificate + authority.certificate)
+  expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
+})
+
+test('an authority that was extended with the same key counts, although its expired certificate comes first in the file', async () => {
+  const extended = readFileSync(certificates.authority, 'utf8')
+  const expired = Certificate.fromBER(new X509Certificate(extended).raw)
+  expired.notAfter.value = new Date(expired.notBefore.value.getTime() + 1000)
+  const key = createPrivateKey(readFileSync(certificates.authorityKey)).export({ type: 'pkcs8', format: 'der' })
+  await expired.sign(await webcrypto.subtle.importKey('pkcs8', key, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign']), 'SHA-256')
+  writeFileSync(certificates.authority, new X509Certificate(Buffer.from(expired.toSchema(true).toBER())).toString() + extended)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
 })
