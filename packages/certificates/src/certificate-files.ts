@@ -25,6 +25,7 @@ export interface CertificateFilesOptions {
 }
 
 interface ValidCertificates extends Certificates {
+  readonly startsAt: Date
   readonly expiresAt: Date
 }
 
@@ -76,7 +77,15 @@ export class CertificateFiles implements Credentials {
     try {
       const found = this.#read()
       const { ca, cert, key } = this.#current
-      if (found.ca !== ca || found.cert !== cert || found.key !== key) this.#current = this.#check(found)
+      if (found.ca === ca && found.cert === cert && found.key === key) return
+      const renewed = this.#check(found)
+      // Peers would refuse a certificate that is not valid yet. This is not checked at the start, when there is no other
+      // certificate to use, and the clock may not have been set yet.
+      if (renewed.startsAt.getTime() > Date.now())
+        throw new CertificateError(
+          `${this.#with.certificate} is not valid before ${renewed.startsAt.toISOString()}: wait, or correct the clocks`,
+        )
+      this.#current = renewed
     } catch (error) {
       if (!(error instanceof CertificateError)) throw error
       this.#throttle.warn(`${error.message}. Until this is fixed, the previous certificate stays in use`)
@@ -110,7 +119,7 @@ export class CertificateFiles implements Credentials {
     // TLS may still be unable to use the files, for example because a chain ends in the middle of a certificate. If so,
     // fail now instead of at the first connection.
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
-    return { ca, cert, key, expiresAt }
+    return { ca, cert, key, startsAt: new Date(own!.validFrom), expiresAt }
   }
 }
 

@@ -177,3 +177,17 @@ test('an authority that was extended with the same key counts, although its expi
   writeFileSync(certificates.authority, new X509Certificate(Buffer.from(expired.toSchema(true).toBER())).toString() + extended)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
 })
+
+test('a renewed certificate is not used before it is valid', async () => {
+  const files = open()
+  const former = files.current()
+  vi.useFakeTimers({ now: Date.now() + dayMilliseconds, toFake: ['Date'] })
+  await certificates.issue('n1', 60)
+  vi.useRealTimers()
+  await vi.waitFor(() => {
+    expect(files.current()).toBe(former)
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/is not valid before .*the previous certificate stays in use/))
+  }, 3000)
+  vi.useFakeTimers({ now: Date.now() + dayMilliseconds, toFake: ['Date'] })
+  await vi.waitFor(() => expect(files.current()).not.toBe(former), 3000)
+})
