@@ -267,6 +267,8 @@ export class EntryExchange {
     // Skip the entry if too many bytes are already being received. If it is still needed, the sender will refer to it
     // again.
     if (this.#wantedBytes + name.length > keptBytesMax) return
+    // Only a malformed message names an empty entry. Such an entry has no part to request, and no byte to probe.
+    if (name.length === 0) return
     const now = this.#scheduler.now()
     const partBytes = Math.min(partBytesMax, this.#network.bodyBytesMax)
     const missing = Array.from({ length: Math.ceil(name.length / partBytes) }, (_, at) => at * partBytes)

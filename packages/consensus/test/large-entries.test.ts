@@ -18,6 +18,7 @@ type Message = { readonly kind: 'beat'; readonly at: number } | { readonly kind:
 const members = ['n1', 'n2', 'n3']
 const codec = messages<Message>('test', { beat: { at: u53 }, entry: { entry: bytes } })
 const partChannel = 5
+const takeChannel = 6
 const large = new Uint8Array(8 * 1024 * 1024).map((_, at) => at % 251)
 
 class Rig {
@@ -172,6 +173,15 @@ describe('a large entry', () => {
     void n1.offer(large)
     expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 20_000)).toBe(true)
     expect(rig.entries.every(isLarge)).toBe(true)
+  })
+
+  it('is ignored if its announcement says that it is empty', async () => {
+    const rig = new Rig()
+    const [n1] = [rig.open('n1'), rig.open('n2')]
+    rig.peers.get('n2')!.send('n1', takeChannel, new ByteWriter().raw(new Uint8Array(32)).u32(0).finish())
+    await rig.scheduler.run(1_000)
+    expect(n1.counters()['entriesOnTheirWay']).toBe(0)
+    expect(rig.beatsLateMs.length).toBeGreaterThan(40)
   })
 })
 
