@@ -59,7 +59,13 @@ describe('a read', () => {
   })
 
   test('is allowed if somebody follows a link', async () => {
-    expect(await ask('GET', '/cluster', { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate' })).toBe('200')
+    const link = { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' }
+    expect(await ask('GET', '/cluster', link)).toBe('200')
+  })
+
+  test.each(['iframe', 'frame', 'object', 'embed'])('into an <%s> is refused, because the page sees how it loads', async (element) => {
+    const embedded = { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': element }
+    expect(await ask('GET', '/streams/s', embedded)).toBe('403 origin_not_allowed')
   })
 })
 

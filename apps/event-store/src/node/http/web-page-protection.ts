@@ -56,7 +56,10 @@ export function originRefusal(
         (host !== undefined && URL.parse(origin)?.host === host.toLowerCase()) ||
         node.members.some(({ url }) => URL.parse(url)?.origin === origin)
   const isRead = (method === 'GET' || method === 'HEAD') && headers.upgrade === undefined
-  if (isOwn || (isRead && headers['sec-fetch-mode'] === 'navigate')) return undefined
+  // Loading a URL into an <iframe> or an <object> also counts as navigation. But the page sees when such an element has
+  // loaded, and an <object> even tells it whether the status was an error.
+  const isLink = headers['sec-fetch-mode'] === 'navigate' && headers['sec-fetch-dest'] === 'document'
+  if (isOwn || (isRead && isLink)) return undefined
   const who = origin === undefined ? 'another site' : JSON.stringify(origin.slice(0, 128))
   return new HttpError(
     403,
