@@ -89,6 +89,12 @@ test('somebody with rights on some streams sees nothing of the others', async ()
   })
 })
 
+test('an empty prefix lists streams by their last change, as it does without an access file', async () => {
+  const admin = bearer('of-admin')
+  await append('zebra-1', admin)
+  expect((await ask(`${node.url}/streams?prefix=&limit=1`, { headers: admin })).body.streams).toMatchObject([{ stream: 'zebra-1' }])
+})
+
 test('an event says who appended it', async () => {
   await append('order-2', bearer('of-orders'))
   const { body } = await ask(`${node.url}/streams/order-2`, { headers: bearer('of-admin') })

@@ -71,7 +71,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     },
     async listStreams(options) {
       caller.spend(0)
-      const { prefixes = [], order = prefixes.length === 0 ? 'lastChange' : 'name' } = options
+      const { prefixes = [], order = prefixes.every((prefix) => prefix === '') ? 'lastChange' : 'name' } = options
       return store.listStreams({ ...options, order, prefixes: narrowedFilter({ prefixes }).prefixes ?? [] })
     },
     subscribe: ({ stream, filter = {}, ...options }) =>
