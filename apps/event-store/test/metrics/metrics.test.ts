@@ -107,6 +107,14 @@ describe('GET /metrics', () => {
     expect(valueOf(families, 'synod_store_bytes')).toBeGreaterThan(0)
   })
 
+  test('counts the answer to a subscription when its client leaves', async () => {
+    const leaving = new AbortController()
+    await fetch(`${node.url}/streams/first/subscription`, { signal: leaving.signal })
+    leaving.abort()
+    const sample = 'synod_http_answers_total{method="GET",route="/streams/:stream/subscription",status="200"}'
+    await vi.waitFor(async () => expect(valueOf(await node.scrape(), sample)).toBe(1), 3_000)
+  })
+
   test('counts only appends with a condition as conditional, by outcome', async () => {
     const sample = (outcome: string): string => `synod_conditional_appends_total{outcome="${outcome}"}`
     const claim = (tag?: string): Promise<Response> => {

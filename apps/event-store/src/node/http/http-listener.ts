@@ -187,6 +187,10 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   })
   app.decorateRequest('caller')
   app.addHook('onRequest', async (request, reply) => {
+    // Fastify's `onResponse` hook would miss an answer whose client leaves, which is how most subscriptions end.
+    reply.raw.once('close', () => {
+      if (reply.raw.headersSent) metrics.answered(request.method, request.routeOptions.url ?? 'none', reply.raw.statusCode)
+    })
     // Close the connection after a GET or HEAD request that has a body. No route reads that body. If the connection
     // stayed open, Node.js would read all of it after the answer, however long it is.
     if (/^(GET|HEAD)$/.test(request.method) && hasBody(request.raw)) reply.raw.setHeader('connection', 'close')
@@ -212,10 +216,6 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     const bytes = typeof payload === 'string' ? Buffer.from(payload) : payload
     reply.header('content-length', bytes.length)
     done(null, Readable.from(chunksOf(bytes)))
-  })
-  app.addHook('onResponse', (request, reply, done) => {
-    metrics.answered(request.method, request.routeOptions.url ?? 'none', reply.raw.statusCode)
-    done()
   })
   const routes = await registerAll(app, register)
   const allowedAt = methodFinder(routes)
