@@ -197,11 +197,8 @@ class JetstreamSequencer implements Sequencer {
   #onAnswer(published: Link['published'], message: Msg): void {
     const refuse = published.get(message.subject)
     published.delete(message.subject)
-    if (message.headers?.code === 503) refuse?.('no server accepts messages for the stream')
-    else if (message.data.length > 0) {
-      const { error } = message.json<{ readonly error?: { readonly description?: string } }>()
-      if (error !== undefined) refuse?.(error.description ?? 'the server gave no reason')
-    }
+    const why = refusalIn(message)
+    if (why !== undefined) refuse?.(why)
   }
 
   /**
@@ -220,5 +217,16 @@ class JetstreamSequencer implements Sequencer {
   #onFailed(error: unknown): void {
     this.#counters.natsDialsFailed++
     this.#why = `this node cannot connect to any of the NATS servers ${this.#nats.servers.join(', ')} (${messageOf(error)})`
+  }
+}
+
+/** Returns the reason if this answer to a published message is a refusal. */
+function refusalIn(answer: Msg): string | undefined {
+  if (answer.headers?.code === 503) return 'no server accepts messages for the stream'
+  try {
+    const { error } = answer.json<{ readonly error?: { readonly description?: string } }>()
+    return error && (error.description ?? 'the server gave no reason')
+  } catch {
+    return undefined // any program that subscribes to the stream's subject can answer, and may answer anything
   }
 }

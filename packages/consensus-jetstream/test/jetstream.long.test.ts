@@ -362,6 +362,19 @@ describe('one NATS server', () => {
     await nodes.agree(['a'])
   })
 
+  test.each(['not JSON', 'null'])('another program that answers published messages with %j does no harm', async (answer) => {
+    nodes = new LogletNodes(logletAt(one, { replicas: 1 }))
+    await nodes.start()
+    await nodes.available()
+    await using stranger = await connect({ servers: [...one.servers] })
+    const answering = stranger.subscribe(streamName(nodes.configuration), { callback: (_, message) => void message.respond(answer) })
+    await stranger.flush()
+    for (const text of numbers(5)) await nodes.decide('n1', text)
+    await nodes.agree(numbers(5))
+    expect(answering.getProcessed()).toBeGreaterThanOrEqual(5)
+    expect(nodes.node('n1').loglet.counters()['natsConnectionsOpened']).toBe(1)
+  })
+
   test('that does not let the user publish to the stream is reported with the missing permission', async () => {
     await using strict = await startNats({ jetstream: true, credentials: { user: 'u', password: 'p', subjects: ['$JS.>', '_INBOX.>'] } })
     vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)
