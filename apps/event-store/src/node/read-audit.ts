@@ -20,6 +20,8 @@ export interface AuditPage {
   readonly isReclaimed: boolean
 }
 
+/** The actions whose `names` are streams. A group or a subject may have the same name as a stream. */
+const streamActions: readonly RequestedChange['action'][] = ['append', 'setMetadata', 'delete', 'tombstone']
 const changesMax = 256
 const slotsAtOnce = 256
 const milliseconds = 1_000
@@ -38,7 +40,7 @@ export async function readAudit(log: Pick<OrderedLog<unknown>, 'entries' | 'stat
       continue
     }
     const found = requested.filter(({ action, names }) =>
-      stream === undefined ? action !== 'append' : names.includes(stream) && !action.endsWith('Group'),
+      stream === undefined ? action !== 'append' : streamActions.includes(action) && names.includes(stream),
     )
     for (const change of found.toReversed()) changes.push(change)
     from = first

@@ -46,6 +46,17 @@ test('the search of the log copes with full entries of appends to one stream', a
   expect([changes.length, changes[0]?.slot]).toEqual([200 * 1024, 200])
 })
 
+test('forgetting a subject is not a change to the stream of the same name', async () => {
+  // This command forgets the subject "s".
+  const command = { version: 1, principal: '', body: Uint8Array.of(6, 2, 0, 0, 0, 1, 0x73), blobs: [] }
+  async function* entries(): AsyncGenerator<object> {
+    yield { slot: 1, entry: { kind: 'commands', commands: [command] } }
+  }
+  const log = { entries, status: () => ({ applied: 1 }) } as never
+  expect((await readAudit(log, {})).changes).toMatchObject([{ action: 'forget', names: ['s'] }])
+  expect((await readAudit(log, { stream: 's' })).changes).toEqual([])
+})
+
 test('a denied request is logged without its query, which may contain a token', async () => {
   vi.useRealTimers()
   const denied = vi.fn<Audit['denied']>()
