@@ -7,6 +7,7 @@ import { createServer, type ServerResponse } from 'node:http'
 import { Socket, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { exportJWK, generateKeyPair, SignJWT, type CryptoKey, type JWK, type JWTPayload } from 'jose'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
@@ -192,6 +193,14 @@ function openWithNames(first: readonly string[]): { readonly access: AccessFile;
 async function memberOf(...groups: string[]): Promise<Parameters<AccessFile['identify']>[0]> {
   return { headers: { authorization: `Bearer ${await token({ sub: 'ada', groups })}` }, socket: new Socket() }
 }
+
+test('a token that expires after the last date that JavaScript knows stays valid', async () => {
+  const { access } = openWithNames(['guests'])
+  const authorization = `Bearer ${await token({ groups: ['guests'], exp: 9_999_999_999_999 })}`
+  const caller = await access.identify({ headers: { authorization }, socket: new Socket() })
+  await sleep(20)
+  expect(caller.ended.aborted).toBe(false)
+})
 
 test('the name that comes first in the file is used, even if names are numbers', async () => {
   const { access } = openWithNames(['guests', '20', '10'])

@@ -16,12 +16,12 @@ export class ExpiringCallers {
     return caller?.ended.aborted === false ? caller : undefined
   }
 
-  /** `isCurrent` returns whether the token would still get the same rights. */
-  add(hash: string, caller: Caller, expiresAt: Date, isCurrent: () => boolean): void {
+  /** `expiresAt` is in milliseconds since 1970. `isCurrent` returns whether the token would still get the same rights. */
+  add(hash: string, caller: Caller, expiresAt: number, isCurrent: () => boolean): void {
     this.#end(hash)
     const [oldest] = this.#callers.keys()
     if (oldest !== undefined && this.#callers.size >= callersMax) this.#end(oldest)
-    const milliseconds = Math.min(expiresAt.getTime() - Date.now(), timerMsMax)
+    const milliseconds = Math.min(expiresAt - Date.now(), timerMsMax)
     this.#callers.set(hash, { caller, isCurrent, timer: setTimeout(() => this.#end(hash), milliseconds).unref() })
   }
 

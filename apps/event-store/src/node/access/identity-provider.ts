@@ -48,7 +48,8 @@ export interface TokenClaims {
    * `names` lists the person's groups.
    */
   readonly person: string | undefined
-  readonly expiresAt: Date
+  /** When the token expires, in milliseconds since 1970. This may be later than any time that a `Date` can hold. */
+  readonly expiresAt: number
 }
 
 const keySetShape = z.looseObject({ keys: z.array(z.looseObject({ kty: z.string() })).min(1) })
@@ -103,7 +104,7 @@ export class IdentityProvider {
       return {
         names: [found].flat().filter((name) => typeof name === 'string'),
         person: Array.isArray(found) ? payload.sub : undefined,
-        expiresAt: new Date((payload.exp! + clockSecondsMax) * 1000),
+        expiresAt: (payload.exp! + clockSecondsMax) * 1000,
       }
     } catch (error) {
       if (error instanceof errors.JWTExpired) throw unauthenticated('the token has expired: get a new one')
