@@ -109,7 +109,7 @@ export class FencedWriter {
   async reloadPieces(): Promise<void> {
     const { settings, boot, directory } = this.#options
     try {
-      await this.#retried(async (client) => {
+      await this.retried(async (client) => {
         await beginOwned(client, settings.schema, boot, 'update')
         directory.load(await readCheckedPieces(client, settings.schema))
         await client.query('rollback')
@@ -179,7 +179,7 @@ export class FencedWriter {
     } catch (error) {
       if (!isSlotDamage(error)) throw error
       const { directory, salvage } = this.#options
-      await this.#retried(async (client) => {
+      await this.retried(async (client) => {
         // Salvaging copies a piece into a new table. Retrying is safe, because the old table is dropped only after the
         // commit has been answered. If an earlier attempt got no answer, the old table is simply copied again.
         for (const piece of new Set(merged.slots.map(({ epoch, index }) => directory.holding(epoch, index)!))) await salvage(client, piece)
@@ -190,7 +190,7 @@ export class FencedWriter {
 
   #execute(merged: Merged): Promise<void> {
     const statement = this.#statement(this.#sequence + 1, this.#options.rowCounter.encode(), merged)
-    return this.#retried((client, isNew) => (isNew ? this.#settle(client, statement) : this.#tryAtOnce(client, statement)))
+    return this.retried((client, isNew) => (isNew ? this.#settle(client, statement) : this.#tryAtOnce(client, statement)))
   }
 
   async #tryAtOnce(client: ClientBase, statement: WriteStatement): Promise<void> {
@@ -214,14 +214,15 @@ export class FencedWriter {
     // Each piece has its own prepared statements, which last until the connection is closed. To free them, the
     // connection is replaced after every `piecesAConnection` new pieces.
     if (++this.#counters.pieces_added % piecesAConnection === 0) this.#cut()
-    await this.#retried(async (client) => directory.replace([], [await addPiece(client, settings.schema, boot, epoch, from)]))
+    await this.retried(async (client) => directory.replace([], [await addPiece(client, settings.schema, boot, epoch, from)]))
   }
 
   /**
    * Calls `run`, and retries after transient errors for up to `reconnectTimeoutMs`. The connection is replaced after
-   * every failure. `run` must detect whether an earlier attempt has already taken effect.
+   * every failure. `run` must detect whether an earlier attempt has already taken effect. Other classes must call this
+   * method in `commits.alone`.
    */
-  #retried(run: (client: ClientBase, isNew: boolean) => Promise<void>): Promise<void> {
+  retried(run: (client: ClientBase, isNew: boolean) => Promise<void>): Promise<void> {
     const { settings } = this.#options
     const attempt = async (): Promise<void> => {
       if (this.commits.failure !== undefined) throw this.commits.failure

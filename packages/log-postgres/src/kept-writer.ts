@@ -2,17 +2,25 @@
  * Stores slots that a peer has already reclaimed, so that only the kept parts of their entries are left. These slots
  * come after the last slot that is decided on this node. They become a new reclaimed piece. If the previous piece is
  * reclaimed and small, they extend that piece instead. The last piece of the epoch then begins after the added slots,
- * and contains any later accepted slots. Each call is one transaction, and all calls use one connection until the store
- * is closed. Nothing else is written at the same time.
+ * and contains any later accepted slots. Each call is one transaction, on the connection of the store's writer.
+ * Nothing else is written at the same time.
  */
-import type { Epoch, KeptEntry, Piece } from '@synod/log'
-import type { PostgresClient } from '@synod/postgres-schema'
+import type { Epoch, Index, KeptEntry, Piece } from '@synod/log'
 import type { ClientBase } from 'pg'
+import type { FencedWriter } from './fenced-writer.ts'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
-import { beginOwned, createKeptTable, createSlotsTable, insertParts, nextNumber, replacePieces, slotColumns } from './piece-tables.ts'
+import {
+  beginOwned,
+  createKeptTable,
+  createSlotsTable,
+  insertParts,
+  nextNumber,
+  readCheckedPieces,
+  replacePieces,
+  slotColumns,
+} from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import type { RowCounter } from './row-counts.ts'
-import { connectForWriting } from './write-connection.ts'
 
 type Range = Pick<Piece, 'from' | 'to'>
 
@@ -21,37 +29,39 @@ export class KeptWriter {
   readonly #boot: number
   readonly #directory: PieceDirectory
   readonly #rowCounter: RowCounter
-  #connection: PostgresClient | undefined
+  readonly #writer: FencedWriter
 
-  constructor(settings: StoreSettings, boot: number, directory: PieceDirectory, rowCounter: RowCounter) {
+  constructor(settings: StoreSettings, boot: number, directory: PieceDirectory, rowCounter: RowCounter, writer: FencedWriter) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory
     this.#rowCounter = rowCounter
+    this.#writer = writer
   }
 
   /**
-   * Adds the reclaimed slots. Errors from pg are passed on. After a failure, the slots may or may not have been added.
-   * The outcome is known only when the store is next opened.
+   * Adds the reclaimed slots, and retries if the connection is lost. Other errors from pg are passed on. After a failure,
+   * the slots may or may not have been added. The outcome is known only when the store is next opened.
    */
-  async write(epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
-    try {
-      this.#connection ??= await connectForWriting(this.#settings)
-      await this.#write(this.#connection, epoch, range, entries)
-    } catch (error) {
-      this.#connection?.cut()
-      throw error
-    }
+  write(epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
+    // This index is read only once, because an attempt raises it before its commit.
+    const decided = this.#rowCounter.decidedThrough(epoch)
+    return this.#writer.retried((client) => this.#write(client, epoch, decided, range, entries))
   }
 
-  async close(): Promise<void> {
-    await this.#connection?.end()
-  }
-
-  async #write(client: ClientBase, epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
+  async #write(client: ClientBase, epoch: Epoch, decided: Index, range: Range, entries: readonly KeptEntry[]): Promise<void> {
     const { schema } = this.#settings
     await beginOwned(client, schema, this.#boot, 'update')
-    const decided = this.#rowCounter.decidedThrough(epoch)
+    const { rowCount } = await client.query(`select from "${schema}".epochs where epoch = $1::bigint and decided_through = $2::bigint`, [
+      epoch,
+      range.to,
+    ])
+    if (rowCount === 1) {
+      // An earlier attempt was committed, but its answer was lost.
+      this.#directory.load(await readCheckedPieces(client, schema))
+      await client.query('rollback')
+      return
+    }
     const pieces = this.#directory.of(epoch)
     const below = pieces.findLast((piece) => piece.from <= decided)
     // Accepted slots may have filled whole pieces in which nothing is decided yet. These pieces are replaced.

@@ -253,7 +253,7 @@ class PostgresLogStore implements LogStore {
         reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory, this.#reader, unused, () =>
           writer.commits.alone(() => writer.reloadPieces()),
         ),
-        keptWriter: new KeptWriter(this.#settings, recovered.boot, this.#directory, rowCounter),
+        keptWriter: new KeptWriter(this.#settings, recovered.boot, this.#directory, rowCounter, writer),
         checker: new StoreOperationChecker(recovered.epochs),
       }
       return recovered
@@ -318,7 +318,6 @@ class PostgresLogStore implements LogStore {
   async #close(): Promise<void> {
     await this.#opened?.reclaimer.close()
     await this.#opened?.writer.close()
-    await this.#opened?.keptWriter.close()
     await this.#reader.close()
   }
 

@@ -92,6 +92,25 @@ describe('a write whose answer was lost', () => {
     expect(store.counters()).toMatchObject({ reconnects: 0 })
   })
 
+  it.each(['lostStatement', 'lostAnswer'] as const)('added reclaimed slots from a peer: they are stored once (%s)', async (fault) => {
+    await openStore()
+    await store.write([slot(5)])
+    const kept = [1, 2].map((index) => ({ index, parts: [{ offset: 0, bytes: Uint8Array.of(index) }] }))
+    for (const entry of kept) {
+      proxy.arm({ fault, text: 'commit\0' })
+      await store.writeKept(1, { from: entry.index, to: entry.index }, [entry])
+      expect(proxy.armed()).toBe(0)
+    }
+    await store.write([slot(3)])
+    expect(store.pieces(1, 2)).toEqual([{ from: 1, to: 2, keptBytes: 2 }])
+    await store.close()
+    store = postgresLogStore({ connectionString: database.connectionString })
+    const { setBack, epochs } = await store.open('n1')
+    expect(setBack).toBeUndefined()
+    expect(epochs).toMatchObject([{ decidedThrough: 2, window: [{ index: 3 }, { index: 5 }] }])
+    expect((await Array.fromAsync(store.readKept(1, 1, 2))).flat()).toEqual(kept)
+  })
+
   it('has no effect if it reaches the server after it was written again', async () => {
     await openStore()
     proxy.arm({ fault: 'lateStatement', ...write })
