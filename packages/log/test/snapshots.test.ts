@@ -295,6 +295,28 @@ it('a node whose log is the same does not fetch its oldest slots to compare them
   expect(await countPages(await disksWith(sequencer.entries.slice(0, 130)))).toBeLessThan((await countPages(disks())) / 2)
 })
 
+it('a long comparison of the logs continues where a lost answer has interrupted it', async () => {
+  const sequencer = new Sequencer()
+  const from = await start(sequencer, disks())
+  await propose(from, 150)
+  const ask = asking(sourceOf(from))
+  // This node has saved no state, so it compares all of its slots.
+  const on = disks()
+  const store = memoryLogStore(on.log)
+  await store.writeGenesis(genesis)
+  await store.open('n1')
+  await store.write([
+    ...sequencer.entries
+      .slice(0, 100)
+      .map((entry, at) => ({ op: 'slot', epoch: 1, index: at + 1, header: Uint8Array.of(7), entry }) as const),
+    { op: 'decidedThrough', epoch: 1, index: 100 },
+  ])
+  await store.close()
+  let pages = 0
+  await install(on, (request) => (request[1] === 3 && ++pages % 3 === 0 ? Promise.reject(new Error('no answer')) : ask(request)))
+  await expectSame(sequencer, on, from)
+})
+
 it('contains every epoch up to its slot, and shows no epoch as sealed of which it lacks slots', async () => {
   const { configuration } = genesis
   const chain = EpochChain.begin(configuration)

@@ -5,7 +5,7 @@
  * the store has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation.
  * This node's promises and votes are left unchanged, and so is every slot after the snapshot.
  */
-import { bytesEqual, hasAt, MalformedError, type Bytes } from '@synod/codec'
+import { bytesEqual, bytesToHex, hasAt, MalformedError, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import { EpochChain } from '../epochs/epoch-chain.ts'
 import { noopEntry } from '../entries/entry-codec.ts'
@@ -114,11 +114,8 @@ class Installation {
   readonly #epochs: Map<Epoch, RecoveredEpoch>
   /** Whether the store has been marked as installing. From then on, the node cannot run without a snapshot. */
   hasBegun: boolean
-  /**
-   * A measure of progress. It is the number of log pages installed, plus the number of machine pages installed. If
-   * machine pages came from several snapshots, only the snapshot that got furthest counts.
-   */
-  furthest = 0
+  /** The hashes of the pages in which no difference was found. A later attempt does not fetch them again. */
+  readonly #compared = new Set<string>()
   #logPages = 0
   #machinePagesHigh = 0
 
@@ -126,6 +123,14 @@ class Installation {
     this.#options = options
     this.#epochs = new Map(options.recovered.epochs.map((known) => [known.epoch, known]))
     this.hasBegun = !bytesEqual(logValue(options.recovered, installingKey) ?? snapshotNeeded, snapshotNeeded)
+  }
+
+  /**
+   * A measure of progress. It is the number of log pages compared or installed, plus the number of machine pages
+   * installed. If machine pages came from several snapshots, only the snapshot that got furthest counts.
+   */
+  get furthest(): number {
+    return this.#compared.size + this.#logPages + this.#machinePagesHigh
   }
 
   recovered(): Recovered {
@@ -200,11 +205,13 @@ class Installation {
       const { base = 0 } = chain?.of(digest.epoch) ?? {}
       const { decidedThrough, reclaimedThrough = 0 } = this.#epoch(digest.epoch)
       const [from, to] = [Math.max(digest.from, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
-      if (from > to) continue
+      const hash = bytesToHex(digest.sha256)
+      if (from > to || this.#compared.has(hash)) continue
       signal?.throwIfAborted()
       const { firstMatch, firstDifference } = await comparePage(store, decoded(await peer.page('log', place, digest), digest), from, to)
       if (firstDifference !== undefined) throw differenceAt(base + firstDifference)
       if (firstMatch !== undefined && base + firstMatch <= savedSlot) return
+      this.#compared.add(hash)
     }
   }
 
@@ -216,7 +223,7 @@ class Installation {
       this.#options.signal?.throwIfAborted()
       await this.#installLogPage(decoded(bytes, digest))
       this.#logPages++
-      this.#advance(manifest, place + 1)
+      this.#report(manifest, place + 1)
     }
   }
 
@@ -248,7 +255,7 @@ class Installation {
         this.#options.signal?.throwIfAborted()
         await restoration.add(bytes)
         this.#machinePagesHigh = Math.max(this.#machinePagesHigh, place + 1)
-        this.#advance(manifest, logPages.length + place + 1)
+        this.#report(manifest, logPages.length + place + 1)
       }
       await restoration.finish()
     } finally {
@@ -256,8 +263,7 @@ class Installation {
     }
   }
 
-  #advance({ slot, logPages, machinePages }: Manifest, pagesInstalled: number): void {
-    this.furthest = this.#logPages + this.#machinePagesHigh
+  #report({ slot, logPages, machinePages }: Manifest, pagesInstalled: number): void {
     this.#options.onProgress?.({ slot, pages: logPages.length + machinePages.length, pagesInstalled })
   }
 
