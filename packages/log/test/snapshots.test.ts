@@ -780,6 +780,20 @@ it('the hashes of a piece are not kept after it has been merged with the next on
   expect((await firstPage()).deref()).toBe(after.deref())
 })
 
+it('the pages still begin at the first slot after a repair has merged two pieces of which nothing is kept', async () => {
+  const node = await start(new Sequencer(), disks())
+  for (let round = 0; round < 3; round++) await propose(node, 30)
+  const { space } = node.log
+  const [first, second] = space.pieces(space.reclaimableThrough())
+  const hashes = new LogPageHashes(node.store)
+  const ranges = async () => (await hashes.of(1, second!.to, async () => {})).map(({ from, to }) => [from, to])
+  for (const piece of [second!, first!]) await space.reclaim(piece, (async function* () {})())
+  expect(await ranges()).toHaveLength(2)
+  // A repair reclaims the piece again.
+  await node.store.reclaim(1, second!, (async function* () {})())
+  expect(await ranges()).toEqual([[1, second!.to]])
+})
+
 it('a snapshot is refused if it has slots that were discarded when the epoch was ended by force', async () => {
   const abandoned = await start(new Sequencer(), disks())
   await propose(abandoned, 12)
