@@ -114,7 +114,10 @@ class Installation {
   readonly #epochs: Map<Epoch, RecoveredEpoch>
   /** Whether the store has been marked as installing. From then on, the node cannot run without a snapshot. */
   hasBegun: boolean
-  /** The hashes of the pages in which no difference was found. A later attempt does not fetch them again. */
+  /**
+   * The pages in which no difference was found, each with its hash and the last index that was compared. A later attempt
+   * does not fetch them again.
+   */
   readonly #compared = new Set<string>()
   #logPages = 0
   #machinePagesHigh = 0
@@ -205,13 +208,13 @@ class Installation {
       const { base = 0 } = chain?.of(digest.epoch) ?? {}
       const { decidedThrough, reclaimedThrough = 0 } = this.#epoch(digest.epoch)
       const [from, to] = [Math.max(digest.from, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
-      const hash = bytesToHex(digest.sha256)
-      if (from > to || this.#compared.has(hash)) continue
+      const compared = `${bytesToHex(digest.sha256)} ${to}`
+      if (from > to || this.#compared.has(compared)) continue
       signal?.throwIfAborted()
       const { firstMatch, firstDifference } = await comparePage(store, decoded(await peer.page('log', place, digest), digest), from, to)
       if (firstDifference !== undefined) throw differenceAt(base + firstDifference)
       if (firstMatch !== undefined && base + firstMatch <= savedSlot) return
-      this.#compared.add(hash)
+      this.#compared.add(compared)
     }
   }
 
