@@ -132,12 +132,14 @@ function pathToAuthority(
   chain: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
 ): readonly X509Certificate[] | undefined {
-  const issuer = [...authorities, ...chain].find((other) => certificate.checkIssued(other) && certificate.verify(other.publicKey))
-  if (issuer === undefined) return undefined
-  if (authorities.includes(issuer) && issuer.checkIssued(issuer)) return [certificate, issuer]
-  const isUnused = (other: X509Certificate): boolean => other !== issuer
-  const rest = pathToAuthority(issuer, chain.filter(isUnused), authorities.filter(isUnused))
-  return rest && [certificate, ...rest]
+  for (const issuer of [...authorities, ...chain]) {
+    if (!certificate.checkIssued(issuer) || !certificate.verify(issuer.publicKey)) continue
+    if (authorities.includes(issuer) && issuer.checkIssued(issuer)) return [certificate, issuer]
+    const isUnused = (other: X509Certificate): boolean => other !== issuer
+    const rest = pathToAuthority(issuer, chain.filter(isUnused), authorities.filter(isUnused))
+    if (rest !== undefined) return [certificate, ...rest]
+  }
+  return undefined
 }
 
 /** Returns all certificates in a file. There is at least one. */

@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CertificateError, CertificateFiles, CertificateFolder, clientNameIn } from '@synod/certificates'
-import { Certificate } from 'pkijs'
+import { Certificate, RelativeDistinguishedNames } from 'pkijs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { issueCertificate } from '../src/issue-certificate.ts'
 
@@ -168,13 +168,16 @@ test('an intermediate authority is refused without its root, because TLS would a
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
 })
 
-test('an authority that was extended with the same key counts, although its expired certificate comes first in the file', async () => {
-  const extended = readFileSync(certificates.authority, 'utf8')
-  const expired = Certificate.fromBER(new X509Certificate(extended).raw)
-  expired.notAfter.value = new Date(expired.notBefore.value.getTime() + 1000)
+test.each<[string, (copy: Certificate) => void]>([
+  ['has expired', (copy) => (copy.notAfter.value = new Date(copy.notBefore.value.getTime() + 1000))],
+  ['was issued by an unknown authority', (copy) => (copy.issuer = new RelativeDistinguishedNames())],
+])('an authority counts although the file begins with another certificate for its key that %s', async (_, change) => {
+  const root = readFileSync(certificates.authority, 'utf8')
+  const copy = Certificate.fromBER(new X509Certificate(root).raw)
+  change(copy)
   const key = createPrivateKey(readFileSync(certificates.authorityKey)).export({ type: 'pkcs8', format: 'der' })
-  await expired.sign(await webcrypto.subtle.importKey('pkcs8', key, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign']), 'SHA-256')
-  writeFileSync(certificates.authority, new X509Certificate(Buffer.from(expired.toSchema(true).toBER())).toString() + extended)
+  await copy.sign(await webcrypto.subtle.importKey('pkcs8', key, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign']), 'SHA-256')
+  writeFileSync(certificates.authority, new X509Certificate(Buffer.from(copy.toSchema(true).toBER())).toString() + root)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
 })
 
