@@ -14,8 +14,8 @@ export interface TestedProjection<E extends EventType, Db> {
   readonly name: string
   readonly version?: number
   readonly filter?: EventFilter
-  create?(target: ProjectedTo<Db>): unknown
-  handle(event: RecordedEvent<E>, target: ProjectedTo<Db>): unknown
+  create?(this: void, target: ProjectedTo<Db>): unknown
+  handle(this: void, event: RecordedEvent<E>, target: ProjectedTo<Db>): unknown
 }
 
 /** An event that a reactor has scheduled for later. */
@@ -32,7 +32,7 @@ interface TestedReaction<E extends EventType> {
 /** The options of `react` in `@synod/projections`, except that the client is not needed. */
 export interface TestedReactor<E extends EventType> {
   readonly filter?: EventFilter
-  handle(event: RecordedEvent<E>, reaction: TestedReaction<E>): unknown
+  handle(this: void, event: RecordedEvent<E>, reaction: TestedReaction<E>): unknown
 }
 
 export async function projectEvents<E extends EventType, Db>(
@@ -41,10 +41,10 @@ export async function projectEvents<E extends EventType, Db>(
   db: Db,
 ): Promise<ProjectedTo<Db>> {
   toStrictObject(projection, 'the projection', projectionKeys)
-  const { name, version = 1, filter } = projection
+  const { name, version = 1, filter, create, handle } = projection
   const target = { db, table: `${name}_v${version}` }
-  await projection.create?.(target)
-  for (const event of matching(events, filter)) await projection.handle(event, target)
+  await create?.(target)
+  for (const event of matching(events, filter)) await handle(event, target)
   return target
 }
 
@@ -53,13 +53,14 @@ export async function reactToEvents<E extends EventType>(
   reactor: TestedReactor<E>,
 ): Promise<readonly FollowUp<E>[]> {
   toStrictObject(reactor, 'the reactor', reactorKeys)
+  const { filter, handle } = reactor
   const followUps: FollowUp<E>[] = []
-  for (const event of matching(events, reactor.filter)) {
+  for (const event of matching(events, filter)) {
     const followUp: TestedReaction<E>['followUp'] = async (stream, next, time) => {
       checkFollowUp(stream, next, 'at' in time ? time.at : new Date(time.after))
       followUps.push({ stream, event: next, ...time })
     }
-    await reactor.handle(event, { key: event.id, attempt: 1, followUp })
+    await handle(event, { key: event.id, attempt: 1, followUp })
   }
   return followUps
 }

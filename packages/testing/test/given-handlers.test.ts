@@ -131,3 +131,13 @@ test('a follow-up with the bigints of an event that was read is refused, as it i
   })
   await expect(reacting).rejects.toThrow('the follow-up cannot be represented as JSON')
 })
+
+test('handlers are called without `this`, as they are by a real projection or reactor', async () => {
+  const receivers: unknown[] = []
+  function note(this: unknown): void {
+    receivers.push(this)
+  }
+  await given<CourseEvent>(enrolled).project({ name: 'seats', create: note, handle: note }, undefined)
+  await given<CourseEvent>(enrolled).react({ handle: note })
+  expect(receivers).toEqual([undefined, undefined, undefined])
+})
