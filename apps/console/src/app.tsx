@@ -86,7 +86,9 @@ function View({ place, view, name }: { readonly place: Place; readonly view: str
  * the other nodes.
  */
 function Health(): JSX.Element {
-  const { answer, problem } = useCluster()
+  const { answer, problem, isSignInNeeded } = useCluster()
+  // A node that asks for a token does answer, but it says nothing about the cluster.
+  if (isSignInNeeded) return <span class="health" />
   const others = answer?.nodes.filter(({ id }) => id !== answer.id) ?? []
   if (problem !== undefined) {
     return (

@@ -40,6 +40,7 @@ test('the page asks for a token, shows what it allows, and forgets it', async ()
   }
   await signIn('wrong')
   await page.getByText('does not accept this token').waitFor()
+  expect(await page.getByRole('banner').innerText()).not.toContain('does not answer')
   await signIn('of-orders')
   await page.getByText('orders may only read streams that begin with order-.').waitFor()
   await page.getByRole('grid', { name: 'Events' }).getByText('order-1').waitFor()
