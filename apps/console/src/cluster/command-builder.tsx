@@ -15,16 +15,18 @@ interface Task {
 
 export function CommandBuilder({ answer }: { readonly answer: ClusterAnswer }): JSX.Element {
   const tasks = tasksFor(answer)
-  const [chosen, setChosen] = useState(0)
-  const command = `synod ${tasks[chosen]?.command ?? tasks[0]?.command} --nodes ${nodeFor(answer)}`
+  // The choice is kept as a label, because the tasks move in the list when the members change.
+  const [chosen, setChosen] = useState<string>()
+  const task = tasks.find(({ label }) => label === chosen) ?? tasks[0]
+  const command = `synod ${task?.command} --nodes ${nodeFor(answer)}`
   return (
     <section>
       <h2>Change the cluster</h2>
       <label>
         I want to{' '}
-        <select value={chosen} onChange={({ currentTarget }) => setChosen(Number(currentTarget.value))}>
-          {tasks.map(({ label }, index) => (
-            <option key={label} value={index}>
+        <select value={task?.label} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
+          {tasks.map(({ label }) => (
+            <option key={label} value={label}>
               {label}
             </option>
           ))}

@@ -151,6 +151,18 @@ test('the cluster page shows every node and the leader', async () => {
   await page.close()
 })
 
+test('the chosen command stays the same when a node is added', async () => {
+  const page = await open('cluster')
+  await page.getByLabel('I want to').selectOption({ label: 'remove n3' })
+  const answer = (await (await fetch(`${cluster.url('n1')}/cluster`)).json()) as { readonly nodes: readonly object[] }
+  await page.route('**/cluster', (route) =>
+    route.fulfill({ json: { ...answer, nodes: [...answer.nodes, { ...answer.nodes[0], id: 'n4' }] } }),
+  )
+  await page.getByText('n4 was added').waitFor()
+  expect(await page.locator('.command code').innerText()).toContain('members remove n3')
+  await page.close()
+})
+
 test('the command that the cluster page shows switches the protocol while events are appended', { timeout: 120_000 }, async () => {
   const page = await open('cluster')
   const command = await page.locator('.command code').innerText()
