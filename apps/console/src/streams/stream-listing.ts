@@ -36,6 +36,8 @@ export class StreamListing {
     await this.#refreshing
     await this.#extend()
     this.#isExtending = false
+    // Report the change only now. If the end of the list is still in view, the view calls `readMore` again at once.
+    this.#onChange()
   }
 
   async #extend(): Promise<void> {
@@ -60,7 +62,7 @@ export class StreamListing {
     this.#refreshing = this.#read(undefined, (page) => {
       this.streams = page
       this.#pages = 1
-    })
+    }).then(this.#onChange)
   }
 
   stop(): void {
@@ -83,6 +85,5 @@ export class StreamListing {
     } finally {
       this.isReading = false
     }
-    this.#onChange()
   }
 }

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect } from '@synod/client'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { hashOfToken } from '../../src/node/access/token.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { openProxy } from '../fixtures/small-proxy.ts'
@@ -71,5 +71,20 @@ test('the page asks for no token if a proxy has authenticated the user', async (
   await page.goto(`${proxy.url}/#/cluster`)
   expect((await asked).status()).toBe(200)
   await page.getByRole('link', { name: 'See consensus work' }).waitFor()
+  await page.close()
+})
+
+test('the list of streams continues after a page that is too short to scroll', async () => {
+  // A node limits its work for each page. So in a large store, a user who may read only a few streams gets short pages.
+  await using open = await openSoloNode()
+  await using client = connect({ nodes: [open.url] })
+  for (const stream of ['order-1', 'order-2', 'order-3']) await client.append(stream, { type: 'Added', data: {} })
+  const storeOf = open.life.store.bind(open.life)
+  vi.spyOn(open.life, 'store').mockImplementation((caller) => {
+    const store = storeOf(caller)
+    return { ...store, listStreams: (options) => store.listStreams({ ...options, limit: 1 }) }
+  })
+  const page = await browser.open(`${open.url}/#/streams`)
+  await expect.poll(() => page.getByRole('link', { name: 'order-' }).allInnerTexts()).toEqual(['order-3', 'order-2', 'order-1'])
   await page.close()
 })
