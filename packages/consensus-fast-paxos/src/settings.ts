@@ -1,4 +1,4 @@
-import { coreDefaults, numericOptions, type SlotSettings } from '@synod/consensus/core-parts'
+import { coreDefaults, slotOptions, type SlotSettings } from '@synod/consensus/core-parts'
 
 /**
  * The options of Fast Paxos. `windowBytesMax` limits the total size of the offers (the entries that this node has been
@@ -24,8 +24,5 @@ const defaults: Settings = {
 
 /** If an option is invalid, throws a RangeError that names it. */
 export function parseSettings(options: unknown): Settings {
-  const settings = numericOptions('fast paxos', defaults, options)
-  const { heldMax, windowMax } = settings
-  if (heldMax < windowMax) throw new RangeError(`fast paxos option heldMax (${heldMax}) must be at least windowMax (${windowMax})`)
-  return settings
+  return slotOptions('fast paxos', defaults, options)
 }

@@ -10,6 +10,7 @@ test('options are checked, and the error names them', () => {
   expect(() => protocol({ windowMax: '8' })).toThrow(/windowMax/)
   expect(() => protocol({ heartbeatMs: 500 })).toThrow(/electionTimeoutMs/)
   expect(() => protocol({ heldMax: 10 })).toThrow(/heldMax/)
+  expect(() => protocol({ heldMax: 32_769 })).toThrow(/heldMax .* at most 32768/)
 })
 
 test('capabilities are declared', () => {

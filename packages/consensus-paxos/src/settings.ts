@@ -1,4 +1,4 @@
-import { coreDefaults, numericOptions, type SlotSettings } from '@synod/consensus/core-parts'
+import { coreDefaults, slotOptions, type SlotSettings } from '@synod/consensus/core-parts'
 
 /** The options of Paxos. In the mode `basic`, `windowBytesMax` limits the queued offers. */
 export interface Settings extends SlotSettings {
@@ -41,9 +41,8 @@ export function parseSettings(options: unknown): Settings {
   const { mode = 'multi', ...others }: { readonly mode?: unknown } = isObject ? options : {}
   if (mode !== 'multi' && mode !== 'basic')
     throw new RangeError(`paxos option mode must be 'multi' or 'basic', not ${JSON.stringify(mode)}`)
-  const settings = numericOptions(`paxos of mode '${mode}'`, mode === 'multi' ? defaults : basicDefaults, isObject ? others : options)
-  if (settings.heldMax < settings.windowMax || settings.heldBytesMax < settings.windowBytesMax)
-    throw new RangeError('paxos options heldMax and heldBytesMax must be at least windowMax and windowBytesMax')
+  const settings = slotOptions(`paxos of mode '${mode}'`, mode === 'multi' ? defaults : basicDefaults, isObject ? others : options)
+  if (settings.heldBytesMax < settings.windowBytesMax) throw new RangeError('paxos option heldBytesMax must be at least windowBytesMax')
   if (mode === 'multi' && settings.heldBytesMax > heldMebibytesMax * 2 ** 20)
     throw new RangeError(
       `paxos option heldBytesMax (${settings.heldBytesMax}) must be at most ${heldMebibytesMax} MiB, because more could block every election`,

@@ -320,6 +320,7 @@ test.each([
   [{ windowMax: '3' }, /windowMax/],
   [{ electionTimeoutMs: 100 }, /heartbeatMs/],
   [{ heldMax: 10 }, /heldMax/],
+  [{ heldMax: 32_769 }, /heldMax .* at most 32768/],
   [{ heldBytesMax: 48 * 2 ** 20 + 1 }, /heldBytesMax .* at most 48 MiB/],
   ['multi', /object/],
   [[], /object/],
@@ -429,4 +430,13 @@ test('a leader on a slow link stays in office as long as its entries are accepte
   const since = lab.now
   while (lab.node('n1').role?.role === 'leader' && lab.now - since < 10_000) lab.tick(25, ['n1'])
   expect(lab.now - since).toBeLessThan(2_000)
+})
+
+test('a node restarts with as many slots behind a gap as the largest heldMax allows', () => {
+  const heldMax = 32_768
+  const node = new Lab({ heldMax }).node('n1')
+  const header = new Uint8Array([1, 1, ...Array<number>(16).fill(0)])
+  node.crash()
+  for (let index = 2; index <= heldMax; index++) node.slots.set(index, { index, header, entry: value('x') })
+  expect(node.open().running.decidedHigh).toBe(heldMax)
 })

@@ -87,3 +87,22 @@ export function numericOptions<O extends CoreSettings & { readonly [name in keyo
     )
   return settings
 }
+
+/**
+ * The upper limit for `heldMax`. The cores pass the held slots as arguments to functions such as `Math.max`. With many
+ * more slots, that would overflow the stack, and a node with a full window could not restart.
+ */
+const heldSlotsMax = 32_768
+
+/** Like `numericOptions`, for a core that keeps its slots in a `SlotWindow`. */
+export function slotOptions<O extends SlotSettings & { readonly [name in keyof O]: number }>(
+  core: string,
+  defaults: O,
+  options: unknown,
+): O {
+  const settings = numericOptions(core, defaults, options)
+  const { heldMax, windowMax } = settings
+  if (heldMax < windowMax || heldMax > heldSlotsMax)
+    throw new RangeError(`${core} option heldMax (${heldMax}) must be at least windowMax (${windowMax}) and at most ${heldSlotsMax}`)
+  return settings
+}
