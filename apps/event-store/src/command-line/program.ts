@@ -35,6 +35,7 @@ import type { StatusCommandOptions } from './cluster/status.ts'
 import { addStreams } from './streams/stream-commands.ts'
 import { addSubjects } from './streams/subject-commands.ts'
 import { hideCredentials } from './terminal/hide-credentials.ts'
+import { completePartialWrites } from './terminal/output.ts'
 import { version } from '../version.ts'
 import type { SubscribeCommandOptions } from './read/subscribe.ts'
 
@@ -44,6 +45,7 @@ export async function runProgram(): Promise<void> {
   // Only the commands that talk to a cluster stop early in that case (see run-command.ts).
   let outputError: NodeJS.ErrnoException | undefined
   process.stdout.on('error', (error) => (outputError ??= error))
+  completePartialWrites(process.stdout)
   // If standard error has no reader, messages are lost, but the exit code still reports the failure.
   process.stderr.on('error', () => undefined)
   try {

@@ -237,6 +237,21 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('the output cannot be written: ENOSPC') })
   })
 
+  test('a command fails if its last output fits only partly into the file, and saves no checkpoint for it', async () => {
+    await synod(['append', 'cut', 'T', JSON.stringify('x'.repeat(2000))])
+    const env = { ...process.env, SYNOD_NODES: cluster.urls.join(','), NODE_DISABLE_COMPILE_CACHE: '1' }
+    // The limit on the size of files has the same effect as a disk that becomes full in the middle of a write.
+    const run = (command: string): unknown => {
+      const script = `ulimit -f 1; "$0" "$1" ${command} > cut.txt`
+      const { status, stderr } = spawnSync('bash', ['-c', script, process.execPath, main], { env, cwd: folder, encoding: 'utf8' })
+      return { status, stderr }
+    }
+    const failure = { status: 1, stderr: expect.stringContaining('the output cannot be written: EFBIG') }
+    expect.soft(run('read cut --json')).toEqual(failure)
+    expect.soft(run('subscribe cut --until-caught-up --checkpoint-file cut.json')).toEqual(failure)
+    expect(existsSync(join(folder, 'cut.json'))).toBe(false)
+  })
+
   test('status, once', async () => {
     const { code, out } = await synod(['status', '--json'])
     expect(code).toBe(0)

@@ -3,6 +3,7 @@
  * written as fast as the reader consumes it. `write` resolves when the caller may write more. If the reader goes away,
  * this class reports that once and discards any further text.
  */
+import { fstatSync, writeFileSync } from 'node:fs'
 import type { Writable } from 'node:stream'
 
 const chunkCharactersMax = 65_536
@@ -65,5 +66,22 @@ export class Output {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#onClosed(error)
+  }
+}
+
+/**
+ * Makes sure that a standard stream that is redirected to a file either writes each chunk completely or fails. If the
+ * disk becomes full in the middle of a chunk, Node itself drops the rest of that chunk and reports success.
+ */
+export function completePartialWrites(stream: Writable & { readonly fd?: number }): void {
+  const { fd } = stream
+  if (fd === undefined || !fstatSync(fd).isFile()) return
+  stream._write = (chunk: Buffer, _encoding, done) => {
+    try {
+      writeFileSync(fd, chunk)
+    } catch (error) {
+      return done(error as Error)
+    }
+    done()
   }
 }
