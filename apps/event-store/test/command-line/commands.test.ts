@@ -227,6 +227,15 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(await appending.ended).toMatchObject({ code: 3, err: expect.stringContaining('line 1: ') })
   })
 
+  test('two files that are both read as /dev/stdin are different sources', async () => {
+    const env = { ...process.env, SYNOD_NODES: cluster.urls.join(',') }
+    for (const file of ['monday.jsonl', 'tuesday.jsonl']) {
+      writeFileSync(join(folder, file), '{"stream":"days","type":"Opened","data":1}\n')
+      spawnSync('bash', ['-c', `"$0" "$1" append --from-file /dev/stdin < ${file}`, process.execPath, main], { env, cwd: folder })
+    }
+    expect((await synod(['streams', 'info', 'days'])).out).toContain('2 events')
+  })
+
   test('a URL in --nodes may end in a slash', async () => {
     expect(await synod(['members', '--nodes', `${cluster.url('n1')}/`])).toMatchObject({ code: 0, err: '' })
   })

@@ -230,6 +230,7 @@ test.skipIf(!existsSync('/dev/full'))('a node exits with the right code even if 
 
 test.for([
   { given: ['verify', '/nowhere'], code: 'invalid_input', message: /there is no backup in \/nowhere/ },
+  { given: ['verify', '/no where'], code: 'invalid_input', message: /synod backup '\/no where'/ },
   { given: ['access', 'list', '--config', '/nowhere/node.json'], code: 'failure', message: /cannot be read/ },
 ])('$given.0 prints its error as JSON with --json', async ({ given, code, message }) => {
   const { err, ...rest } = await runSynodHere([...given, '--json'], nowhere)

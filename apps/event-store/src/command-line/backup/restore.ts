@@ -8,6 +8,7 @@ import { randomId, idPattern } from '../../config/random-id.ts'
 import { exitCodes } from '../../exit-codes.ts'
 import { askNode } from '../../node/ask-node.ts'
 import { restoreStore } from '../../node/compose-node.ts'
+import { quoteForShell } from '../../quote-for-shell.ts'
 import { withBackups } from './backup-archive.ts'
 import { InputError } from '../command-errors.ts'
 import { found, type Found, type InitOptions } from '../cluster/init.ts'
@@ -42,7 +43,7 @@ async function restoreFrom(
   // show which backup is the newest.
   if (named === undefined && backups.length > 1 && backup.takenAt.getTime() > Date.now())
     throw new InputError(
-      `the last backup is dated in the future, so it may not be the newest. Name one with --backup ("synod verify ${path}" shows where each one ends)${list(backups)}`,
+      `the last backup is dated in the future, so it may not be the newest. Name one with --backup ("synod verify ${quoteForShell(path)}" shows where each one ends)${list(backups)}`,
     )
   process.stderr.write(`restoring ${backup.file}\n`)
   const until = untilOf(toPosition, toTime)
@@ -61,7 +62,8 @@ async function restoreFrom(
   }
   // Name this backup in the command that is printed for the other nodes. They must restore the same events, even if a
   // newer backup exists by then.
-  const command = (): string => `restore ${path} --backup ${backup.file}${until === undefined ? '' : ` --to-position ${last}`}`
+  const command = (): string =>
+    `restore ${quoteForShell(path)} --backup ${backup.file}${until === undefined ? '' : ` --to-position ${last}`}`
   const code = await found(options, command, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
   if (code === exitCodes.ok) rmSync(idFile, { force: true })
   return code

@@ -2,6 +2,7 @@ import { readSnapshotHeader } from '@synod/events'
 import { SnapshotError } from '@synod/log'
 import { verifyBackup, type Backup, type BackupFolder } from '@synod/log/backup'
 import { exitCodes } from '../../exit-codes.ts'
+import { quoteForShell } from '../../quote-for-shell.ts'
 import { withBackups } from './backup-archive.ts'
 import { InputError } from '../command-errors.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
@@ -14,7 +15,7 @@ export function verify(path: string, { json: isJson = false }: { readonly json?:
 
 async function verifyAll(folder: BackupFolder, path: string, isJson: boolean): Promise<number> {
   const backups = await folder.backups()
-  if (backups.length === 0) throw new InputError(`there is no backup in ${path}: take one with "synod backup ${path}"`)
+  if (backups.length === 0) throw new InputError(`there is no backup in ${path}: take one with "synod backup ${quoteForShell(path)}"`)
   let isDamaged = false
   for (const backup of backups) {
     const { position, damage } = await verifyOne(folder, backup)

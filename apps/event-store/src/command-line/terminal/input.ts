@@ -42,7 +42,7 @@ export interface Input {
   readonly chunks: Readable
   /** The size of the input. Only a regular file has one. */
   readonly bytes?: number
-  /** The absolute path. Only a regular file has one, because the path of a pipe does not identify its content. */
+  /** The absolute path of a regular file. A pipe or `/dev/stdin` has none, because its path does not identify its content. */
   readonly path?: string
 }
 
@@ -56,7 +56,10 @@ export function openInput(file: string): Input {
     // exit until that thread is done.
     if (stat.isFIFO()) return { chunks: new Socket({ fd: openSync(file, constants.O_RDONLY | constants.O_NONBLOCK), writable: false }) }
     const chunks = createReadStream(file, { fd: openSync(file, 'r') })
-    return stat.isFile() ? { chunks, bytes: stat.size, path: resolve(file) } : { chunks }
+    if (!stat.isFile()) return { chunks }
+    const path = resolve(file)
+    const isDescriptor = /^\/dev\/stdin$|^\/(dev|proc\/self)\/fd\//.test(path)
+    return { chunks, bytes: stat.size, ...(!isDescriptor && { path }) }
   } catch (error) {
     throw unreadable(file, error)
   }
