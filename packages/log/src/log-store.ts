@@ -283,6 +283,11 @@ export function fencedError(boot: number, present: number): StoreError {
   )
 }
 
+/** Returns the piece that contains a slot, or undefined if the slot is in the last piece, which is never reclaimed. */
+export function pieceAt(store: Pick<LogStore, 'pieces'>, epoch: Epoch, index: Index): Piece | undefined {
+  return store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)
+}
+
 /** The error that `read` throws for a slot in a reclaimed piece. */
 export function reclaimedError(epoch: Epoch, index: Index): StoreError {
   return new StoreError('reclaimed', `slot ${index} of epoch ${epoch} was reclaimed, and only its visible events are left`)

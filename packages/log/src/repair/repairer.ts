@@ -4,7 +4,7 @@
  */
 import { JobQueue } from '@synod/scheduler'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
-import { isDamage, isReclaimed, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
+import { isDamage, isReclaimed, pieceAt, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import type { DamagedPart, DamageRecord } from './damage-record.ts'
@@ -65,13 +65,13 @@ export class Repairer {
 
   /** Repairs the slot or the reclaimed piece that holds the slice. Throws `why` if it cannot be repaired. */
   repairSlice({ epoch, index }: Slice, why: StoreError): Promise<void> {
-    const piece = this.#pieceOf(epoch, index)
+    const piece = pieceAt(this.#options.store, epoch, index)
     return piece?.keptBytes === undefined ? this.repairSlot(epoch, index, why) : this.repairPiece(epoch, piece, why)
   }
 
   /** If the slot is in a reclaimed piece that has lost kept parts, repairs that piece. Throws if that is impossible. */
   async repairLostParts(epoch: Epoch, index: Index): Promise<void> {
-    const piece = this.#pieceOf(epoch, index)
+    const piece = pieceAt(this.#options.store, epoch, index)
     if (piece?.keptBytes === undefined) return
     await this.#enqueue({ name: `the size of ${describeRange(epoch, piece)}` }, async () => {
       try {
@@ -105,7 +105,7 @@ export class Repairer {
     const fetched = await source.fetch(chain(), epoch, index, isIntact)
     if (typeof fetched === 'object') return this.#replaceSlots(epoch, index, fetched, why)
     if (await isIntact()) return
-    const piece = this.#pieceOf(epoch, index)
+    const piece = pieceAt(this.#options.store, epoch, index)
     // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
     if (fetched === 'reclaimed' && piece !== undefined && this.#isReclaimable(epoch, piece)) return this.#replacePiece(epoch, piece, why)
     this.#reportLost(slotPart(epoch, index), why)
@@ -164,10 +164,6 @@ export class Repairer {
   #reportLost(part: DamagedPart, why: Error, reason = 'no peer has it at the moment'): void {
     const { damage, warn } = this.#options
     if (damage.onLost(part)) warn?.(`${part.name} is damaged, and ${reason} (${why.message})`)
-  }
-
-  #pieceOf(epoch: Epoch, index: Index): Piece | undefined {
-    return this.#options.store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)
   }
 
   #isReclaimable(epoch: Epoch, { to }: Piece): boolean {

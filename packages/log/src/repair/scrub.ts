@@ -6,7 +6,7 @@
 import { ByteReader, ByteWriter } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
-import { StoreError, type LogStore, type Recovered } from '../log-store.ts'
+import { pieceAt, StoreError, type LogStore, type Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { repeat } from '../waiting.ts'
@@ -132,7 +132,7 @@ export class Scrub {
   /** Rereads a range of slots. Resolves with the number of bytes read. */
   async #readAgain({ epoch, base, from, to }: SlotRange): Promise<number> {
     const { store, applied } = this.#options
-    const piece = store.pieces(epoch, Number.MAX_SAFE_INTEGER).find((known) => known.to >= from)
+    const piece = pieceAt(store, epoch, from)
     let bytes = 0
     if (piece?.keptBytes === undefined) {
       // Stop reading at the end of the piece, because the next piece may have been reclaimed.

@@ -4,7 +4,7 @@
  * may have a different header. To detect this, the sender checks each page against its hash in the manifest before
  * sending it.
  */
-import { isReclaimed, missingSlot, type LogStore, type Piece } from '../log-store.ts'
+import { isReclaimed, missingSlot, pieceAt, type LogStore } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 import type { LogPage } from './log-page.ts'
 import type { LogPageDigest } from './manifest.ts'
@@ -75,9 +75,4 @@ async function* reclaimedPages(store: ReadableStore, { epoch, from, to }: Range)
     next = last + 1
   }
   if (next <= to) yield { kind: 'reclaimed', epoch, from: next, to, entries: [] }
-}
-
-/** Returns the piece that contains a slot, or undefined if the slot is in the last piece, which is never reclaimed. */
-function pieceAt(store: ReadableStore, epoch: Epoch, index: Index): Piece | undefined {
-  return store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)
 }
