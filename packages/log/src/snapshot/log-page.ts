@@ -7,7 +7,7 @@ import type { KeptEntry, StoredSlot } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 import { checkKeptEntries } from '../store/store-operation-checker.ts'
 
-interface PageRange {
+export interface PageRange {
   readonly epoch: Epoch
   /** `from` and `to` are both inclusive. */
   readonly from: Index

@@ -6,17 +6,10 @@
  */
 import { isReclaimed, missingSlot, pieceAt, type LogStore } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
-import type { LogPage } from './log-page.ts'
+import type { LogPage, PageRange } from './log-page.ts'
 import type { LogPageDigest } from './manifest.ts'
 
 export type ReadableStore = Pick<LogStore, 'pieces' | 'read' | 'readKept'>
-
-interface Range {
-  readonly epoch: Epoch
-  /** `from` and `to` are both inclusive. */
-  readonly from: Index
-  readonly to: Index
-}
 
 /**
  * Yields consecutive pages from `from` to `through`. Each page holds one batch as read from the store. Rejects with a
@@ -56,7 +49,7 @@ export async function readLogPage(store: ReadableStore, { epoch, from, to }: Log
   }
 }
 
-async function* wholePages(store: ReadableStore, { epoch, from, to }: Range): AsyncIterable<LogPage> {
+async function* wholePages(store: ReadableStore, { epoch, from, to }: PageRange): AsyncIterable<LogPage> {
   let next = from
   for await (const slots of store.read(epoch, from, to)) {
     const last = next + slots.length - 1
@@ -67,7 +60,7 @@ async function* wholePages(store: ReadableStore, { epoch, from, to }: Range): As
   if (next <= to) throw missingSlot(epoch, next)
 }
 
-async function* reclaimedPages(store: ReadableStore, { epoch, from, to }: Range): AsyncIterable<LogPage> {
+async function* reclaimedPages(store: ReadableStore, { epoch, from, to }: PageRange): AsyncIterable<LogPage> {
   let next = from
   for await (const entries of store.readKept(epoch, from, to)) {
     const last = entries.at(-1)?.index ?? next
