@@ -109,12 +109,8 @@ export class MemoryDisk {
 
   /** Removes this slot, as if it had never been written. If parts were kept from it, they count as damaged. */
   lose(epoch: Epoch, index: Index): void {
-    const records = this.#epoch(epoch)
-    if (records.pieces.reclaimed(index)?.has(index)) this.damage(epoch, index)
-    const at = records.indexes.indexOf(index)
-    if (at < 0) return
-    records.indexes.splice(at, 1)
-    this.#drop(epoch, records, index)
+    if (this.#epoch(epoch).pieces.reclaimed(index)?.has(index)) this.damage(epoch, index)
+    this.#drop(epoch, index, index)
   }
 
   /**
@@ -196,9 +192,7 @@ export class MemoryDisk {
       throw new RangeError(`there is no piece from ${piece.from} to ${piece.to} in epoch ${epoch}`)
     this.#bytes += records.pieces.keptBytes - before
     for (const [index] of kept) this.#damaged.delete(`${epoch}/${index}`)
-    const begin = firstAtLeast(records.indexes, piece.from)
-    for (const index of records.indexes.splice(begin, firstAtLeast(records.indexes, piece.to + 1) - begin))
-      this.#drop(epoch, records, index)
+    this.#drop(epoch, piece.from, piece.to)
   }
 
   meta(epoch: Epoch): ReadonlyMap<string, Bytes> {
@@ -216,9 +210,8 @@ export class MemoryDisk {
   writeKept(boot: number, epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): void {
     this.#refuseUnwritable(boot)
     const records = this.#epoch(epoch)
-    const { indexes, pieces } = records
-    const begin = firstAtLeast(indexes, range.from)
-    for (const index of indexes.splice(begin, firstAtLeast(indexes, range.to + 1) - begin)) this.#drop(epoch, records, index)
+    const { pieces } = records
+    this.#drop(epoch, range.from, range.to)
     const before = pieces.keptBytes
     const kept = entries.map(({ index, parts }) => [index, new Map(parts.map(({ offset, bytes }) => [offset, bytes.slice()]))] as const)
     pieces.add(range, records.decidedThrough, new Map(kept))
@@ -314,22 +307,24 @@ export class MemoryDisk {
         records.slots.set(index, { index, header, entry })
         return
       }
-      case 'truncateFrom': {
-        for (const index of records.indexes.splice(firstAtLeast(records.indexes, operation.index))) {
-          this.#drop(operation.epoch, records, index)
-        }
+      case 'truncateFrom':
+        this.#drop(operation.epoch, operation.index, Infinity)
         return
-      }
       case 'decidedThrough':
         records.decidedThrough = Math.max(records.decidedThrough, operation.index)
     }
   }
 
-  #drop(epoch: Epoch, records: EpochRecords, index: Index): void {
-    const former = records.slots.get(index)
-    if (former !== undefined) this.#bytes -= former.header.length + former.entry.length
-    records.slots.delete(index)
-    this.#damaged.delete(`${epoch}/${index}`)
+  /** Removes the slots from `from` to `to`, both inclusive. */
+  #drop(epoch: Epoch, from: Index, to: Index): void {
+    const { indexes, slots } = this.#epoch(epoch)
+    const begin = firstAtLeast(indexes, from)
+    for (const index of indexes.splice(begin, firstAtLeast(indexes, to + 1) - begin)) {
+      const { header, entry } = slots.get(index)!
+      this.#bytes -= header.length + entry.length
+      slots.delete(index)
+      this.#damaged.delete(`${epoch}/${index}`)
+    }
   }
 
   #epoch(epoch: Epoch): EpochRecords {
