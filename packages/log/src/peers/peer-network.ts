@@ -86,6 +86,7 @@ interface Assembly {
 
 interface Header extends NodeStart {
   readonly from: NodeId
+  readonly peer: Peer
 }
 
 const version = 1
@@ -226,12 +227,10 @@ export class PeerNetwork {
       // member can impersonate another.
       // @fault member-speaks-for-another
       if (header.from !== sender) return this.#drop('impostor')
-      const peer = this.#peers.get(header.from)
-      if (peer === undefined) return this.#drop('stranger')
-      if (!this.#isCurrent(header, peer)) return
+      if (!this.#isCurrent(header)) return
       // @fault heard-before-it-was-compared
       if (this.#options.accepts?.(header.from, header) === false) return this.#drop('unmet')
-      this.#onChannel(header.from, peer, reader)
+      this.#onChannel(header.from, header.peer, reader)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.#drop('malformed')
@@ -260,7 +259,7 @@ export class PeerNetwork {
     )
       return 'stranger'
     if (this.#options.identity === undefined) peer.header.set(identity, identityAt)
-    return { from, incarnation, boot, nonce }
+    return { from, peer, incarnation, boot, nonce }
   }
 
   /**
@@ -269,7 +268,7 @@ export class PeerNetwork {
    * neither promises nor votes. This lets a node whose store is an older copy still query its peers, and learn from
    * them that its store is out of date.
    */
-  #isCurrent({ from, incarnation, boot, nonce }: Header, peer: Peer): boolean {
+  #isCurrent({ from, peer, incarnation, boot, nonce }: Header): boolean {
     if (!bytesEqual(incarnation, peer.seenIncarnation)) {
       peer.seenIncarnation = incarnation.slice()
       peer.boot = 0
