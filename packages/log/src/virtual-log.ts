@@ -104,6 +104,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.#state = state
     this.#waiters = new SlotWaiters(state.slot)
     const fail = (error: unknown): void => this.#fail(error)
+    const applied = (): Slot => state.slot
+    const isServing = (): boolean => this.#refusal() === undefined
     const { router, network, exchange } = peers
     this.#peers = peers
     this.identity = bytesToHex(logIdentity(configuration))
@@ -138,7 +140,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       chain,
     )
     const inactiveState = diverged !== undefined ? 'diverged' : setBack !== undefined ? 'recovering' : 'unavailable'
-    this.#health = new Health(self, scheduler, this.#epochs, () => state.slot, inactiveState)
+    this.#health = new Health(self, scheduler, this.#epochs, applied, inactiveState)
     this.#proposals = new Proposals(
       { node: self, boot, nonce },
       limits,
@@ -151,7 +153,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       ...options,
       incarnation,
       known,
-      isServing: () => this.#refusal() === undefined,
+      isServing,
       agreesOnHistory: (node) => this.#histories.agrees(node),
       epochs: this.#epochs,
       exchange,
@@ -166,7 +168,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
         network.removePeer(node)
         options.transport.disconnect(node)
       },
-      applied: () => state.slot,
+      applied,
       hash: () => state.hash,
       read: (signal) => this.#reads.read(signal),
       isUnavailable: () => this.#readiness().state === 'unavailable' && this.#health.hadTimeToElect,
@@ -191,14 +193,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       warn,
       onFailure: fail,
     })
-    this.#scrub = new Scrub({
-      store,
-      recovered,
-      chain: () => this.#epochs.chain,
-      applied: () => state.slot,
-      scheduler,
-      bytesPerSecond: scrubBytesPerSecond,
-    })
+    this.#scrub = new Scrub({ store, recovered, chain: () => this.#epochs.chain, applied, scheduler, bytesPerSecond: scrubBytesPerSecond })
     this.#applier = new Applier({
       epochs: this.#epochs,
       store,
@@ -220,7 +215,6 @@ export class VirtualLog<O> implements OrderedLog<O> {
       () => this.#snapshots?.isHeld === true,
     )
     const { space } = this
-    const applied = (): Slot => state.slot
     const endReclaiming = keptSlotsMin === undefined ? () => {} : reclaimOldSlots({ scheduler, space, applied, keptSlotsMin, warn })
     this.#jobStoppers = [endReclaiming, () => this.#histories.close(), () => this.#scrub.close()]
     const member = {
@@ -231,7 +225,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       epochs: this.#epochs,
       exchange,
       scheduler,
-      isServing: () => this.#refusal() === undefined,
+      isServing,
       reconfigure: (change: Change, signal: AbortSignal) => this.#reconfiguration.apply(change, signal),
     }
     this.#startJobs = () => [
