@@ -14,6 +14,7 @@
  * Each process chooses its hash function at random, so that a client cannot choose tags that all land in one bucket.
  * The choice does not affect the result of a check.
  */
+import { doubled } from '../machine/recent-keys.ts'
 import type { Term } from '../read-side/terms.ts'
 
 interface HashedItem {
@@ -201,15 +202,4 @@ export class ConditionWindow {
  */
 function blockOf(position: number, base: number): number {
   return ((position | 0) - base) >>> 5
-}
-
-/**
- * Returns a ring buffer of twice the length. An element's new index is either its old index, or that index plus the old
- * length. Copying the ring into both halves covers both cases.
- */
-function doubled<Ring extends Uint32Array | Float64Array>(ring: Ring): Ring {
-  const larger = new (ring.constructor as new (length: number) => Ring)(ring.length * 2)
-  larger.set(ring)
-  larger.set(ring, ring.length)
-  return larger
 }

@@ -8,7 +8,7 @@
  * chooses its hash function at random, but this does not affect the results of lookups. They depend only on the keys
  * that were added.
  */
-import type { Bytes } from '@synod/codec'
+import { u32At, type Bytes } from '@synod/codec'
 
 const initialCapacity = 64
 
@@ -171,11 +171,9 @@ export class RecentKeys {
       index[to] = (this.#numberAt(old[from]! - 1) % capacity) + 1
       index[to + 1] = hash
     }
-    // A key either keeps its place, or moves to the same offset in the new half of the ring. So the old contents are
-    // copied into both halves.
-    this.#keys = copyTwice(this.#keys, new Uint32Array(capacity * 4))
-    this.#streams = copyTwice(this.#streams, new Uint32Array(capacity))
-    this.#revisions = copyTwice(this.#revisions, new Float64Array(capacity))
+    this.#keys = doubled(this.#keys)
+    this.#streams = doubled(this.#streams)
+    this.#revisions = doubled(this.#revisions)
     // This comes last, because `#numberAt` needs the old capacity.
     this.#capacity = capacity
   }
@@ -197,17 +195,19 @@ export class RecentKeys {
   }
 }
 
-function copyTwice<T extends Uint32Array | Float64Array>(from: T, to: T): T {
-  to.set(from)
-  to.set(from, from.length)
-  return to
+/**
+ * Returns a ring buffer of twice the length. An element's new index is either its old index, or that index plus the old
+ * length. Copying the ring into both halves covers both cases.
+ */
+export function doubled<Ring extends Uint32Array | Float64Array>(ring: Ring): Ring {
+  const larger = new (ring.constructor as new (length: number) => Ring)(ring.length * 2)
+  larger.set(ring)
+  larger.set(ring, ring.length)
+  return larger
 }
 
 function load(words: Uint32Array, to: number, bytes: Bytes, offset: number): void {
-  for (let word = 0; word < 4; word++) {
-    const at = offset + word * 4
-    words[to + word] = ((bytes[at] ?? 0) << 24) | ((bytes[at + 1] ?? 0) << 16) | ((bytes[at + 2] ?? 0) << 8) | (bytes[at + 3] ?? 0)
-  }
+  for (let word = 0; word < 4; word++) words[to + word] = u32At(bytes, offset + word * 4)
 }
 
 function equal(left: Uint32Array, at: number, right: Uint32Array, from: number): boolean {
