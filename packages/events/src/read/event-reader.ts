@@ -257,7 +257,7 @@ export class EventReader {
       const [first, last] = [wanted[0]!, wanted.at(-1)!]
       const { readSide } = this.#index
       const rows = last - first < 2 * wanted.length ? await readSide.slotsHolding(first, last) : await readSide.slotsAt(wanted)
-      lower.push(...(await this.#named(placesAt(rows, wanted))))
+      lower.push(...(await withStreamNames(this.#index.streams, placesAt(rows, wanted))))
     }
     return backward ? upper.concat(lower.reverse()) : lower.concat(upper)
   }
@@ -314,18 +314,18 @@ export class EventReader {
    */
   async #positions({ from, backward, bytesMax }: Page, to: number): Promise<LocatedEvent[]> {
     const rows = await this.#index.readSide.slotsHolding(from, to)
-    return this.#named(placesBetween(rows, { from, to, backward, bytesMax }))
-  }
-
-  async #named(places: Place[]): Promise<LocatedEvent[]> {
-    const names = await this.#index.streams.namesOf(new Set(places.map(({ number }) => number)))
-    for (const place of places) place.stream = names.get(place.number) ?? ''
-    return places
+    return withStreamNames(this.#index.streams, placesBetween(rows, { from, to, backward, bytesMax }))
   }
 }
 
 /** An event whose stream name has not been looked up yet. Only the stream's number is known. */
-type Place = Omit<LocatedEvent, 'stream'> & { readonly number: number; stream: string }
+export type Place = Omit<LocatedEvent, 'stream'> & { readonly number: number; stream: string }
+
+export async function withStreamNames(streams: EventIndex['streams'], places: Place[]): Promise<LocatedEvent[]> {
+  const names = await streams.namesOf(new Set(places.map(({ number }) => number)))
+  for (const place of places) place.stream = names.get(place.number) ?? ''
+  return places
+}
 
 /** Returns the events of a range in ascending order, and stops when the page is full. */
 function placesBetween(rows: readonly SlotRow[], { from, to, backward, bytesMax }: Page): Place[] {
@@ -356,7 +356,7 @@ function placesAt(rows: readonly SlotRow[], positions: readonly number[]): Place
   return places
 }
 
-function placeOf({ slot, firstPosition }: SlotRow, { streamNumbers, revisions, offsets, lengths }: SlotIndex, event: number): Place {
+export function placeOf({ slot, firstPosition }: SlotRow, { streamNumbers, revisions, offsets, lengths }: SlotIndex, event: number): Place {
   return {
     stream: '',
     number: streamNumbers[event]!,

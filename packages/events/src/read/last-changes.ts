@@ -14,6 +14,7 @@ import { eventOf } from '../machine/tail.ts'
 import type { SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex } from '../read-side/slot-index.ts'
 import type { LocatedEvent } from './event-payloads.ts'
+import { placeOf, withStreamNames, type Place } from './event-reader.ts'
 
 /** How many flushed positions are read in one chunk. Chunks start at `firstChunk` and grow to `lastChunk`. */
 const [firstChunk, lastChunk] = [512, 2048]
@@ -66,9 +67,8 @@ export async function* lastChanges(
       )
       found = found.filter(({ position }, at) => following[at]!.position === position || following[at]!.position > head)
     }
-    const names = await streams.namesOf(new Set(found.map(({ number }) => number)))
     next = from - 1
-    yield { events: found.map(({ number, ...event }) => ({ ...event, stream: names.get(number) ?? '' })), next }
+    yield { events: await withStreamNames(streams, found), next }
   }
 }
 
@@ -95,20 +95,17 @@ function* recentChanges(slots: readonly SlotEvents[], head: number, through: num
   if (first !== undefined && first <= through) yield { events, next: first - 1 }
 }
 
-type Numbered = Omit<LocatedEvent, 'stream'> & { readonly number: number }
-
 /** Returns each stream's newest event between the positions `from` and `to`. Skips the streams in `seen`. */
-function newestOf(rows: readonly SlotRow[], from: number, to: number, seen: Set<number>): readonly Numbered[] {
-  const found: Numbered[] = []
+function newestOf(rows: readonly SlotRow[], from: number, to: number, seen: Set<number>): Place[] {
+  const found: Place[] = []
   for (const row of rows.toReversed()) {
-    const { slot, firstPosition, count } = row
-    const { streamNumbers, revisions, offsets, lengths } = decodeSlotIndex(row)
+    const { firstPosition, count } = row
+    const index = decodeSlotIndex(row)
     for (let event = Math.min(count - 1, to - firstPosition); event >= 0 && firstPosition + event >= from; event--) {
-      const number = streamNumbers[event]!
+      const number = index.streamNumbers[event]!
       if (seen.has(number)) continue
       seen.add(number)
-      const [revision, offset, length] = [revisions[event]!, offsets[event]!, lengths[event]!]
-      found.push({ number, revision, position: firstPosition + event, slot, offset, length })
+      found.push(placeOf(row, index, event))
     }
   }
   return found
