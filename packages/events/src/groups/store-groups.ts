@@ -3,7 +3,7 @@
  * node, it runs a dispatcher.
  */
 import { rejections, type Consistency, type EventPlace, type GroupDefinition, type GroupStatus, type Rejection } from '@synod/event-record'
-import { nextTurn, within, type Scheduler } from '@synod/scheduler'
+import { atMost, nextTurn, within, type Scheduler } from '@synod/scheduler'
 import { checkInteger, checkPrincipal, checkReadLimit, checkText } from '../check-arguments.ts'
 import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
@@ -219,13 +219,7 @@ export class StoreGroups implements ConsumerGroups {
     this.#closed = true
     this.#end('this node is shutting down: consume at another one')
     this.#liveness.stop()
-    if (this.#dispatchers.size > 0) {
-      const { promise, resolve } = Promise.withResolvers<void>()
-      this.#onIdle = resolve
-      const cancel = this.#scheduler.at(this.#scheduler.now() + leaveMs, resolve)
-      await promise
-      cancel()
-    }
+    if (!this.isIdle) await atMost(this.#scheduler, leaveMs, new Promise<void>((resolve) => (this.#onIdle = resolve)))
     for (const dispatcher of this.#dispatchers.values()) dispatcher.abandon()
     this.#stopListening()
   }
