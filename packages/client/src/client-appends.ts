@@ -33,7 +33,8 @@ export interface AppendContext {
   readonly counters: ClientCounters
   readonly reads: Pick<ClientReads, 'query'>
   isClosed(): boolean
-  submit(request: PendingRequest<unknown>): void
+  /** Fails the request if the signal has aborted or the client was closed, as may happen during an asynchronous schema check. */
+  submit(request: PendingRequest<unknown>, signal: AbortSignal | undefined): void
 }
 
 type Events = NewEvent | readonly NewEvent[]
@@ -130,10 +131,7 @@ export class ClientAppends {
     checkEntryCount('append', lists, condition?.failIfEventsMatch.items)
     checkByteSize('the append', bytes)
     const request = new PendingAppend(message, { bytes, signal }, this.#context.counters)
-    // The signal may have aborted, or the client may have been closed, while an asynchronous schema check was running.
-    if (signal?.aborted) request.fail(signal.reason)
-    else if (this.#context.isClosed()) request.fail(new ClientClosedError())
-    else this.#context.submit(request)
+    this.#context.submit(request, signal)
     return request.promise
   }
 }

@@ -107,8 +107,10 @@ export class EventStoreClient extends StreamCalls implements Client {
       enter: (request) => this.#enter(request),
       leave: (request) => this.#active.delete(request),
     }
-    const askPage = (parameters: PageParameters, signal: AbortSignal | undefined): PageRequest =>
-      this.#submit(new PageRequest(parameters, signal, this.#counters), parameters.consistency === 'local', signal)
+    const askPage = (parameters: PageParameters, signal: AbortSignal | undefined): PageRequest => {
+      const lane = parameters.consistency === 'local' ? this.#localReads : this.#linearizableReads
+      return this.#submit(new PageRequest(parameters, signal, this.#counters), lane, signal)
+    }
     this.#reads = new ClientReads(codec, askPage)
     this.#appends = new ClientAppends(codec, {
       counters: this.#counters,
@@ -116,7 +118,10 @@ export class EventStoreClient extends StreamCalls implements Client {
       // no schema.
       reads: new ClientReads(codec.unchecked, askPage),
       isClosed: () => this.#closing !== undefined,
-      submit: (request) => this.#submitAppend(request),
+      submit: (request, signal) => {
+        this.#wantsLeaderUntil = this.#ticker.now + leaderTicks
+        this.#submit(request, this.#appendLane, signal)
+      },
     })
     this.groups = new GroupClient(codec, this.ask.bind(this), (group, filter, { consumer, signal }) => {
       const membership = {
@@ -201,8 +206,7 @@ export class EventStoreClient extends StreamCalls implements Client {
   }
 
   protected ask(call: Call, signal: AbortSignal | undefined): Promise<string> {
-    const request = new CallRequest(call, signal)
-    return this.#submit(request, call.isLocal === true, signal).promise
+    return this.#submit(new CallRequest(call, signal), call.isLocal ? this.#localReads : this.#linearizableReads, signal).promise
   }
 
   async #close(): Promise<void> {
@@ -215,18 +219,11 @@ export class EventStoreClient extends StreamCalls implements Client {
     this.#ticker.stop()
   }
 
-  #submitAppend(request: PendingRequest<unknown>): void {
-    this.#ticker.start()
-    this.#wantsLeaderUntil = this.#ticker.now + leaderTicks
-    this.#appendLane.submit(request)
-  }
-
-  #submit<R extends PendingRequest<unknown>>(request: R, isLocal: boolean, signal: AbortSignal | undefined): R {
+  #submit<R extends PendingRequest<unknown>>(request: R, lane: RequestLane, signal: AbortSignal | undefined): R {
     if (signal?.aborted) request.fail(signal.reason)
     else if (this.#closing !== undefined) request.fail(new ClientClosedError())
     else {
       this.#ticker.start()
-      const lane = isLocal ? this.#localReads : this.#linearizableReads
       lane.submit(request)
     }
     return request
