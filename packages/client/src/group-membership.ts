@@ -94,10 +94,10 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
    */
   readonly #answered = new Set<number>()
   /**
-   * The callbacks that wait for the outcome of an acknowledgement, by generation and position. This map is bounded,
+   * The outcomes of acknowledgements that the node has yet to report, by generation and position. This map is bounded,
    * because the node limits how many events this consumer can have in flight.
    */
-  readonly #waiting = new Map<string, ((isSettled: boolean) => void)[]>()
+  readonly #waiting = new Map<string, PromiseWithResolvers<boolean>>()
   #leaving: (PromiseWithResolvers<void> & { readonly dueTick: number }) | undefined
 
   constructor(options: MembershipOptions, codec: EventCodec, context: LongRequestContext) {
@@ -171,7 +171,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   protected override onUnplaced(): void {
     this.#setAssignment(undefined)
     this.dropBuffer()
-    for (const waiting of this.#waiting.values()) for (const tell of waiting) tell(false)
+    for (const outcome of this.#waiting.values()) outcome.resolve(false)
     this.#waiting.clear()
     this.#leaving?.resolve()
   }
@@ -281,12 +281,10 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     this.#answer(position)
     if (this.#acknowledged.push(position) === 1) queueMicrotask(() => this.#sendAcknowledged())
     else if (this.#acknowledged.length >= acknowledgedAtOnceMax) this.#sendAcknowledged()
-    return new Promise((tell) => {
-      const key = `${assignment.generation} ${position}`
-      const others = this.#waiting.get(key)
-      if (others === undefined) this.#waiting.set(key, [tell])
-      else others.push(tell)
-    })
+    const key = `${assignment.generation} ${position}`
+    const outcome = this.#waiting.get(key) ?? Promise.withResolvers()
+    this.#waiting.set(key, outcome)
+    return outcome.promise
   }
 
   /**
@@ -319,10 +317,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   #onOutcome(generation: number, position: number, isSettled: boolean): void {
     if (generation === this.#assignment?.generation) this.#answered.delete(position)
     const key = `${generation} ${position}`
-    const waiting = this.#waiting.get(key)
-    if (waiting === undefined) return
+    this.#waiting.get(key)?.resolve(isSettled)
     this.#waiting.delete(key)
-    for (const tell of waiting) tell(isSettled)
     if (this.#waiting.size === 0) this.#leaving?.resolve()
   }
 }
