@@ -178,7 +178,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
 
   /** Waits for the outcome of pending acknowledgements before the consumer leaves. */
   protected override onReturn(): Promise<void> | undefined {
-    if (this.#waiting.size === 0 || !this.isPlaced) return undefined
+    if (this.#waiting.size === 0) return undefined
     this.#leaving ??= { ...Promise.withResolvers<void>(), dueTick: this.context.ticker.now + leaveTicksMax }
     return this.#leaving.promise
   }

@@ -212,10 +212,6 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     return this.#connection?.topology?.log || undefined
   }
 
-  protected get isPlaced(): boolean {
-    return this.#connection !== undefined
-  }
-
   /** Sends a message to the node that is serving the request. Does nothing if the request has no connection. */
   protected send(message: (request: number) => ClientMessage): void {
     this.#connection?.send(message(this.#number))
