@@ -5,7 +5,6 @@
  * would send the client's token and events unencrypted.
  */
 import type { Member } from '@synod/client-protocol'
-import { InvalidArgumentError } from './client-error.ts'
 import type { NodeConnection } from './node-connection.ts'
 import { toNode } from './options.ts'
 
@@ -70,8 +69,7 @@ export class AddressBook {
       try {
         const node = toNode(url)
         if (isEncrypted(node) || !this.#isEncrypted) urls.set(node, id)
-      } catch (error) {
-        if (!(error instanceof InvalidArgumentError)) throw error
+      } catch {
         problem = `a node reported that node ${id} is at ${JSON.stringify(url)}, which is not an http or https URL`
       }
     }
