@@ -72,7 +72,7 @@ export class PendingAppend extends PendingRequest<Appended> {
 
   #unavailable(what: string, outcomeUnknown: boolean, cause?: Error): UnavailableError {
     const records = this.#message.writes.flatMap((write) => write.records)
-    const eventIds = records.map((record) => formatUuid(record.subarray(recordIdOffset, recordIdOffset + 16)))
+    const eventIds = records.map((record) => formatUuid(record, recordIdOffset))
     const next = outcomeUnknown
       ? 'the outcome is unknown: append the same events with the same ids (eventIds) again; they are stored only once'
       : 'nothing was written: append again'
