@@ -33,11 +33,14 @@ export class CallRequest extends PendingRequest<string> {
 
   /** @throws InvalidArgumentError, TooLargeError */
   constructor(call: Call, signal: AbortSignal | undefined) {
+    // Check the argument before `super` listens to the signal. Otherwise, a later abort would reject the promise of a
+    // request that was never returned, so nobody could handle the rejection.
+    const what = `the argument of ${call.method}`
+    const argument = toJson(call.argument, what)
+    checkByteSize(what, 3 * argument.length)
     super({ subject: call.argument, signal })
     this.#call = call
-    const what = `the argument of ${call.method}`
-    this.#argument = toJson(call.argument, what)
-    checkByteSize(what, 3 * this.#argument.length)
+    this.#argument = argument
   }
 
   message(request: number): ClientMessage {

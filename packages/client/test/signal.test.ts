@@ -1,6 +1,7 @@
 /** Checks that a signal ends an operation that is waiting for the caller's own code. */
+import { getEventListeners } from 'node:events'
 import { expect, onTestFinished } from 'vitest'
-import { connect, type Client } from '@synod/client'
+import { connect, InvalidArgumentError, type Client } from '@synod/client'
 import { it } from './with-client.ts'
 
 const event = { type: 'T', data: 1 }
@@ -42,4 +43,12 @@ it('a subscription reports an abort only once, even if its schema is checking an
   const messages = client.subscribe({ signal: ending.signal })[Symbol.asyncIterator]()
   await expect(messages.next()).rejects.toThrow('enough')
   expect(await messages.next()).toEqual({ done: true, value: undefined })
+})
+
+it('a call with an invalid argument leaves no listener on its signal', async ({ world }) => {
+  const client = world.client(await world.nodes(1))
+  const { signal } = new AbortController()
+  await expect(client.setStreamMetadata('a', { custom: { size: 1n } }, { signal })).rejects.toThrow(InvalidArgumentError)
+  // On an abort, such a listener would reject a promise that nobody awaits, and that ends a Node process.
+  expect(getEventListeners(signal, 'abort')).toEqual([])
 })
