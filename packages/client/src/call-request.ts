@@ -4,7 +4,7 @@
  * undo what another client did after the first.
  */
 import type { ClientMessage } from '@synod/client-protocol'
-import { checkByteSize } from './arguments.ts'
+import { checkByteSize, toText } from './arguments.ts'
 import { BusyError, ProtocolViolationError, UnavailableError, type ClientError } from './client-error.ts'
 import { toJson } from './json.ts'
 import type { AnswerMessage } from './node-connection.ts'
@@ -36,7 +36,8 @@ export class CallRequest extends PendingRequest<string> {
     // Check the argument before `super` listens to the signal. Otherwise, a later abort would reject the promise of a
     // request that was never returned, so nobody could handle the rejection.
     const what = `the argument of ${call.method}`
-    const argument = toJson(call.argument, what)
+    // A value that was made with `JSON.rawJSON` may contain a lone surrogate, which no message can hold.
+    const argument = toText(toJson(call.argument, what), what)
     checkByteSize(what, 3 * argument.length)
     super({ subject: call.argument, signal })
     this.#call = call

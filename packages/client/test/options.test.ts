@@ -91,3 +91,9 @@ it('a key whose value is undefined counts as absent', async ({ world }) => {
   const client = world.client(await world.nodes(1))
   expect(await client.append('a', event, { unknown: undefined, signal: undefined } as never)).toMatchObject({ revision: 0n })
 })
+
+it('a call refuses raw JSON with a lone surrogate before it is queued', async () => {
+  const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => unknown }
+  await using client = connect({ nodes: ['http://127.0.0.1:1'], readTimeout: 1 })
+  await expect(client.setStreamMetadata('a', { custom: { text: rawJSON('"\ud800"') } })).rejects.toThrow(InvalidArgumentError)
+})
