@@ -21,29 +21,6 @@ import { tooManyRequests } from './refusal.ts'
 
 type AppendMessage = Extract<ClientMessage, { kind: 'append' }>
 
-export class Appends {
-  readonly #parts: ConnectionParts
-  /** The frames with appends that are not answered yet. */
-  readonly #open = new Set<FrameAppends>()
-
-  constructor(parts: ConnectionParts) {
-    this.#parts = parts
-  }
-
-  /**
-   * Returns the object that runs the appends of one frame. The bytes of the frame count as in use until all its appends
-   * have ended.
-   */
-  frame(frameBytes: number): FrameAppends {
-    return new FrameAppends(this.#parts, frameBytes, this.#open)
-  }
-
-  /** Called when the client is gone. */
-  close(): void {
-    for (const appends of this.#open) appends.abort()
-  }
-}
-
 /**
  * One append. It is identified by this object, not by its request number, because a frame may cancel an append and then
  * reuse the number for another one.
@@ -59,7 +36,8 @@ class OpenAppend implements OpenRequest {
   cancel(): void {}
 }
 
-class FrameAppends {
+/** The bytes of the frame count as in use until all its appends have ended. */
+export class FrameAppends {
   readonly #parts: ConnectionParts
   readonly #frameBytes: number
   readonly #frames: Set<FrameAppends>
@@ -69,6 +47,7 @@ class FrameAppends {
   #store: EventStore | undefined
   #deadline: Deadline | undefined
 
+  /** This object is in `frames` for as long as it has appends that are not answered yet. */
   constructor(parts: ConnectionParts, frameBytes: number, frames: Set<FrameAppends>) {
     this.#parts = parts
     this.#frameBytes = frameBytes

@@ -14,7 +14,7 @@ import type { WebSocket } from 'ws'
 import type { Caller } from '../access/caller.ts'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { unavailable } from '../http/http-error.ts'
-import { Appends } from './appends.ts'
+import { FrameAppends } from './appends.ts'
 import { Closing } from './closing.ts'
 import type { ConnectionParts, SharedParts } from './connection-parts.ts'
 import type { Topology } from './connection-server.ts'
@@ -57,7 +57,9 @@ export class Connection {
   readonly #options: ConnectionOptions
   readonly #outbox: Outbox
   readonly #requests = new OpenRequests()
-  readonly #appends: Appends
+  readonly #parts: ConnectionParts
+  /** The frames with appends that are not answered yet. */
+  readonly #appends = new Set<FrameAppends>()
   readonly #reads: Reads
   readonly #subscriptions: Subscriptions
   readonly #intake: FrameIntake
@@ -87,10 +89,9 @@ export class Connection {
       this.#outbox.flush()
       webSocket.ping(data)
     })
-    const parts: ConnectionParts = { ...shared, caller, outbox: this.#outbox, requests: this.#requests, pageSize, refuse }
-    this.#appends = new Appends(parts)
-    this.#reads = new Reads(parts)
-    this.#subscriptions = new Subscriptions(parts)
+    this.#parts = { ...shared, caller, outbox: this.#outbox, requests: this.#requests, pageSize, refuse }
+    this.#reads = new Reads(this.#parts)
+    this.#subscriptions = new Subscriptions(this.#parts)
     this.#intake = new FrameIntake(shared.bytes, shared.clock)
     webSocket.on('message', (data, isBinary) => this.#onFrame(plainBytes(data as Buffer), isBinary))
     webSocket.on('ping', (data) => this.#intake.onPingOrPong(data.length))
@@ -220,7 +221,7 @@ export class Connection {
   }
 
   #take(messages: readonly ClientMessage[], frameBytes: number): void {
-    const appends = this.#appends.frame(frameBytes)
+    const appends = new FrameAppends(this.#parts, frameBytes, this.#appends)
     let isPinged = false
     for (const message of messages) {
       if (message.kind === 'ping') isPinged = true
@@ -298,7 +299,7 @@ export class Connection {
   /** Cancels all open requests without answering them. */
   #release(): void {
     this.#requests.cancelAll()
-    this.#appends.close()
+    for (const appends of this.#appends) appends.abort()
     this.#intake.close()
   }
 }
