@@ -17,7 +17,6 @@ import { checkJson } from './check-json.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import type { Deadline } from './deadlines.ts'
 import type { OpenRequest } from './open-requests.ts'
-import { tooManyRequests } from './refusal.ts'
 
 type AppendMessage = Extract<ClientMessage, { kind: 'append' }>
 
@@ -93,7 +92,7 @@ export class FrameAppends {
   /** Starts an append. Throws synchronously if the append is refused immediately. */
   #append(message: AppendMessage): Promise<Appended> {
     const { limits, requests, bytes } = this.#parts
-    if (requests.size >= limits.connectionRequestsMax) throw tooManyRequests(limits.connectionRequestsMax)
+    requests.requireRoom()
     this.#store ??= servingStore(this.#parts)
     this.#holdsBytes ||= bytes.take(this.#frameBytes)
     if (!this.#holdsBytes) throw busy(tooMuchInFlight)

@@ -13,7 +13,8 @@ import { atMost, systemScheduler } from '@synod/scheduler'
 import type { WebSocket } from 'ws'
 import type { Caller } from '../access/caller.ts'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
-import { unavailable } from '../http/http-error.ts'
+import { HttpError, unavailable } from '../http/http-error.ts'
+import { toHttpError } from '../http/to-http-error.ts'
 import { FrameAppends } from './appends.ts'
 import { Closing } from './closing.ts'
 import type { ConnectionParts, SharedParts } from './connection-parts.ts'
@@ -23,7 +24,6 @@ import { OpenRequests } from './open-requests.ts'
 import { Outbox } from './outbox.ts'
 import { PageSize } from './page-size.ts'
 import { Reads } from './reads.ts'
-import { refusalOf } from './refusal.ts'
 import type { SendBudget } from './send-budget.ts'
 import { Subscriptions } from './subscriptions.ts'
 
@@ -56,7 +56,7 @@ export class Connection {
   readonly #webSocket: WebSocket
   readonly #options: ConnectionOptions
   readonly #outbox: Outbox
-  readonly #requests = new OpenRequests()
+  readonly #requests: OpenRequests
   readonly #parts: ConnectionParts
   /** The frames with appends that are not answered yet. */
   readonly #appends = new Set<FrameAppends>()
@@ -77,6 +77,7 @@ export class Connection {
     this.#options = options
     const { shared, budget, caller } = options
     this.#heardAt = this.#pingedAt = shared.clock.now
+    this.#requests = new OpenRequests(shared.limits.connectionRequestsMax)
     this.#outbox = new Outbox(webSocket, {
       bytesMax: shared.limits.connectionSendBytesMax,
       budget,
@@ -238,12 +239,15 @@ export class Connection {
     if (isPinged) this.#outbox.add({ kind: 'pong' })
   }
 
+  /** Answers with the same error code and message as the HTTP API. */
   #refuse(request: RequestNumber, error: unknown): void {
-    const { message, isUnforeseen } = refusalOf(request, error)
-    if (isUnforeseen) this.#options.onUnexpectedError(error)
-    this.#options.onRefused(message.code)
-    if (message.code === 'forbidden') this.#options.onForbidden(message.message)
-    this.#outbox.add(message)
+    const known = toHttpError(error)
+    if (known === undefined) this.#options.onUnexpectedError(error)
+    const { code, message: text, details } = known ?? new HttpError(500, 'internal', 'this node failed to answer: see its log')
+    const message = text.toWellFormed()
+    this.#options.onRefused(code)
+    if (code === 'forbidden') this.#options.onForbidden(message)
+    this.#outbox.add({ kind: 'refused', request, code, message, details: JSON.stringify(details) })
   }
 
   #pause(isPaused: boolean): void {

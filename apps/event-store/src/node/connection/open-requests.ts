@@ -1,4 +1,5 @@
 import type { RequestNumber } from '@synod/client-protocol'
+import { busy } from '../http/http-error.ts'
 
 /** A request that a client has open. */
 export interface OpenRequest {
@@ -8,11 +9,21 @@ export interface OpenRequest {
 
 /** The open requests of one connection, by number. */
 export class OpenRequests {
+  readonly #max: number
   readonly #open = new Map<RequestNumber, OpenRequest>()
   #onEmpty: (() => void) | undefined
 
+  constructor(max: number) {
+    this.#max = max
+  }
+
   get size(): number {
     return this.#open.size
+  }
+
+  /** @throws HttpError 503 `busy` if no further request may be opened */
+  requireRoom(): void {
+    if (this.#open.size >= this.#max) throw busy(`${this.#max} requests are open on this connection: await some of them first`)
   }
 
   has(request: RequestNumber): boolean {

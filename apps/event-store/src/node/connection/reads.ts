@@ -13,7 +13,6 @@ import { call } from './calls.ts'
 import { checkSelection } from './check-selection.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import type { Deadline } from './deadlines.ts'
-import { tooManyRequests } from './refusal.ts'
 
 type MessageOf<K extends ClientMessage['kind']> = Extract<ClientMessage, { kind: K }>
 
@@ -54,8 +53,8 @@ export class Reads {
    * if a limit is exceeded.
    */
   #admit(message: ReadMessage): number {
-    const { requests, limits, bytes } = this.#parts
-    if (requests.size >= limits.connectionRequestsMax) throw tooManyRequests(limits.connectionRequestsMax)
+    const { requests, bytes } = this.#parts
+    requests.requireRoom()
     const length = checkedLength(message)
     if (!bytes.take(length)) throw busy(tooMuchInFlight)
     return length

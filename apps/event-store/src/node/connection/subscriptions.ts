@@ -11,7 +11,6 @@ import type { ConnectionParts } from './connection-parts.ts'
 import { CreditWindow } from './credit-window.ts'
 import { checkSelection } from './check-selection.ts'
 import type { OpenRequest } from './open-requests.ts'
-import { tooManyRequests } from './refusal.ts'
 
 type MessageOf<K extends ClientMessage['kind']> = Extract<ClientMessage, { kind: K }>
 
@@ -31,10 +30,10 @@ export class Subscriptions {
 
   begin(message: SubscribeMessage): void {
     const { requests, refuse, limits, subscriptions, node } = this.#parts
-    const { connectionRequestsMax, connectionSubscriptionsMax } = limits
+    const { connectionSubscriptionsMax } = limits
     const { request } = message
     try {
-      if (requests.size >= connectionRequestsMax) throw tooManyRequests(connectionRequestsMax)
+      requests.requireRoom()
       if (this.#open.size >= connectionSubscriptionsMax)
         throw busy(`${connectionSubscriptionsMax} subscriptions are open on this connection: open another connection, or end some`)
       if (message.kind === 'subscribe') checkSelection(message)
