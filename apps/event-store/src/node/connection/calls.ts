@@ -17,10 +17,8 @@ const name = z.string('must be a string')
 const count = integerFrom(0)
 const consistency = z.literal(consistencies, `must be ${consistencies.join(' or ')}`)
 
-interface Method {
-  /** Runs the method and returns its result as JSON text. @throws HttpError, EventStoreError */
-  run(access: NodeAccess, argument: string, jsonDepthMax: number, signal: AbortSignal): Promise<string>
-}
+/** Checks the shape of its argument, and returns its result as JSON text. @throws HttpError, EventStoreError */
+type Method = (access: NodeAccess, argument: unknown, signal: AbortSignal) => Promise<string>
 
 const methods: Readonly<Record<string, Method>> = {
   streamInfo: method(z.strictObject({ stream: name, consistency, atLeast: count.exactOptional() }), async (access, asked, signal) => {
@@ -97,7 +95,8 @@ export async function call(
     const known = Object.keys(methods).join(', ')
     throw invalidArgument(`unknown method ${JSON.stringify(named.slice(0, 64))}: the methods are ${known}`)
   }
-  const result = await found.run(access, argument, jsonDepthMax, signal)
+  const parsed = parseRequest(Buffer.from(argument), jsonDepthMax, (what) => invalidArgument(`the argument ${what}`))
+  const result = await found(access, parsed, signal)
   // Only read-only methods can return such a large result, so the failed call has not changed anything.
   if (Buffer.byteLength(result) > resultBytesMax)
     throw tooLarge(`the result is larger than ${resultBytesMax} bytes: request less data, or use HTTP`)
@@ -110,16 +109,5 @@ interface CallRequest {
 }
 
 function method<T>(shape: z.ZodType<T>, run: (access: NodeAccess, argument: T, signal: AbortSignal) => Promise<string>): Method {
-  return {
-    run: async (access, argument, jsonDepthMax, signal) =>
-      run(
-        access,
-        checkShape(
-          shape,
-          parseRequest(Buffer.from(argument), jsonDepthMax, (what) => invalidArgument(`the argument ${what}`)),
-          'argument',
-        ),
-        signal,
-      ),
-  }
+  return (access, argument, signal) => run(access, checkShape(shape, argument, 'argument'), signal)
 }
