@@ -1,6 +1,6 @@
 /** Metrics of everything that can accumulate in a node, and of the corresponding limits. */
-import type { CounterSource, Sample } from './metrics-source.ts'
-import { gauge, type SampledMetric } from './sampled-metric.ts'
+import type { CounterSource } from './metrics-source.ts'
+import { byLabel, type SampledMetric } from './sampled-metric.ts'
 
 /**
  * Something that can accumulate up to a limit. `now` and `max` are the names of two counters in the source `from`: one
@@ -32,34 +32,28 @@ const boundedResources: readonly BoundedResource[] = [
   { what: 'subscription_pages', unit: 'bytes', from: 'events', now: 'pageBytes', max: 'pageBytesMax' },
 ]
 
-export const heldMetrics: readonly SampledMetric[] = [
-  ...boundedMetrics('items', 'How many items', 'on synod_held_items'),
-  ...boundedMetrics('bytes', 'How many bytes', 'on synod_held_bytes'),
-]
+export const heldMetrics: readonly SampledMetric[] = [...boundedMetrics('items'), ...boundedMetrics('bytes')]
 
-function boundedMetrics(unit: 'items' | 'bytes', howMany: string, ofBound: string): SampledMetric[] {
+function boundedMetrics(unit: 'items' | 'bytes'): SampledMetric[] {
   const things = boundedResources.filter((thing) => thing.unit === unit)
-  const read =
-    (which: 'now' | 'max') =>
-    ({ counters }: Sample) =>
-      things.flatMap(({ what, from, [which]: name }) => {
-        const value = counters[from][name]
-        return value === undefined ? [] : [[{ what }, value] as const]
-      })
-  const shows = (which: 'now' | 'max'): SampledMetric['shows'] => things.map(({ from, [which]: name }) => [from, name])
   return [
     {
-      ...gauge(`synod_held_${unit}`, `${howMany} this node holds or has waiting, by kind.`, ['what'], read('now')),
-      shows: shows('now'),
+      name: `synod_held_${unit}`,
+      help: `How many ${unit} this node holds or has waiting, by kind.`,
+      type: 'gauge',
+      ...byLabel(
+        'what',
+        things.map(({ what, from, now }) => [what, from, now]),
+      ),
     },
     {
-      ...gauge(
-        `synod_held_${unit}_max`,
-        `The limit ${ofBound}. docs/limits.md says what happens when it is reached.`,
-        ['what'],
-        read('max'),
+      name: `synod_held_${unit}_max`,
+      help: `The limit on synod_held_${unit}. docs/limits.md says what happens when it is reached.`,
+      type: 'gauge',
+      ...byLabel(
+        'what',
+        things.map(({ what, from, max }) => [what, from, max]),
       ),
-      shows: shows('max'),
     },
   ]
 }

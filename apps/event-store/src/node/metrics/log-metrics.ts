@@ -1,5 +1,5 @@
 /** Metrics of the log and of consensus. */
-import { counter, gauge, gaugeOf, unlabelled, type SampledMetric } from './sampled-metric.ts'
+import { byLabel, counter, gauge, gaugeOf, unlabelled, type SampledMetric } from './sampled-metric.ts'
 
 export const logMetrics: readonly SampledMetric[] = [
   gauge('synod_decided_slot', 'The highest slot that is known to be decided.', [], ({ status }) => unlabelled(status.decidedSlot)),
@@ -28,17 +28,11 @@ export const logMetrics: readonly SampledMetric[] = [
     name: 'synod_catch_up_requests_total',
     help: 'Requests for missed slots: sent by this node, served to others, or failed because this node could not read its store.',
     type: 'counter',
-    labels: ['what'],
-    read: ({ counters: { log } }) =>
-      (['fetchesSent', 'fetchesServed', 'fetchesFailed'] as const).flatMap((name) => {
-        const value = log[name]
-        return value === undefined ? [] : [[{ what: name.slice('fetches'.length).toLowerCase() }, value] as const]
-      }),
-    shows: [
-      ['log', 'fetchesSent'],
-      ['log', 'fetchesServed'],
-      ['log', 'fetchesFailed'],
-    ],
+    ...byLabel('what', [
+      ['sent', 'log', 'fetchesSent'],
+      ['served', 'log', 'fetchesServed'],
+      ['failed', 'log', 'fetchesFailed'],
+    ]),
   },
   counter('synod_catch_up_slots_total', 'Slots that this node had missed and received from its peers.', 'log', 'entriesFetched'),
   {

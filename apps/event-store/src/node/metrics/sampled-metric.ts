@@ -36,6 +36,22 @@ export function gaugeOf(name: string, help: string, from: CounterSource, counted
   return { ...counter(name, help, from, counted, scale), type: 'gauge' }
 }
 
+/** Shows several counters as one metric, each under its own value of `label`. Leaves out the counters that are absent. */
+export function byLabel(
+  label: string,
+  shown: readonly (readonly [labelValue: string, from: CounterSource, counted: string])[],
+): Pick<SampledMetric, 'labels' | 'read' | 'shows'> {
+  return {
+    labels: [label],
+    read: ({ counters }) =>
+      shown.flatMap(([labelValue, from, counted]) => {
+        const value = counters[from][counted]
+        return value === undefined ? [] : [[{ [label]: labelValue }, value] as const]
+      }),
+    shows: shown.map(([, from, counted]) => [from, counted]),
+  }
+}
+
 export function unlabelled(value: number): [Labels, number][] {
   return [[{}, value]]
 }

@@ -1,5 +1,5 @@
 /** Metrics of the disks, of the stored log, and of the read side. */
-import { counter, gaugeOf, milli, type SampledMetric } from './sampled-metric.ts'
+import { byLabel, counter, gaugeOf, milli, type SampledMetric } from './sampled-metric.ts'
 
 export const storeMetrics: readonly SampledMetric[] = [
   gaugeOf(
@@ -27,23 +27,19 @@ export const storeMetrics: readonly SampledMetric[] = [
     name: 'synod_disk_bytes',
     help: 'Size of the disk that holds the journal or the store. Absent if the node cannot measure it.',
     type: 'gauge',
-    labels: ['of'],
-    read: ofDisks('disk_bytes'),
-    shows: [
-      ['store', 'disk_bytes'],
-      ['store', 'journal_disk_bytes'],
-    ],
+    ...byLabel('of', [
+      ['journal', 'store', 'journal_disk_bytes'],
+      ['store', 'store', 'disk_bytes'],
+    ]),
   },
   {
     name: 'synod_disk_free_bytes',
     help: 'Free space on the disk that holds the journal or the store.',
     type: 'gauge',
-    labels: ['of'],
-    read: ofDisks('disk_free_bytes'),
-    shows: [
-      ['store', 'disk_free_bytes'],
-      ['store', 'journal_disk_free_bytes'],
-    ],
+    ...byLabel('of', [
+      ['journal', 'store', 'journal_disk_free_bytes'],
+      ['store', 'store', 'disk_free_bytes'],
+    ]),
   },
   counter('synod_store_reconnects_total', 'Write connections to the database that were lost and opened again.', 'store', 'reconnects'),
   counter(
@@ -90,10 +86,3 @@ export const storeMetrics: readonly SampledMetric[] = [
     milli,
   ),
 ]
-
-function ofDisks(name: 'disk_bytes' | 'disk_free_bytes'): SampledMetric['read'] {
-  return ({ counters: { store } }) =>
-    [['journal', store[`journal_${name}`]] as const, ['store', store[name]] as const].flatMap(([of, value]) =>
-      value === undefined ? [] : [[{ of }, value] as const],
-    )
-}
