@@ -156,26 +156,16 @@ export class NodeMetrics {
   }
 
   #register({ name, help, type, labels, read }: SampledMetric): void {
-    const values = (): ReturnType<SampledMetric['read']> => (this.#sample === undefined ? [] : read(this.#sample))
-    const common = { name, help, labelNames: labels, registers: [this.#registry] }
-    if (type === 'counter') {
-      const metric: Counter<string> = new Counter<string>({
-        ...common,
-        collect() {
-          metric.reset()
-          if (labels.length === 0) metric.remove({})
-          for (const [of, value] of values()) metric.inc(of, value)
-        },
-      })
-    } else {
-      const metric: Gauge<string> = new Gauge<string>({
-        ...common,
-        collect() {
-          metric.reset()
-          if (labels.length === 0) metric.remove({})
-          for (const [of, value] of values()) metric.set(of, value)
-        },
-      })
-    }
+    const metric: Counter<string> | Gauge<string> = new (type === 'counter' ? Counter : Gauge)({
+      name,
+      help,
+      labelNames: labels,
+      registers: [this.#registry],
+      collect: () => {
+        metric.reset()
+        if (labels.length === 0) metric.remove({})
+        if (this.#sample !== undefined) for (const [of, value] of read(this.#sample)) metric.inc(of, value)
+      },
+    })
   }
 }
