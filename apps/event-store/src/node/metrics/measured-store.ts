@@ -17,6 +17,7 @@ export function measuredStore(store: EventStore, metrics: Pick<NodeMetrics, 'app
     return page
   }
   return {
+    ...store,
     append(request, options) {
       const begun = performance.now()
       const appended = store.append(request, options)
@@ -35,13 +36,6 @@ export function measuredStore(store: EventStore, metrics: Pick<NodeMetrics, 'app
     query: (options) => timed('all', options, () => store.query(options)),
     streamInfo: (stream, options) => timed('stream', options, () => store.streamInfo(stream, options)),
     listStreams: (options) => timed('all', options, () => store.listStreams(options)),
-    subscribe: (options) => store.subscribe(options),
-    retention: store.retention,
-    groups: store.groups,
-    limits: store.limits,
-    subjects: store.subjects,
-    position: () => store.position(),
-    close: () => store.close(),
   }
 }
 
