@@ -95,15 +95,15 @@ export async function runNode(options: RunNodeOptions): Promise<number> {
     // meantime, ignore any later failure to open.
     opening.catch(() => undefined)
     await Promise.race([opening, ending.requested])
-    await ending.requested
   } catch (error) {
     ending.fail(explain(error as Error, config))
   }
-  const code = await ending.code()
-  if (code === exitCodes.ok) await stop(facade, stack, log, await ending.requested)
-  else await notifySupervisor(ending.failure ?? new Error('failed'))
+  const why = await ending.requested
+  const { failure } = ending
+  if (failure === undefined) await stop(facade, stack, log, why)
+  else await notifySupervisor(failure)
   lock?.release()
-  return code
+  return failure === undefined ? exitCodes.ok : nodeExitCode(failure)
 }
 
 async function open(
@@ -268,11 +268,6 @@ class ExitReason {
     process.stderr.write(`${error.message}\n`)
     await notifySupervisor(error)
     return nodeExitCode(error)
-  }
-
-  async code(): Promise<number> {
-    await this.requested
-    return this.failure === undefined ? exitCodes.ok : nodeExitCode(this.failure)
   }
 }
 
