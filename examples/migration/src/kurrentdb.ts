@@ -30,7 +30,15 @@ export function kurrentStore(client: KurrentClient): OldStore {
       const place = `${event.position.commit}/${event.position.prepare}`
       if (place === after) continue // a read begins with the event at the position
       const { id, streamId, type, data, metadata, created } = event
+      if (hasUnsafeInteger([data, metadata]))
+        throw new Error(`event ${id} of stream ${streamId} has a number that may have been rounded: see docs/migrating-from-kurrentdb.md`)
       yield { place, stream: streamId, event: { id, type, data, metadata: metadataWith(created, metadata) } }
     }
   }
+}
+
+/** KurrentDB's client parses JSON into JavaScript numbers, so it rounds integers beyond 2^53, such as 64-bit ids. */
+function hasUnsafeInteger(value: unknown): boolean {
+  if (typeof value === 'number') return Math.abs(value) > Number.MAX_SAFE_INTEGER
+  return typeof value === 'object' && value !== null && !(value instanceof Uint8Array) && Object.values(value).some(hasUnsafeInteger)
 }

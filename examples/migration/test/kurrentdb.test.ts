@@ -37,3 +37,15 @@ test('a copy continues after the last event', async () => {
   for await (const { place } of kurrentStore(client)('20/20')) places.push(place)
   expect(places).toEqual(['30/30'])
 })
+
+test.each(['data', 'metadata'])('an integer that the client has rounded in the %s stops the copy', async (field) => {
+  // KurrentDB's client uses `JSON.parse`, which turns this number into 638500000000000000.
+  const parsed: unknown = JSON.parse('{"lines":[{"ticks":638500000000000001}]}')
+  const event = { id: 'a', streamId: 'order-1', type: 'Placed', data: {}, created, position: position(10n), [field]: parsed }
+  const rounding: KurrentClient = {
+    async *readAll() {
+      yield { event }
+    },
+  }
+  await expect(Array.fromAsync(kurrentStore(rounding)(undefined))).rejects.toThrow(/event a of stream order-1 .* rounded/)
+})
