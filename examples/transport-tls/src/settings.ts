@@ -9,11 +9,22 @@ export interface Address {
 
 /** Parses `host:port`. If the text is invalid, throws a TransportError that names the node. */
 export function parseAddress(node: NodeId, text: string): Address {
-  const [, host, digits] = /^([^\s:/]+):(\d{1,5})$/.exec(text) ?? []
-  const port = Number(digits)
-  if (host === undefined || port < 1 || port > 65_535)
-    throw new TransportError('invalid_options', `the address of ${node} must be host:port, not ${JSON.stringify(text)}`)
-  return { host, port, text }
+  return parseAddresses(node, [text])[0]!
+}
+
+/**
+ * Returns the valid addresses, and throws only if there is none. The log keeps the address with which a member was
+ * added, and that address may be meant for a transport that the cluster no longer uses.
+ */
+export function parseAddresses(node: NodeId, texts: readonly string[]): readonly Address[] {
+  const addresses = texts.flatMap((text) => {
+    const [, host, digits] = /^([^\s:/]+):(\d{1,5})$/.exec(text) ?? []
+    const port = Number(digits)
+    return host === undefined || port < 1 || port > 65_535 ? [] : [{ host, port, text }]
+  })
+  if (addresses.length === 0)
+    throw new TransportError('invalid_options', `the address of ${node} must be host:port, not ${JSON.stringify(texts.join())}`)
+  return addresses
 }
 
 /**

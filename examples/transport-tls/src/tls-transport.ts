@@ -5,11 +5,12 @@
  * its own connections when they fail.
  */
 import { createServer, type TLSSocket } from 'node:tls'
+import { isDeepStrictEqual } from 'node:util'
 import { type Transport, TransportError, type TransportFactory, type TransportOptions } from '@synod/transport'
 import type { NodeId } from '@synod/codec'
 import { FrameReader } from './frame-reader.ts'
 import { beatMs, Link, suite } from './link.ts'
-import { parseAddress, parseSecret, type Address } from './settings.ts'
+import { parseAddress, parseAddresses, parseSecret, type Address } from './settings.ts'
 
 const frameBytesMax = 2 ** 20
 const handshakeTimeout = 2_000
@@ -73,9 +74,9 @@ class TlsTransport implements Transport {
   }
 
   connect(peer: NodeId, texts: readonly string[]): void {
-    const addresses = texts.map((text) => parseAddress(peer, text))
+    const addresses = parseAddresses(peer, texts)
     const former = this.#links.get(peer)
-    const isKnown = former?.addresses.map(({ text }) => text).join() === texts.join()
+    const isKnown = isDeepStrictEqual(former?.addresses, addresses)
     if (this.#closed !== undefined || peer === this.#self || isKnown) return
     former?.close()
     this.#links.set(peer, new Link(this.#self, peer, addresses, this.#secret))

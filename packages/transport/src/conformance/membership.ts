@@ -149,6 +149,14 @@ export function membershipCases(tested: TransportConformance): void {
         await cluster.connect(n1, 'n2', new Inbox(n2))
       },
     )
+
+    // The log keeps the address with which a member was added, even after the cluster has changed its transport.
+    test.each((tested.invalidAddresses ?? []).slice(0, 1))('an invalid address is skipped if the peer has a valid one', async (address) => {
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
+      const [n1, n2] = [await cluster.openWithPeers('n1', []), await cluster.open('n2')]
+      n1.connect('n2', [address, cluster.addressOf('n2')])
+      await cluster.connect(n1, 'n2', new Inbox(n2))
+    })
   })
 }
 
