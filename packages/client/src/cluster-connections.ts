@@ -286,7 +286,10 @@ export class ClusterConnections implements ConnectionOwner {
     this.#unreachableTicks = isCutOff ? this.#unreachableTicks + 1 : 0
     if (this.#unreachableTicks !== unreachableTicks) return
     const urls = this.#addresses.all().map(({ url }) => url)
-    this.#options.warn(`no Synod node can be reached at ${urls.join(', ')}, so requests are waiting${this.why}`)
+    // The caller's function may throw or reject. This code runs in a timer, where that would end a Node process.
+    Promise.resolve(`no Synod node can be reached at ${urls.join(', ')}, so requests are waiting${this.why}`)
+      .then(this.#options.warn)
+      .catch(() => undefined)
   }
 
   #closeIdle(): void {

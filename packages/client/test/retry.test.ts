@@ -21,6 +21,20 @@ it('warns when requests wait because no node can be reached, and names the cause
   expect(warnings).toEqual([expect.stringContaining(`no Synod node can be reached at ${node.url}, so requests are waiting (last problem`)])
 })
 
+it('carries on if the function that logs the warning fails', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  node.kill()
+  let calls = 0
+  const throwing = (): never => {
+    if (++calls === 2) void node.start()
+    throw new Error('the logger is broken')
+  }
+  // Vitest fails the run if one of these errors is not caught.
+  const warns: readonly (() => unknown)[] = [throwing, async () => throwing()]
+  const appends = warns.map((warn) => world.client([node], { warn }).append('a', event))
+  expect(await Promise.all(appends)).toHaveLength(2)
+})
+
 it('does not let another server take the port of a scripted node that was killed', async ({ world }) => {
   const [node] = await world.nodes(1)
   node.kill()
