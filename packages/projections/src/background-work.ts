@@ -16,6 +16,16 @@ export type Work = (signal: AbortSignal, succeeded: () => void) => Promise<void>
 const restartMsMin = 100
 const restartMsMax = 30_000
 
+/**
+ * Returns a function that passes an error to the caller's `onError`. If `onError` throws or rejects, both errors go to
+ * the console. Otherwise, a broken logger would end the work, and its unhandled rejection would end the process.
+ */
+export function toReporter(onError: (error: Error) => unknown = console.error): (error: Error) => void {
+  return (error) => {
+    new Promise((resolve) => resolve(onError(error))).catch((failure: unknown) => console.error(error, 'onError failed too:', failure))
+  }
+}
+
 export class BackgroundWork {
   readonly #what: string
   readonly #work: Work
@@ -27,10 +37,10 @@ export class BackgroundWork {
   /**
    * `what` names the work in error messages. `work` must call its `succeeded` argument whenever it has made progress.
    */
-  constructor(what: string, work: Work, onError: (error: Error) => void = console.error) {
+  constructor(what: string, work: Work, onError?: (error: Error) => void) {
     this.#what = what
     this.#work = work
-    this.#onError = onError
+    this.#onError = toReporter(onError)
   }
 
   /**
@@ -49,7 +59,7 @@ export class BackgroundWork {
     await this.#lastRun?.ended
   }
 
-  /** Never rejects, unless `onError` throws. */
+  /** Never rejects. */
   async #run(signal: AbortSignal): Promise<void> {
     let inARow = 0
     while (!signal.aborted) {

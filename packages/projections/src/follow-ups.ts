@@ -20,6 +20,7 @@ import {
   type StreamWrite,
 } from '@synod/client'
 import { checkFollowUp, messageOf } from '@synod/client/internal'
+import { toReporter } from './background-work.ts'
 import { idempotencyKey } from './idempotency-key.ts'
 import { MessageQueue } from './message-queue.ts'
 import { OpenFollowUps, postpone, type FollowUp, type FollowUpEvent } from './open-follow-ups.ts'
@@ -48,10 +49,10 @@ export class FollowUps {
   readonly #stream: string
   readonly #onError: (error: Error) => void
 
-  constructor(client: Client, reactor: string, onError: (error: Error) => void = console.error) {
+  constructor(client: Client, reactor: string, onError?: (error: Error) => void) {
     this.#client = client
     this.#reactor = reactor
-    this.#onError = onError
+    this.#onError = toReporter(onError)
     this.#stream = `follow-ups-${reactor}`
   }
 

@@ -1,7 +1,7 @@
 import type { Client, EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
 import { messageOf, reactorKeys, toStrictObject } from '@synod/client/internal'
 import { backOff } from './back-off.ts'
-import { BackgroundWork } from './background-work.ts'
+import { BackgroundWork, toReporter } from './background-work.ts'
 import { FollowUps } from './follow-ups.ts'
 import { idempotencyKey } from './idempotency-key.ts'
 import { LagMetric } from './lag-metric.ts'
@@ -61,7 +61,8 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
   }
 
   async #consume(signal: AbortSignal, succeeded: () => void): Promise<void> {
-    const { client, name, handle, concurrencyMax = 1, onError = console.error, ...definition } = this.#options
+    const { client, name, handle, concurrencyMax = 1, onError, ...definition } = this.#options
+    const report = toReporter(onError)
     await client.groups.put(name, { ...definition, attemptsMax: definition.attemptsMax ?? attemptsMaxDefault }, { signal })
     await client.groups.handle(
       name,
@@ -76,7 +77,7 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
         onFailure: (error, { event, attempt }) => {
           const reason = messageOf(error)
           const what = `position ${event.position} (${event.type} in ${event.stream}), attempt ${attempt}`
-          onError(new Error(`the reactor ${name} failed at ${what}: ${reason}`, { cause: error }))
+          report(new Error(`the reactor ${name} failed at ${what}: ${reason}`, { cause: error }))
           return 'retry'
         },
       },

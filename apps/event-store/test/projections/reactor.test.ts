@@ -163,6 +163,23 @@ test('a client with schemas can schedule follow-ups', async () => {
   await expect.poll(async () => (await checked.query(overdue)).events).toMatchObject([{ data: { amount: 3 } }])
 })
 
+test.for(['throws', 'rejects'])('a reactor carries on if onError %s', async (how) => {
+  using logged = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  const throwing = (): never => {
+    throw new Error('the logger is broken')
+  }
+  const onError: () => unknown = how === 'throws' ? throwing : async () => throwing()
+  await using own = connect<OrderEvent>({ nodes: [node.url] })
+  vi.spyOn(own.groups, 'put').mockRejectedValueOnce(new Error('no node answered'))
+  const attempts: number[] = []
+  const options = orders((_, { attempt }) => attempts.push(attempt) === 1 && throwing(), { client: own, onError })
+  await client.append(`${options.name}-1`, placed(1))
+  await using reactor = react(options)
+  reactor.start()
+  await expect.poll(() => attempts).toEqual([1, 2])
+  expect(logged.mock.calls.map(String)).toEqual([expect.stringContaining('no node answered'), expect.stringContaining('attempt 1')])
+})
+
 test('a follow-up that keeps failing leaves no subscriptions open', async () => {
   await using own = connect<OrderEvent>({ nodes: [node.url] })
   const subscriptions: number[] = []
