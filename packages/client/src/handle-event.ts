@@ -21,7 +21,7 @@ export function handleEvent<E extends RecordedEvent, T>(
   attempt = 1,
 ): Promise<T> {
   const { id, type, stream, position, recordedAt, metadata } = event
-  const { correlationId = id } = (metadata ?? {}) as { readonly correlationId?: unknown }
+  const { correlationId = id } = (metadata ?? {}) as { readonly correlationId?: string | number | boolean | object | null }
   const creation = readTraceparent(metadata)
   const isRecent = Date.now() - recordedAt.getTime() < traceMsMax
   const operation: Operation = {
@@ -37,7 +37,8 @@ export function handleEvent<E extends RecordedEvent, T>(
     details: {
       ...destinationOf(stream).attributes,
       'messaging.message.id': id,
-      'messaging.message.conversation_id': String(correlationId),
+      // Any writer can store an object here, and `String` throws for an object such as `{ "toString": 1 }`.
+      'messaging.message.conversation_id': typeof correlationId === 'object' ? id : String(correlationId),
       'messaging.synod.event_types': [type],
       'messaging.synod.position': Number(position),
       'messaging.synod.attempt': attempt,

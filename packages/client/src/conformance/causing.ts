@@ -31,6 +31,12 @@ export function causingConformance(test: ClientTest): void {
       expect(caused.map(({ metadata }) => metadata)).toEqual(events.map(({ id }) => ({ ...(first.metadata as object), causationId: id })))
     })
 
+    test('does not keep an event from its handler if the correlation id cannot be turned into text', async ({ client, own }) => {
+      await client.append(own, { type: 'T', data: 1, metadata: { correlationId: { toString: 1 } } })
+      const [event] = await all(client.readStream(own))
+      expect(await handleEvent('loop', event!, ({ data }) => data)).toBe(1)
+    })
+
     test('is added to all events of a call, except where it has the key, or is not an object', async ({ client, own }) => {
       await withMetadata({ user: 'ada', correlationId: 'r-1' }, async () => {
         await client.append(own, { type: 'T', data: 1 })
