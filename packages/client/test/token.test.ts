@@ -68,6 +68,11 @@ describe('a token', { concurrent: true }, () => {
     }
   })
 
+  it('function may reject with a value that cannot be turned into text', async ({ world }) => {
+    const client = world.client(await world.nodes(1), { token: () => Promise.reject(Object.create(null) as Error), appendTimeout: 500 })
+    expect(String(await rejection(client.append('a', event)))).toContain('the token function failed: object')
+  })
+
   it.for(['', 'secret word', 'secret\n', 5])('cannot be %j', (token) => {
     const connecting = (): unknown => connect({ nodes: ['http://a'], token: token as string })
     expect(connecting).toThrow(InvalidArgumentError)

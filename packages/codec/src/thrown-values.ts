@@ -2,7 +2,12 @@
 
 /** Returns the message of an Error, or any other value as text. */
 export function messageOf(thrown: unknown): string {
-  return thrown instanceof Error ? thrown.message : String(thrown)
+  try {
+    return thrown instanceof Error ? thrown.message : String(thrown)
+  } catch {
+    // `String` throws for some objects, such as one without a prototype.
+    return typeof thrown
+  }
 }
 
 /** Returns an Error as it is, and wraps any other value in one. */
