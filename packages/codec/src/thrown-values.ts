@@ -12,5 +12,5 @@ export function messageOf(thrown: unknown): string {
 
 /** Returns an Error as it is, and wraps any other value in one. */
 export function asError(thrown: unknown): Error {
-  return thrown instanceof Error ? thrown : new Error(String(thrown))
+  return thrown instanceof Error ? thrown : new Error(messageOf(thrown))
 }
