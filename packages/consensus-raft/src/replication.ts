@@ -42,10 +42,10 @@ export class Replication {
     this.#core = core
   }
 
-  /** Handles an acknowledgement. Returns false if it contains nothing new. */
+  /** Handles an acknowledgement. Returns false if it contains nothing new, or names an entry that was never sent. */
   onAppended(members: ReplicationState, from: NodeId, { match }: MessageOf<'appended'>): boolean {
     const progress = members.get(from)
-    if (progress === undefined || match <= progress.match) return false
+    if (progress === undefined || match <= progress.match || match > this.#core.log.last) return false
     progress.match = match
     progress.next = Math.max(progress.next, match + 1)
     progress.sentFrom = Math.max(progress.sentFrom, match)

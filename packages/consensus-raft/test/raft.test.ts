@@ -248,3 +248,15 @@ test('a fork is independent of its original, and equal cores have equal digests'
   core.step({ kind: 'offer', id: 99, entry: value('x') })
   expect(fork.digest()).toBe(core.digest())
 })
+
+test('a leader ignores an acknowledgement of entries that it does not have', () => {
+  const lab = new Lab()
+  lab.elect('n1')
+  lab.flow()
+  lab.inject('n2', 'n1', { kind: 'appended', term: 1, match: 5_000 })
+  lab.tick(500, ['n1'])
+  for (const { message } of lab.packets('append')) expect(message.previous).toBeLessThanOrEqual(1)
+  lab.node('n1').offer(value('x'))
+  lab.flow()
+  expect(lab.decided(2)).toBe('x')
+})
