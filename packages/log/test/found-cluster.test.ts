@@ -1,6 +1,8 @@
+import { decode, encode, MalformedError } from '@synod/codec'
 import { logIdentity, foundCluster } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
 import { expect, it } from 'vitest'
+import { configurationShape } from '../src/members/configuration.ts'
 
 it('every founder gets the same configuration and its own incarnation, and no two clusters are the same', async () => {
   const [one, other] = [foundCluster(['n2', 'n1'], 'paxos', { mode: 'basic' }), foundCluster(['n2', 'n1'], 'paxos')]
@@ -13,4 +15,10 @@ it('every founder gets the same configuration and its own incarnation, and no tw
   const store = memoryLogStore()
   await store.writeGenesis(n1)
   expect((await store.open('n1', n1.configuration.cluster)).genesis).toEqual(n1)
+})
+
+it('a configuration that no node could start with is malformed, so that an empty node does not join it', () => {
+  const { configuration } = foundCluster(['n1', 'n2'], 'paxos').get('n1')!
+  for (const fault of [{ epoch: 2 ** 32 }, { voters: [...configuration.voters, ...configuration.voters] }])
+    expect(() => decode(configurationShape, encode(configurationShape, { ...configuration, ...fault }))).toThrow(MalformedError)
 })

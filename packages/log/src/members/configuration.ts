@@ -65,10 +65,12 @@ export const configurationShape: Shape<Configuration> = checked(
     firstLeader: optional(text),
     formats: optional(formatsShape),
   }),
-  ({ epoch, voters }) =>
-    epoch < 1 || voters.length === 0 || voters.length > votersMax
-      ? `invalid configuration of epoch ${epoch} with ${voters.length} voters`
-      : undefined,
+  ({ epoch, voters }) => {
+    // A frame has only 32 bits for its epoch (peer-network.ts).
+    if (epoch < 1 || epoch >= 2 ** 32 || voters.length === 0 || voters.length > votersMax)
+      return `invalid configuration of epoch ${epoch} with ${voters.length} voters`
+    return new Set(voters.map(({ node }) => node)).size < voters.length ? 'a configuration names a voter twice' : undefined
+  },
 )
 
 /** The length of a log's identity in bytes. */
