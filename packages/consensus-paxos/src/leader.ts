@@ -89,6 +89,8 @@ export class Leader {
    */
   begin(ballot: Ballot, promised: ReadonlyMap<NodeId, Index>, reported: ReadonlyMap<Index, ReportedSlot>): void {
     const { clock, learner, window, options } = this.#core
+    // Learn these slots before leading, because a leader steps down if a slot beyond its last proposal is decided.
+    for (const { index, entry, decided } of reported.values()) if (decided) learner.learn(index, entry, { mustHold: true })
     const [peer, furthest] = [...promised].reduce((best, next) => (next[1] > best[1] ? next : best))
     const recoveredThrough = Math.max(window.decidedThrough, furthest)
     const high = Math.max(recoveredThrough, ...reported.keys())
@@ -108,7 +110,6 @@ export class Leader {
       followers: new Map(promised),
     }
     this.#held.leading = leading
-    for (const { index, entry, decided } of reported.values()) if (decided) learner.learn(index, entry, { mustHold: true })
     while (leading.nextIndex <= high) {
       // @fault gap-not-filled
       if (window.isDecided(leading.nextIndex)) leading.nextIndex++

@@ -440,3 +440,23 @@ test('a node restarts with as many slots behind a gap as the largest heldMax all
   for (let index = 2; index <= heldMax; index++) node.slots.set(index, { index, header, entry: value('x') })
   expect(node.open().running.decidedHigh).toBe(heldMax)
 })
+
+test('a new leader keeps leading if a promise reports a decided slot behind a gap', () => {
+  const lab = new Lab({})
+  lab.elect('n1')
+  lab.node('n1').offer(value('lost'))
+  lab.pool = []
+  lab.node('n1').offer(value('chosen'))
+  lab.flow(({ to }) => to !== 'n3')
+  expect([lab.decided(1), lab.decided(2)]).toEqual([undefined, 'chosen'])
+  lab.node('n2').crash()
+  for (let turn = 0; turn < 200; turn++) lab.tick(20, ['n1'])
+  lab.pool = []
+  const rounds = new Set<number>()
+  lab.elect('n3', ({ message }) => {
+    if (message.kind === 'prepare') rounds.add(message.ballot.round)
+    return true
+  })
+  expect([...rounds]).toEqual([2])
+  expect(lab.node('n3').delivered).toBe(2)
+})
