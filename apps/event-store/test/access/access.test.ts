@@ -198,5 +198,5 @@ test('an invalid access file changes no rights, and a later revocation still wor
   await vi.waitFor(() => expect(warn).toHaveBeenCalledWith(expect.stringMatching(/same token.*stay in force/)), 30_000)
   expect(await access.identify(request)).toBe(caller)
   write({ admin: names.admin })
-  await expect.poll(() => caller.ended.aborted, { timeout: 10_000 }).toBe(true)
+  await expect.poll(() => caller.ended.aborted).toBe(true)
 })
