@@ -83,7 +83,7 @@ export class CertificateFiles implements Credentials {
       // certificate to use, and the clock may not have been set yet.
       if (renewed.startsAt.getTime() > Date.now())
         throw new CertificateError(
-          `${this.#with.certificate} is not valid before ${renewed.startsAt.toISOString()}: wait, or correct the clocks`,
+          `${this.#with.certificate}, or its authority, is not valid before ${renewed.startsAt.toISOString()}: wait, or correct the clocks`,
         )
       this.#current = renewed
     } catch (error) {
@@ -100,8 +100,10 @@ export class CertificateFiles implements Credentials {
 
   #check({ ca, cert, key }: Certificates): ValidCertificates {
     const { authority, certificate, key: keyFile, node } = this.#with
-    // An authority that was extended with the same key may be in the file twice. The certificate that lasts longer counts.
-    const authorities = parse(authority, ca).toSorted((left, right) => Date.parse(right.validTo) - Date.parse(left.validTo))
+    // An authority that was extended with the same key may be in the file twice. Prefer the certificate that is already
+    // valid and lasts longest.
+    const validUntil = ({ validFrom, validTo }: X509Certificate): number => (Date.parse(validFrom) > Date.now() ? 0 : Date.parse(validTo))
+    const authorities = parse(authority, ca).toSorted((left, right) => validUntil(right) - validUntil(left))
     const [own, ...chain] = parse(certificate, cert)
     if (!own!.checkPrivateKey(orExplain(keyFile, () => createPrivateKey(key))))
       throw new CertificateError(`${keyFile} is not the key of ${certificate}: copy both again`)
@@ -119,7 +121,7 @@ export class CertificateFiles implements Credentials {
     // TLS may still be unable to use the files, for example because a chain ends in the middle of a certificate. If so,
     // fail now instead of at the first connection.
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
-    return { ca, cert, key, startsAt: new Date(own!.validFrom), expiresAt }
+    return { ca, cert, key, startsAt: new Date(Math.max(...path.map(({ validFrom }) => Date.parse(validFrom)))), expiresAt }
   }
 }
 

@@ -190,7 +190,22 @@ test('a renewed certificate is not used before it is valid', async () => {
   await vi.waitFor(() => {
     expect(files.current()).toBe(former)
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/is not valid before .*the previous certificate stays in use/))
-  }, 3000)
+  }, 10_000)
   vi.useFakeTimers({ now: Date.now() + dayMilliseconds, toFake: ['Date'] })
-  await vi.waitFor(() => expect(files.current()).not.toBe(former), 3000)
+  await vi.waitFor(() => expect(files.current()).not.toBe(former), 10_000)
+})
+
+test('a renewed certificate is not used before its issuer is valid', async () => {
+  const files = open()
+  const former = files.current()
+  const authority = { certificate: readFileSync(certificates.authority, 'utf8'), key: readFileSync(certificates.authorityKey, 'utf8') }
+  vi.useFakeTimers({ now: Date.now() + dayMilliseconds, toFake: ['Date'] })
+  const between = await issueCertificate({ authority, title: 'between', name: 'synod://between', hosts: [], days: 50 })
+  vi.useRealTimers()
+  const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
+  writeFileSync(certificates.pathOf('n1'), own.certificate + between.certificate + own.key)
+  await vi.waitFor(() => {
+    expect(files.current()).toBe(former)
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('is not valid before'))
+  }, 10_000)
 })

@@ -220,13 +220,16 @@ class JetstreamSequencer implements Sequencer {
   }
 }
 
-/** Returns the reason if this answer to a published message is a refusal. */
-function refusalIn(answer: Msg): string | undefined {
+/**
+ * Returns the reason if this answer to a published message is a refusal from JetStream. Any program that subscribes to
+ * the stream's subject can answer too, so the answer may have any form.
+ */
+export function refusalIn(answer: Msg): string | undefined {
   if (answer.headers?.code === 503) return 'no server accepts messages for the stream'
   try {
-    const { error } = answer.json<{ readonly error?: { readonly description?: string } }>()
-    return error && (error.description ?? 'the server gave no reason')
+    const { error } = answer.json<{ readonly error?: { readonly code?: unknown; readonly description?: string } }>()
+    return typeof error?.code === 'number' ? (error.description ?? 'the server gave no reason') : undefined
   } catch {
-    return undefined // any program that subscribes to the stream's subject can answer, and may answer anything
+    return undefined // the answer is not a JSON object
   }
 }

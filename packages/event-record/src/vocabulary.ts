@@ -24,6 +24,11 @@ export const streamOrders = ['lastChange', 'name'] as const
  */
 export type StreamOrder = (typeof streamOrders)[number]
 
+/** Returns the order in which streams with these prefixes are listed if the caller has not chosen one. */
+export function defaultStreamOrder(prefixes: readonly string[]): StreamOrder {
+  return prefixes.every((prefix) => prefix === '') ? 'lastChange' : 'name'
+}
+
 /**
  * An event matches an item if it has one of the types and all of the tags. If `types` or `tags` is absent or empty,
  * that field matches every event.

@@ -112,7 +112,7 @@ describe('GET /metrics', () => {
     await fetch(`${node.url}/streams/first/subscription`, { signal: leaving.signal })
     leaving.abort()
     const sample = 'synod_http_answers_total{method="GET",route="/streams/:stream/subscription",status="200"}'
-    await vi.waitFor(async () => expect(valueOf(await node.scrape(), sample)).toBe(1), 3_000)
+    await expect.poll(async () => valueOf(await node.scrape(), sample)).toBe(1)
   })
 
   test('counts only appends with a condition as conditional, by outcome', async () => {

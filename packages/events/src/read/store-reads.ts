@@ -2,7 +2,7 @@
  * Reads a stream, all events, or the events that pass a filter, with the consistency that the caller asks for. Hidden
  * events are left out, and personal data is decrypted.
  */
-import { directions, streamOrders, type StoredRecord } from '@synod/event-record'
+import { defaultStreamOrder, directions, streamOrders, type StoredRecord } from '@synod/event-record'
 import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText } from '../check-arguments.ts'
 import { EventStoreError, invalid, readFailure, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { checkFilter } from './event-filter.ts'
@@ -93,8 +93,7 @@ export class StoreReads {
   async listStreams(options: ListStreamsOptions): Promise<StreamPage> {
     this.#checkRead(options)
     checkReadLimit(options.limit, listedStreamsMax)
-    const { prefixes = [], cursor, limit, signal, atLeast = 0 } = options
-    const { order = prefixes.every((prefix) => prefix === '') ? 'lastChange' : 'name' } = options
+    const { prefixes = [], order = defaultStreamOrder(prefixes), cursor, limit, signal, atLeast = 0 } = options
     const { streamNameBytesMax } = this.#parts.limits
     for (const prefix of prefixes) checkText('prefix', prefix, streamNameBytesMax)
     if (cursor !== undefined) checkText('cursor', cursor, formatLimits.streamNameBytesMax)

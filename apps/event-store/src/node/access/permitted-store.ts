@@ -3,7 +3,7 @@
  * over HTTP or over a client connection, so no check can be forgotten. Rights are checked before anything is proposed,
  * not when a command is applied. So a command has the same outcome on every node, even if their access files differ.
  */
-import type { EventFilter, StoredRecord } from '@synod/event-record'
+import { defaultStreamOrder, type EventFilter, type StoredRecord } from '@synod/event-record'
 import type {
   AppendRequest,
   EventStore,
@@ -71,7 +71,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     },
     async listStreams(options) {
       caller.spend(0)
-      const { prefixes = [], order = prefixes.every((prefix) => prefix === '') ? 'lastChange' : 'name' } = options
+      const { prefixes = [], order = defaultStreamOrder(prefixes) } = options
       return store.listStreams({ ...options, order, prefixes: narrowedFilter({ prefixes }).prefixes ?? [] })
     },
     subscribe: ({ stream, filter = {}, ...options }) =>
