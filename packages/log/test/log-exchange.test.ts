@@ -6,8 +6,8 @@ import { answerMs, LogExchange } from '../src/peers/log-exchange.ts'
 import type { PeerNetwork } from '../src/peers/peer-network.ts'
 import { openExchanges } from './support/open-exchanges.ts'
 
-function openPair() {
-  const { scheduler, faults, asker, answerer } = openExchanges()
+function openPair(transport?: Parameters<typeof openExchanges>[0]) {
+  const { scheduler, faults, asker, answerer } = openExchanges(transport)
   /** Asks once. The returned function resolves with the length of the answer, or with the error. */
   const ask = (forMs = answerMs) => {
     let ended: number | string | undefined
@@ -44,6 +44,18 @@ it('a node waits for an answer that takes longer than the timeout to arrive', as
 it('a large answer arrives over a link of 60 KB/s', async () => {
   const { outcome } = askOverSlowLink(600_000, 60_000)
   expect(await outcome(12_000)).toBe(600_000)
+})
+
+it('an answer with the largest entry arrives in the smallest frames that TCP allows', async () => {
+  const { answerer, ask } = openPair({ frameBytesMax: 1024 })
+  answerer.answer('entries', () => new Uint8Array(12 * 2 ** 20))
+  expect(await ask()(answerMs)).toBe(12 * 2 ** 20)
+})
+
+it('an answer that needs too many frames becomes a refusal, which says why', async () => {
+  const { answerer, ask } = openPair({ frameBytesMax: 256 })
+  answerer.answer('entries', () => new Uint8Array(32 * 2 ** 20))
+  expect(await ask()(answerMs)).toMatch(/needs more than \d+ frames of the transport/)
 })
 
 it('a node gives up on an answer whose parts stop arriving', async () => {

@@ -241,7 +241,9 @@ export class LogExchange {
   }
 
   async #answer(to: NodeId, id: number, make: () => Promise<Bytes | undefined>): Promise<void> {
-    const answer = new ByteWriter().u53(id)
+    const send = (answer: ByteWriter): void => {
+      if (!this.#closed) this.#network.send(to, this.#channels.answer, answer.finish())
+    }
     const stopNotices = repeat(this.#scheduler, noticeMs, () => {
       if (this.#closed) return Promise.resolve(undefined)
       this.#network.send(to, this.#channels.notice, encode(u53, id))
@@ -249,15 +251,14 @@ export class LogExchange {
     })
     try {
       const body = await make()
-      if (body === undefined) return
-      answer.u8(1).raw(body)
+      // Sending throws if the answer is too large for the transport. The peer then gets a refusal.
+      if (body !== undefined) send(new ByteWriter().u53(id).u8(1).raw(body))
     } catch (error) {
       const why = messageOf(error).slice(0, reasonBytesMax / 4)
-      answer.u8(0).string(why.toWellFormed())
+      send(new ByteWriter().u53(id).u8(0).string(why.toWellFormed()))
     } finally {
       stopNotices()
     }
-    if (!this.#closed) this.#network.send(to, this.#channels.answer, answer.finish())
   }
 
   #onAnswer(from: NodeId, bytes: Bytes): void {

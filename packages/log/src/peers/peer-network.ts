@@ -96,7 +96,8 @@ const noMac: Bytes = new Uint8Array(0)
 const splitBit = 0x80
 /** The maximum number of bytes in a frame before its body. */
 const headerBytesMax = 256
-const partsMax = 4096
+/** The maximum number of frames for one message. Even with frames of 1 KiB, this allows a message of 90 MiB. */
+const partsMax = 131_072
 const defaultAssemblyBytesMax = 128 * 1024 * 1024
 
 export class PeerNetwork {
@@ -173,7 +174,7 @@ export class PeerNetwork {
         .u8(channel)
       for (const piece of pieces) frame.raw(piece)
       this.#options.transport.send(to, frame.finish())
-    } else this.#sendSplit(to, peer, channel, concat(...pieces), room)
+    } else this.#sendSplit(to, peer, channel, concat(pieces), room)
   }
 
   /** The number of dropped frames, by reason. */
@@ -205,7 +206,7 @@ export class PeerNetwork {
     if (parts > partsMax)
       throw new LogError(
         'invalid_configuration',
-        `a message of ${body.length} bytes to ${to} needs more than ${partsMax} frames of the transport`,
+        `a message of ${body.length} bytes to ${to} needs more than ${partsMax} frames of the transport: raise its frameBytesMax`,
       )
     for (let part = 0; part < parts; part++) {
       const split = new ByteWriter(32)
@@ -214,7 +215,7 @@ export class PeerNetwork {
         .u32(part)
         .u32(parts)
         .finish()
-      this.#options.transport.send(to, concat(header, split, body.subarray(part * room, (part + 1) * room)))
+      this.#options.transport.send(to, concat([header, split, body.subarray(part * room, (part + 1) * room)]))
     }
   }
 
@@ -323,7 +324,7 @@ export class PeerNetwork {
     peer.assemblyBytes += body.length
     if (assembly.missing === 0) {
       this.#forget(peer, message, assembly)
-      return concat(...assembly.parts.filter((bytes) => bytes !== undefined))
+      return concat(assembly.parts.filter((bytes) => bytes !== undefined))
     }
     for (const [oldest, waiting] of peer.assembly) {
       if (peer.assemblyBytes <= (this.#options.assemblyBytesMax ?? defaultAssemblyBytesMax)) break
@@ -363,7 +364,7 @@ export class PeerNetwork {
   }
 }
 
-function concat(...parts: readonly Bytes[]): Bytes {
+function concat(parts: readonly Bytes[]): Bytes {
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0))
   let at = 0
   for (const part of parts) {

@@ -3,10 +3,10 @@ import { Faults, memoryNetwork } from '@synod/transport/memory'
 import { openLogPeers } from '../../src/peers/log-peers.ts'
 
 /** Connects n1, which asks, with n2, which answers. They run in virtual time. */
-export function openExchanges() {
+export function openExchanges(transport: { readonly frameBytesMax?: number } = {}) {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
-  const network = memoryNetwork({ scheduler, faults })
+  const network = memoryNetwork({ scheduler, faults, ...transport })
   const peers = ['n1', 'n2']
   const open = (self: string) => {
     const options = { self, transport: network.transport(self, peers), scheduler, nonce: 1, peers }
