@@ -192,8 +192,8 @@ class History {
     // remember where the next event is. Any records before that place were refused.
     let next: Place = { slot: 0, offset: 0 }
     for await (const { page, base } of backedUpLog(this.#options.folder, backup.manifest, from, Infinity)) {
-      // Skipping reclaimed slots is safe. If one of them held the first event after `time`, the result is too high.
-      // But `pointAt` then refuses that position, because the log before it was reclaimed.
+      // This search skips reclaimed slots, so its result is too high if one of them held the first event after `time`.
+      // That does no harm, because `pointAt` refuses a position if the log before it was reclaimed.
       if (page.kind === 'reclaimed') continue
       for (const { index, entry } of page.slots)
         for (const record of eventsIn(entry)) {
