@@ -2,11 +2,15 @@ import { expect, test, vi } from 'vitest'
 import { EventFeed } from '../src/events/event-feed.ts'
 import { everything } from '../src/events/event-criteria.ts'
 
-/** The store has 300 events. The first read that reaches the position 90 fails there. */
+/**
+ * The store has 300 events. The first read that reaches the position 90 fails there. Only the search for the last
+ * position goes to a node that has all events. Later reads go to a node that has 250, unless they wait for more.
+ */
 vi.mock('../src/store.ts', () => {
   let hasFailed = false
-  async function* readAll({ from = 300n }: { readonly from?: bigint }): AsyncGenerator<object> {
-    for (let position = from; position > 0n; position--) {
+  async function* readAll({ from, atLeast = 0n }: { readonly from?: bigint; readonly atLeast?: bigint }): AsyncGenerator<object> {
+    const applied = from === undefined || atLeast === 300n ? 300n : 250n
+    for (let position = from === undefined || from > applied ? applied : from; position > 0n; position--) {
       if (position === 90n && !hasFailed) {
         hasFailed = true
         throw new Error('no node answered')
@@ -17,7 +21,7 @@ vi.mock('../src/store.ts', () => {
   return { client: { readAll }, explain: String }
 })
 
-test('a read of older events that fails halfway leaves no gap in the list', async () => {
+test('neither a lagging node nor a read that fails halfway leaves a gap in the list', async () => {
   const feed = new EventFeed({ ...everything, before: 300n }, () => undefined)
   feed.start()
   await expect.poll(() => feed.isLoaded).toBe(true)

@@ -30,6 +30,8 @@ export class EventFeed {
   #redraw: ReturnType<typeof setTimeout> | undefined
   #turnBegan = 0
   #isReading = false
+  /** The position of the newest event when the list was loaded. A node that is behind it would leave a gap. */
+  #atLeast = 0n
   #received = 0
   #rate = { at: performance.now(), received: 0, perSecond: 0 }
   /** The number of events that have arrived since the list stopped moving. */
@@ -137,7 +139,8 @@ export class EventFeed {
 
   async #loadAndFollow(signal: AbortSignal): Promise<void> {
     const { stream, before } = this.#criteria
-    const end = await this.#findEnd()
+    const { end, position = 0n } = await this.#findEnd()
+    this.#atLeast = position
     const live = new EventWindow()
     live.isComplete = end < this.#firstPlace
     if (!live.isComplete) await this.#readBackward(live, before === undefined || before > end ? end : before)
@@ -170,20 +173,22 @@ export class EventFeed {
   }
 
   /**
-   * Returns the last revision if the list shows one stream, and otherwise the last position. If there are no events,
-   * the last revision is -1 and the last position is 0.
+   * `end` is the last revision if the list shows one stream, and otherwise the last position. If there are no events,
+   * the last revision is -1 and the last position is 0. `position` is that of the last visible event.
    */
-  async #findEnd(): Promise<bigint> {
+  async #findEnd(): Promise<{ readonly end: bigint; readonly position?: bigint | undefined }> {
     const { stream } = this.#criteria
     const { signal } = this.#stopping
     if (stream === undefined) {
-      for await (const { position } of client.readAll({ direction: 'backward', limit: 1, consistency: 'local', signal })) return position
-      return 0n
+      for await (const { position } of client.readAll({ direction: 'backward', limit: 1, consistency: 'local', signal }))
+        return { end: position, position }
+      return { end: 0n }
     }
     try {
-      return (await client.streamInfo(stream, { consistency: 'local', signal })).lastRevision
+      const { lastRevision, lastEvent } = await client.streamInfo(stream, { consistency: 'local', signal })
+      return { end: lastRevision, position: lastEvent?.position }
     } catch (error) {
-      if (error instanceof StreamNotFoundError) return -1n
+      if (error instanceof StreamNotFoundError) return { end: -1n }
       throw error
     }
   }
@@ -191,7 +196,7 @@ export class EventFeed {
   /** Adds a page of older events, starting at the revision or position `from`. */
   async #readBackward(events: EventWindow, from: bigint): Promise<void> {
     const { stream, text } = this.#criteria
-    const options = { from, direction: 'backward', consistency: 'local', signal: this.#stopping.signal } as const
+    const options = { from, direction: 'backward', consistency: 'local', atLeast: this.#atLeast, signal: this.#stopping.signal } as const
     const limited = { ...options, limit: text === '' ? pageEvents : searchedEvents }
     const found: StoredEvent[] = []
     let read = 0
