@@ -24,7 +24,7 @@ export function toStream(stream: unknown): string {
 
 export function toExpected(expected: unknown): ExpectedMessage {
   if (expected === undefined) return 'any'
-  if (typeof expected === 'bigint' && isPlace(expected)) return Number(expected)
+  if (isPlace(expected)) return Number(expected)
   const word = expectedWords.find((candidate) => candidate === expected)
   if (word === undefined) {
     throw wrongArgument('expected', `${expectedWords.join(', ')} or a revision as a bigint from 0n to 2n**53n-1n`, expected)
@@ -35,7 +35,7 @@ export function toExpected(expected: unknown): ExpectedMessage {
 /** Converts a revision or position to a number. Neither can exceed 2^53 - 1. */
 export function toPlace(from: unknown, name: string): number | undefined {
   if (from === undefined) return undefined
-  if (typeof from === 'bigint' && isPlace(from)) return Number(from)
+  if (isPlace(from)) return Number(from)
   throw wrongArgument(name, 'a bigint from 0n to 2n**53n-1n', from)
 }
 
@@ -229,8 +229,8 @@ export function toTexts(texts: unknown, name: string): readonly string[] | undef
   return list.length === 0 ? undefined : list
 }
 
-function isPlace(value: bigint): boolean {
-  return value >= 0 && value <= Number.MAX_SAFE_INTEGER
+function isPlace(value: unknown): boolean {
+  return typeof value === 'bigint' && value >= 0 && value <= Number.MAX_SAFE_INTEGER
 }
 
 /** Returns an error that says what an argument must be, and what the caller gave instead. */

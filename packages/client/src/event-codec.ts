@@ -7,7 +7,16 @@
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { decodeText, type Bytes } from '@synod/codec'
-import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, type EventPlace, type StoredRecord } from '@synod/event-record'
+import {
+  decodeRecord,
+  describePlace,
+  drawUuid,
+  encodeRecord,
+  parseUuid,
+  type EventContent,
+  type EventPlace,
+  type StoredRecord,
+} from '@synod/event-record'
 import { toNonEmptyText, toStrictObject, toText, toTexts, wrongArgument } from './arguments.ts'
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
@@ -157,7 +166,7 @@ export class EventCodec {
     const schemas = this.#schemas
     if (schemas === undefined) return events
     const { stream, revision, position } = stored
-    const what = `the event at revision ${revision} of stream ${JSON.stringify(stream)}`
+    const what = `the event at ${describePlace(stored)}`
     const wanted = this.#skipsUndeclared ? events.filter(({ type }) => Object.hasOwn(schemas, type)) : events
     // A forgotten event has no data to check.
     if (stored.forgotten) return wanted
@@ -277,9 +286,9 @@ function toRecorded(
   }
 }
 
-function undecodable({ stream, revision }: Pick<StoredRecord, 'stream' | 'revision'>, cause: Error): ProtocolViolationError {
+function undecodable(place: Pick<StoredRecord, 'stream' | 'revision'>, cause: Error): ProtocolViolationError {
   return new ProtocolViolationError(
-    `the event at revision ${revision} of stream ${JSON.stringify(stream)} cannot be decoded (${cause.message}): it was written by a newer or different client`,
+    `the event at ${describePlace(place)} cannot be decoded (${cause.message}): it was written by a newer or different client`,
     { cause },
   )
 }

@@ -5,7 +5,7 @@
  * out of order are an error.
  */
 import type { Page, PageParameters } from '@synod/client-protocol'
-import type { StoredRecord } from '@synod/event-record'
+import { describePlace, type StoredRecord } from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import { ProtocolViolationError } from './client-error.ts'
 import type { EventCodec } from './event-codec.ts'
@@ -170,7 +170,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     const isAfter = before === undefined || (place - before) * this.#step > 0
     if (!isAfter || (stream !== undefined && stored.stream !== stream)) {
       throw new ProtocolViolationError(
-        `a node answered a ${direction} read with revision ${stored.revision} of stream ${JSON.stringify(stored.stream)}, position ${stored.position}, which is out of order`,
+        `a node answered a ${direction} read with ${describePlace(stored)}, position ${stored.position}, which is out of order`,
       )
     }
     this.#reached = place

@@ -14,7 +14,7 @@
  * on the connection.
  */
 import { checkpointText, frameBytesMax, type Checkpoint, type ClientMessage, type Selection, type Start } from '@synod/client-protocol'
-import { fingerprintOf, type StoredRecord } from '@synod/event-record'
+import { describePlace, fingerprintOf, type StoredRecord } from '@synod/event-record'
 import type { SubscriptionStart } from './arguments.ts'
 import type { SubscriptionMessage } from './client.ts'
 import type { EventCodec } from './event-codec.ts'
@@ -114,9 +114,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
       const { position, revision } = stored
       const isOfStream = stream === undefined || (stored.stream === stream && revision > this.#lastRevision)
       if (position <= this.#position || !isOfStream) {
-        return this.violate(
-          `it sent position ${position}, revision ${revision} of stream ${JSON.stringify(stored.stream)}, after position ${this.#position}`,
-        )
+        return this.violate(`it sent position ${position}, ${describePlace(stored)}, after position ${this.#position}`)
       }
       // Only the last event of the message needs a fingerprint here. A message always arrives whole, so the
       // subscription never has to resume in the middle of a message.

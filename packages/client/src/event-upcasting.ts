@@ -4,8 +4,8 @@
  * upcast to that type. The node may then return events that do not match the original filter, and `apply` drops those.
  */
 import { messageOf } from '@synod/codec'
-import { contentMatches, formatUuid, parseUuid } from '@synod/event-record'
-import { toObject } from './arguments.ts'
+import { contentMatches, describePlace, formatUuid, parseUuid } from '@synod/event-record'
+import { toObject, toText, wrongArgument } from './arguments.ts'
 import { InvalidArgumentError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { isBytes } from './json.ts'
@@ -27,14 +27,14 @@ export class EventUpcasting {
       const parts = Object.entries(toObject(upcaster, `upcast.${stored}`, example)) as [string, ToData][]
       for (const [type, toData] of parts) {
         if (typeof toData !== 'function')
-          throw new InvalidArgumentError(`upcast.${stored}.${type} must be a function that returns the current data, as in ${example}`)
+          throw wrongArgument(`upcast.${stored}.${type}`, 'a function that returns the current data', toData)
         if (schemas !== undefined && !Object.hasOwn(schemas, type))
           throw new InvalidArgumentError(
             `upcast.${stored} leads to the type ${JSON.stringify(type)}, which is not declared: add it to events`,
           )
         this.#sources.set(type, [...(this.#sources.get(type) ?? []), stored])
       }
-      this.#upcasters.set(stored, parts)
+      this.#upcasters.set(toText(stored, 'a type in upcast'), parts)
     }
   }
 
@@ -91,11 +91,15 @@ export class EventUpcasting {
 
 function upcast(stored: RecordedEvent, type: string, toData: ToData): unknown {
   try {
-    return toData(stored.data, stored)
+    const data = toData(stored.data, stored)
+    if (!(data instanceof Promise)) return data
+    // Nobody awaits this promise. Without a handler, its rejection would end the process.
+    data.catch(() => undefined)
+    throw new TypeError('it must not be async')
   } catch (cause) {
     const { stream, revision, position } = stored
     throw new SchemaError(
-      `upcast.${stored.type}.${type} failed at revision ${revision} of stream ${JSON.stringify(stream)}: ${messageOf(cause)}`,
+      `upcast.${stored.type}.${type} failed at ${describePlace(stored)}: ${messageOf(cause)}`,
       stored.type,
       [],
       { stream, revision, position },

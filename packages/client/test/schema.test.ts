@@ -296,6 +296,16 @@ describe('events of older releases', () => {
     expect((failed as Error).message).toMatch(/^upcast\.Registered\.StudentEnrolled failed at revision 2 of stream "c": /)
   })
 
+  it('cannot be read if their upcast function is asynchronous', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    await world.client(nodes).append('c', { type: 'Registered', data: null })
+    // The test runner fails if the rejection is not handled.
+    for (const StudentEnrolled of [() => Promise.resolve({ student: 'ada' }), () => Promise.reject(new Error('no such student'))]) {
+      await using client = connect({ nodes: [nodes[0].url], upcast: { Registered: { StudentEnrolled } } })
+      await expect(all(client.readStream('c'))).rejects.toThrow('failed at revision 0 of stream "c": it must not be async')
+    }
+  })
+
   it('are not requested one by one if they are left out', async ({ world }) => {
     const nodes = await world.nodes(1)
     const viewed = Array.from({ length: 300 }, () => ({ type: 'PageViewed', data: null }))
@@ -353,12 +363,14 @@ describe('events of older releases', () => {
       // @ts-expect-error not a function
       () => connect<Enrolled>({ nodes, upcast: { Registered: { StudentEnrolled: 'student' } } }),
       () => connect({ nodes, upcast: null as never }),
+      () => connect({ nodes, upcast: { '\ud800': {} } }),
     ]
     expect(wrong.map((connecting) => messageOf(connecting))).toEqual([
       'upcast.Registered leads to the type "Enroled", which is not declared: add it to events',
       'upcast.Registered must be an object such as { NewType: ({ name }) => ({ student: name }) }, not a function',
-      'upcast.Registered.StudentEnrolled must be a function that returns the current data, as in { NewType: ({ name }) => ({ student: name }) }',
+      'upcast.Registered.StudentEnrolled must be a function that returns the current data, not "student"',
       'upcast must be an object such as { OldType: { NewType: ({ name }) => ({ student: name }) } }, not null',
+      'a type in upcast must be a well-formed string, not "\\ud800"',
     ])
     // The compiler also checks the data that a function returns.
     expect(() => connect<Enrolled>({ nodes, upcast: renamed })).not.toThrow()

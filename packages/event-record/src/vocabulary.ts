@@ -102,6 +102,11 @@ export interface EventPlace<N extends number | bigint = number> {
   readonly position: N
 }
 
+/** Says where an event is, for an error message. */
+export function describePlace({ stream, revision }: Omit<EventPlace<number | bigint>, 'position'>): string {
+  return `revision ${revision} of stream ${JSON.stringify(stream)}`
+}
+
 /** An event and its place in the log. The store and the messages pass on `record` as bytes; `decodeRecord` reads it. */
 export interface StoredRecord extends EventPlace {
   readonly record: Bytes
