@@ -3,10 +3,10 @@
  * their stores. An acknowledged entry is durable on a majority of the nodes, so in any majority, at least one store
  * contains it. The highest index that a majority reports therefore covers every acknowledged entry.
  *
- * The highest index may be too high, though: a node may have entries that the stream has since lost, and that will never be
- * delivered. So if the asking node has not reached that index itself, it waits a moment for more answers, which may let
- * it use a lower index. For example, if all three nodes of a cluster have answered, the middle index is enough, because
- * at most one node can be missing an acknowledged entry.
+ * The highest index may be too high, though: a node may have entries that the stream has since lost, and that will
+ * never be delivered. So if the asking node has not reached that index itself, it waits a moment for more answers,
+ * which may let it use a lower index. For example, if all three nodes of a cluster have answered, the middle index is
+ * enough, because at most one node can be missing an acknowledged entry.
  */
 import { LogError, type Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
