@@ -25,6 +25,8 @@ export interface CertificateFilesOptions {
 }
 
 interface ValidCertificates extends Certificates {
+  /** The text of the files. The field `ca` may leave out some of the certificates in its file. */
+  readonly files: Certificates
   readonly startsAt: Date
   readonly expiresAt: Date
 }
@@ -76,7 +78,7 @@ export class CertificateFiles implements Credentials {
     this.#readAt = performance.now()
     try {
       const found = this.#read()
-      const { ca, cert, key } = this.#current
+      const { ca, cert, key } = this.#current.files
       if (found.ca === ca && found.cert === cert && found.key === key) return
       const renewed = this.#check(found)
       // Peers would refuse a certificate that is not valid yet. This is not checked at the start, when there is no other
@@ -98,12 +100,17 @@ export class CertificateFiles implements Credentials {
     return { ca: ca!, cert: cert!, key: secret! }
   }
 
-  #check({ ca, cert, key }: Certificates): ValidCertificates {
+  #check(files: Certificates): ValidCertificates {
     const { authority, certificate, key: keyFile, node } = this.#with
+    const { cert, key } = files
+    // Leave out authorities that lead to no root, such as a copy of the root that another authority has signed. TLS
+    // takes the first issuer that it finds, and does not try a second one.
+    const usable = parse(authority, files.ca).filter((one, _, all) => pathToAuthority(one, [], all) !== undefined)
+    const ca = usable.join('')
     // An authority that was extended with the same key may be in the file twice. Prefer the certificate that is already
     // valid and lasts longest.
     const validUntil = ({ validFrom, validTo }: X509Certificate): number => (Date.parse(validFrom) > Date.now() ? 0 : Date.parse(validTo))
-    const authorities = parse(authority, ca).toSorted((left, right) => validUntil(right) - validUntil(left))
+    const authorities = usable.toSorted((left, right) => validUntil(right) - validUntil(left))
     const [own, ...chain] = parse(certificate, cert)
     if (!own!.checkPrivateKey(orExplain(keyFile, () => createPrivateKey(key))))
       throw new CertificateError(`${keyFile} is not the key of ${certificate}: copy both again`)
@@ -121,7 +128,7 @@ export class CertificateFiles implements Credentials {
     // TLS may still be unable to use the files, for example because a chain ends in the middle of a certificate. If so,
     // fail now instead of at the first connection.
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
-    return { ca, cert, key, startsAt: new Date(Math.max(...path.map(({ validFrom }) => Date.parse(validFrom)))), expiresAt }
+    return { ca, cert, key, files, startsAt: new Date(Math.max(...path.map(({ validFrom }) => Date.parse(validFrom)))), expiresAt }
   }
 }
 

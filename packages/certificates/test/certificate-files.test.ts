@@ -1,7 +1,10 @@
 import { createPrivateKey, webcrypto, X509Certificate } from 'node:crypto'
+import { once } from 'node:events'
 import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, statSync, writeFileSync } from 'node:fs'
+import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { connect, createServer } from 'node:tls'
 import { CertificateError, CertificateFiles, CertificateFolder, clientNameIn } from '@synod/certificates'
 import { Certificate, RelativeDistinguishedNames } from 'pkijs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
@@ -28,6 +31,15 @@ afterEach(() => {
 function open({ node = 'n1', of = 'n1', authority = certificates.authority } = {}): CertificateFiles {
   const path = certificates.pathOf(of)
   return new CertificateFiles({ cluster, node, authority, certificate: path, key: path, isRequired: true, warn })
+}
+
+/** Resolves if TLS trusts a node with these files. Only the chain is checked, not the name. */
+async function handshake(files: CertificateFiles): Promise<void> {
+  await using server = createServer(files.current()).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  const socket = connect({ ...files.current(), host: '127.0.0.1', port, checkServerIdentity: () => undefined })
+  await once(socket, 'secureConnect').finally(() => socket.destroy())
 }
 
 test('a node has a certificate with its name, and only the owner can read the keys', () => {
@@ -179,6 +191,7 @@ test.each<[string, (copy: Certificate) => void]>([
   await copy.sign(await webcrypto.subtle.importKey('pkcs8', key, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign']), 'SHA-256')
   writeFileSync(certificates.authority, new X509Certificate(Buffer.from(copy.toSchema(true).toBER())).toString() + root)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
+  await expect(handshake(open())).resolves.toBeUndefined()
 })
 
 test('a renewed certificate is not used before it is valid', async () => {
