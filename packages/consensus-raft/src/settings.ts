@@ -16,7 +16,19 @@ export interface Settings extends CoreSettings {
 
 const defaults: Settings = { ...coreDefaults, messageBytesMax: 2 ** 20 }
 
+/**
+ * The upper limit for `messageBytesMax`, in MiB. Up to twice that much may be on its way to a follower. The leader keeps
+ * only 64 MiB of large entries for its peers to fetch (`keptBytesMax` in entry-exchange.ts), and a message whose entries
+ * it has dropped never arrives, however often it is sent.
+ */
+const messageMebibytesMax = 16
+
 /** Throws a RangeError that names the option if an option is invalid. */
 export function parseSettings(options: unknown): Settings {
-  return numericOptions('raft', defaults, options)
+  const settings = numericOptions('raft', defaults, options)
+  if (settings.messageBytesMax > messageMebibytesMax * 2 ** 20)
+    throw new RangeError(
+      `raft option messageBytesMax (${settings.messageBytesMax}) must be at most ${messageMebibytesMax} MiB, because more could keep a follower from catching up`,
+    )
+  return settings
 }

@@ -15,6 +15,13 @@ test('options are checked, by name', () => {
   expect(protocol(undefined).capabilities.leader).toBe(true)
 })
 
+test('a messageBytesMax that could keep a lagging follower from ever catching up is refused', () => {
+  expect(() => protocol({ windowBytesMax: 2 ** 28, messageBytesMax: 2 ** 28 })).toThrow(
+    'messageBytesMax (268435456) must be at most 16 MiB',
+  )
+  expect(() => protocol({ windowBytesMax: 2 ** 28, messageBytesMax: 2 ** 24 })).not.toThrow()
+})
+
 describe('the member that is to lead first', () => {
   const members = ['n1', 'n2', 'n3']
   const open = (self: string): Protocol<RaftMessage> => {
