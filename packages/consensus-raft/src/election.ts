@@ -114,7 +114,9 @@ export class Election {
     if (!this.isCandidate || boot !== options.boot || attempt !== state.attempt) return
     state.answered.add(from)
     if (granted) state.granted.add(from)
-    if (!options.quorums.phase1(state.granted)) {
+    // Two phase-1 quorums need not have a member in common, but a term must have only one leader. So the votes have to
+    // be a phase-2 quorum as well. With majorities, the two conditions are the same.
+    if (!options.quorums.phase1(state.granted) || !options.quorums.phase2(state.granted)) {
       // If all nodes have answered, this node has lost. Try again soon, because a split vote may have left this
       // term without a leader.
       if (state.phase === 'Voting' && state.answered.size === options.members.length) this.resetTimer(0.25)

@@ -1,8 +1,10 @@
 import { ByteWriter } from '@synod/codec'
-import type { Effect, Protocol } from '@synod/consensus'
+import { bySize, type Effect, type Protocol } from '@synod/consensus'
+import { Lab as AnyLab } from '@synod/consensus/lab'
 import { protocol, type RaftMessage } from '@synod/consensus-raft'
 import { describe, expect, test } from 'vitest'
 import { among, Lab, name, noop, value, type Packet } from './lab.ts'
+import { Oracle } from './oracle.ts'
 
 test('options are checked, by name', () => {
   expect(() => protocol({ windowMax: 0 })).toThrow(RangeError)
@@ -233,6 +235,22 @@ test('a leader refuses offers that exceed its window, and a forwarded offer is s
   const large = lab.node('n1').offer(new Uint8Array(200))
   const next = lab.node('n1').offer(value('x'))
   expect([lab.node('n1').offers.get(large), lab.node('n1').offers.get(next)]).toEqual(['open', 'refused'])
+})
+
+test('a term has one leader even if two phase-1 quorums have no member in common', () => {
+  const members = ['n1', 'n2', 'n3', 'n4']
+  const quorums = bySize(members, 2, 3)
+  quorums.check()
+  const lab = new AnyLab({ definition: { ...protocol({}), quorums: () => quorums }, oracle: new Oracle(quorums), members })
+  for (let turn = 0; turn < 200; turn++) {
+    lab.tick(20, ['n1', 'n3'])
+    // The oracle throws if both halves elect a leader for the same term.
+    lab.flow((packet) => among('n1', 'n2')(packet) || among('n3', 'n4')(packet))
+  }
+  lab.elect('n1')
+  lab.node('n1').offer(value('x'))
+  lab.flow()
+  expect(lab.decided(2)).toBe('x')
 })
 
 test('a decision with an invalid header is not learned', () => {
