@@ -182,7 +182,12 @@ export const nodeConfigSchema = z.strictObject({
       url: baseUrl,
     })
     .optional(),
-  limits: limits.prefault({}),
+  limits: limits
+    .refine(({ bodyBytesInFlightMax, bodyBytesMax }) => bodyBytesInFlightMax >= bodyBytesMax, {
+      path: ['bodyBytesInFlightMax'],
+      error: 'must be at least bodyBytesMax, or a large request would always get "busy": raise it, or lower bodyBytesMax',
+    })
+    .prefault({}),
 })
 
 export type NodeConfig = z.infer<typeof nodeConfigSchema>

@@ -60,6 +60,12 @@ describe('a node’s configuration', () => {
     expect(read({ ...good, tracing: { url: 'http://127.0.0.1:4318/' } }).tracing).toEqual({ url: 'http://127.0.0.1:4318' })
   })
 
+  test('the largest body must fit into the bytes in flight, or it would get busy forever', () => {
+    const message = /limits\.bodyBytesInFlightMax: must be at least bodyBytesMax/
+    expect(refusal({ ...good, limits: { bodyBytesInFlightMax: 1_000_000 } })).toMatch(message)
+    expect(read({ ...good, limits: { bodyBytesInFlightMax: 1_000_000, bodyBytesMax: 1_000_000 } }).limits.bodyBytesMax).toBe(1_000_000)
+  })
+
   test('SYNOD_INSECURE is true or false', () => {
     expect(read(good, { environment: { SYNOD_INSECURE: 'true' } }).insecure).toBe(true)
     expect(read({ ...good, insecure: true }, { environment: { SYNOD_INSECURE: 'false' } }).insecure).toBe(false)
