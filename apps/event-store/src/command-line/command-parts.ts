@@ -2,7 +2,7 @@
 import { Option, type Command } from 'commander'
 import { exitCodes } from '../exit-codes.ts'
 import { UsageError } from './command-errors.ts'
-import { nodeUrls, seconds } from './option-values.ts'
+import { localPath, nodeUrls, seconds } from './option-values.ts'
 
 const defaultNodes = ['http://127.0.0.1:2113', 'http://127.0.0.1:2114', 'http://127.0.0.1:2115']
 /** The largest value for options that take a count. */
@@ -15,6 +15,7 @@ export const countMax = 999_999_999
 export const tokenFile = [
   '--token-file <file>',
   'file with your token, if the nodes ask for one (default: the token in SYNOD_TOKEN)',
+  localPath,
 ] as const
 
 export interface ClusterOptionDefaults {
@@ -39,7 +40,7 @@ export function clusterOptions(command: Command, { timeout = 30 }: ClusterOption
 /** Adds `--config`, which says where the nodes are and which authority has signed their certificates. */
 export function configOption(command: Command): Command {
   return command
-    .option('--config <file>', 'config file of a node: connect to the members it lists and, with HTTPS, trust its authority')
+    .option('--config <file>', 'config file of a node: connect to the members it lists and, with HTTPS, trust its authority', localPath)
     .hook('preAction', async (_, asked) => {
       const { config, json = false } = asked.opts<{ readonly config?: string; readonly json?: boolean }>()
       if (config === undefined) return

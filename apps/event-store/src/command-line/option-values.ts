@@ -80,6 +80,15 @@ export function nodeUrls(value: string): readonly string[] {
   return urls.map((url) => url.replace(/\/+$/, ''))
 }
 
+/**
+ * Parses the path of a file or folder. A URL is refused here, where its password is hidden. Later errors would repeat
+ * it in full.
+ */
+export function localPath(value: string): string {
+  if (/^[a-z][\w+.-]+:\/\//i.test(value)) throw new InvalidArgumentError('It must be a path on this machine, not a URL.')
+  return value
+}
+
 export function seconds(value: string): number {
   const number = /^\d{1,5}(\.\d{1,3})?$/.test(value) ? Number(value) : Number.NaN
   if (!(number >= 0.1 && number <= 86_400)) throw new InvalidArgumentError('It must be a number of seconds from 0.1 to 86400.')

@@ -28,7 +28,7 @@ import type { CompareOptions } from './cluster/compare.ts'
 import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
 import { filterOptions } from './read/filter-options.ts'
 import { addGroups } from './groups/group-commands.ts'
-import { collected, expectedOption, integer, nodeUrl, place, seconds, wordOption } from './option-values.ts'
+import { collected, expectedOption, integer, localPath, nodeUrl, place, seconds, wordOption } from './option-values.ts'
 import type { ReadCommandOptions } from './read/read.ts'
 import type { ClusterOptions } from './run-command.ts'
 import type { StatusCommandOptions } from './cluster/status.ts'
@@ -109,7 +109,11 @@ function addAppend(program: Command): void {
     .option('--subject <subject>', 'person the data is about, such as customer-7; the data is stored encrypted (see synod subjects)')
     .option('--id <uuid>', 'id of the event; repeating the append with the same id has no further effect')
     .addOption(expectedOption())
-    .option('--from-file <file>', 'read JSON lines {stream, type, data, metadata?, tags?, subject?, id?, expected?}; - is standard input')
+    .option(
+      '--from-file <file>',
+      'read JSON lines {stream, type, data, metadata?, tags?, subject?, id?, expected?}; - is standard input',
+      localPath,
+    )
     .option(
       '--source <name>',
       "for lines: name from which event ids are derived (default: the file's path, or a random one for standard input)",
@@ -135,6 +139,7 @@ function addAppendWrites(program: Command): void {
     .argument(
       '[file]',
       'document {writes: [{stream, expected?, events}], checks?, condition?, visible?}, as for POST /append; - is standard input',
+      localPath,
       '-',
     )
     .addHelpText(
@@ -218,6 +223,7 @@ function addSubscribe(program: Command): void {
     .option(
       '--checkpoint-file <file>',
       'save the progress in this file and resume from it; --from and --after then only apply to the first run',
+      localPath,
     )
     .addHelpText(
       'after',
@@ -330,10 +336,10 @@ function addNode(program: Command): void {
   program
     .command('node')
     .description('Runs one node in this process')
-    .requiredOption('--config <file>', 'configuration of the node (docs/config.md)')
+    .requiredOption('--config <file>', 'configuration of the node (docs/config.md)', localPath)
     .option('--http-host <address>', 'overrides http.host')
     .option('--http-port <port>', 'overrides http.port', integer(1, 65_535))
-    .option('--lock <file>', 'lock file that keeps a second process from running the same node')
+    .option('--lock <file>', 'lock file that keeps a second process from running the same node', localPath)
     .option('--found', 'found a new cluster if the stores of all its members are empty; use this option on every node')
     .option('--keep-history', 'join consensus even if the store may have lost writes or has diverged; you vouch for its history')
     .addHelpText('after', examples('synod node --config n1.json', 'SYNOD_LOG=debug synod node --config n1.json --http-port 8080'))
@@ -349,7 +355,7 @@ function addInit(program: Command): void {
   program
     .command('init')
     .description("Founds a new cluster in one node's empty store. Run it once on every node before any of them runs")
-    .requiredOption('--config <file>', 'configuration of the node (docs/config.md)')
+    .requiredOption('--config <file>', 'configuration of the node (docs/config.md)', localPath)
     .option('--new', 'create the ids of a new cluster and write them into the file; use it on one node only')
     .addHelpText('after', examples('synod init --config n1.json', 'synod init --new --config n1.json'))
     .action(async (options: InitOptions) => {

@@ -65,6 +65,23 @@ describe('usage errors', () => {
     expect(code).toBe(2)
   })
 
+  test.each([
+    'status --config',
+    'status --token-file',
+    'init --new --config',
+    'append --from-file',
+    'append-writes',
+    'verify',
+    'restore --config n1.json',
+    'access list --config',
+    'certificates authority --config',
+  ])('%s refuses a URL instead of a path, and shows no password', async (command) => {
+    const { code, err } = await runSynodHere([...command.split(' '), 'postgres://ada:hunter2@db/synod'], nowhere)
+    expect(err).not.toContain('hunter2')
+    expect(err).toMatch(/'postgres:\/\/…@db\/synod' is invalid.*It must be a path on this machine, not a URL/)
+    expect(code).toBe(2)
+  })
+
   test('a token that is given instead of its file is not repeated', async () => {
     const { err } = await runSynodHere(['status', '--token-file', 'hunter2'.padEnd(43, 'x')], nowhere)
     expect(err).toMatch(/^error: the token file cannot be read/)

@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import type { AccessOptions, GrantOptions, RevokeOptions } from './access.ts'
 import { examples } from '../command-parts.ts'
-import { collected } from '../option-values.ts'
+import { collected, localPath } from '../option-values.ts'
 
 /** Loads the code of these commands only when one of them is used, so that all other commands start faster. */
 const load = () => import('./access.ts')
@@ -11,7 +11,11 @@ export function addAccess(program: Command): void {
     .command('access')
     .description('Manages the access file, which says who may do what, and issues tokens (docs/security.md)')
     .addHelpText('after', examples('synod access grant admin --all --config n1.json', 'synod access list --config n1.json'))
-  const config = ['--config <file>', 'node config whose "access" key names the access file (default: access.json next to it)'] as const
+  const config = [
+    '--config <file>',
+    'node config whose "access" key names the access file (default: access.json next to it)',
+    localPath,
+  ] as const
   const ofStreams = (action: string) => `${action} streams whose names begin with this; '' means all. May be given several times`
   access
     .command('grant')

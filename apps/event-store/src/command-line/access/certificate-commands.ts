@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import type { CertificateOptions } from './certificates.ts'
 import { examples } from '../command-parts.ts'
-import { integer } from '../option-values.ts'
+import { integer, localPath } from '../option-values.ts'
 
 /** The maximum for `--days`, about 20 years. */
 const daysMax = 7300
@@ -11,7 +11,7 @@ export function addCertificates(program: Command): void {
     .command('certificates')
     .description('Creates and renews the certificates that nodes use to authenticate each other (docs/security.md)')
     .addHelpText('after', examples('synod certificates authority --config n1.json', 'synod certificates node --config n1.json'))
-  const config = ['--config <file>', 'configuration of a node; the files are in the folder "certificates" next to it'] as const
+  const config = ['--config <file>', 'configuration of a node; the files are in the folder "certificates" next to it', localPath] as const
   const days = ['--days <count>', 'how long they are valid, but never longer than the authority', integer(1, daysMax), 365] as const
   certificates
     .command('authority')
