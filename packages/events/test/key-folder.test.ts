@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
-import { link, mkdir, mkdtemp, open, readdir, readFile, rm, writeFile, type FileHandle } from 'node:fs/promises'
+import { copyFile, link, mkdir, mkdtemp, open, readdir, readFile, rm, writeFile, type FileHandle } from 'node:fs/promises'
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -163,4 +163,19 @@ test('a file that the disk cannot read counts as damaged', async () => {
   syncBuiltinESMExports()
   expect(() => saved.subarray()).toThrow(expect.objectContaining({ code: 'damaged' }) as Error)
   expect(await contentsOf(store)).toEqual({})
+})
+
+test.for([' copy', ' (1)', '.old'])('a node starts with its keys although a copy of a file ends in "%s.keys"', async (addition) => {
+  const folder = await temporaryFolder()
+  const create = () => new NodeKeys({ store: keyFolder(folder), forgotten: new Map(), scheduler: systemScheduler, onFailure() {} })
+  const before = create()
+  await before.open(undefined)
+  const tree = await before.offer(['n1'])
+  before.use(tree)
+  await before.close()
+  await copyFile(join(folder, `${tree}-0.keys`), join(folder, `${tree}-0${addition}.keys`))
+  const after = create()
+  onTestFinished(() => after.close())
+  await after.open(tree)
+  expect(after.key('ada', 0)).toEqual(before.key('ada', 0))
 })

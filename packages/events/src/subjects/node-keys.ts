@@ -88,7 +88,9 @@ export class NodeKeys {
   async open(used: string | undefined): Promise<void> {
     const parts = new Map<string, [number, SavedKeys][]>()
     for (const [name, nodes] of (await this.#options.store?.load((path) => (this.#damagedFile = path))) ?? []) {
-      const [tree = '', part] = name.split('-')
+      const [, tree, part] = /^([^-]+)-(\d+)$/.exec(name) ?? []
+      // Ignore a file that this node did not name, such as a copy that a file manager has called `…-0 copy.keys`.
+      if (tree === undefined) continue
       parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), this.#stopIfDamaged(nodes)]])
     }
     for (const [id, own] of parts) {
