@@ -277,6 +277,13 @@ describe('a backup', () => {
     expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
   })
 
+  test('deletes old backups although another program has left a folder next to a page', async () => {
+    await append()
+    await take(disk.path())
+    fs.mkdirSync(disk.path(`pages/${fs.readdirSync(disk.path('pages'))[0]}/@eaDir`))
+    expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
+  })
+
   test('is kept when it has just been taken, even if an earlier one is dated in the future', async () => {
     await append()
     await take(disk.path(), undefined, new Date('2999-01-01'))

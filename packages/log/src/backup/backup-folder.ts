@@ -131,7 +131,9 @@ export class BackupFolder {
     }
     let pages = 0
     for (const folder of await this.#pageFolders()) {
-      const unneeded = (await readdir(folder)).filter((page) => !needed.has(page))
+      // Leave folders alone. They belong to other programs, such as the `@eaDir` in which a NAS keeps its index.
+      const files = (await readdir(folder, { withFileTypes: true })).filter((entry) => !entry.isDirectory())
+      const unneeded = files.map(({ name }) => name).filter((page) => !needed.has(page))
       for (const page of unneeded) await rm(join(folder, page))
       // Make the deletions durable. A page may contain the keys of personal data that has since been forgotten, so a
       // power failure must not bring the page back.
