@@ -1,17 +1,19 @@
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { syncBuiltinESMExports } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import os from 'node:os'
 import { join } from 'node:path'
-import { Writable } from 'node:stream'
+import { PassThrough, Writable } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { brotliCompressSync, gzipSync, zstdCompressSync } from 'node:zlib'
 import { hexToBytes } from '@synod/codec'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { MemoryDisk } from '@synod/log/memory'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { BackupArchive } from '../../src/command-line/backup/backup-archive.ts'
+import { BackupArchive, withBackups } from '../../src/command-line/backup/backup-archive.ts'
 import { openSoloNode } from '../fixtures/solo-node.ts'
 import { runSynodHere } from './run-synod-here.ts'
 
@@ -82,4 +84,39 @@ test.for([1, 20])('an archive of %i files reports why its output has failed', as
     await archive.close()
   }
   await expect(write()).rejects.toMatchObject({ message: 'no space left' })
+})
+
+/** Returns an archive with one backup for each of these manifests. */
+async function archiveOf(...manifests: readonly Uint8Array[]): Promise<Buffer> {
+  const output = new PassThrough()
+  const written = buffer(output)
+  const archive = new BackupArchive(output)
+  for (const manifest of manifests) await archive.add(manifest, 'n1', new Date())
+  await archive.close()
+  output.end()
+  return written
+}
+
+/** Writes the bytes into a file with this name, and returns the number of backups that a command finds there. */
+async function backupsIn(name: string, bytes: Uint8Array): Promise<number> {
+  const folder = mkdtempSync(join(os.tmpdir(), 'synod-archive-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, name), bytes)
+  return withBackups(join(folder, name), async (found) => (await found.backups()).length)
+}
+
+test.for([
+  { name: 'a.tar', compress: (bytes: Buffer) => bytes },
+  { name: 'a.tar.gz', compress: gzipSync },
+  { name: 'a.tar.zst', compress: zstdCompressSync },
+  { name: 'a.tar.br', compress: brotliCompressSync },
+])('$name is refused if only its older backup can be read', async ({ name, compress }) => {
+  const [older, newer] = [Buffer.from('older'), Buffer.from('newer')]
+  const [first, second, both] = await Promise.all([archiveOf(older), archiveOf(newer), archiveOf(older, newer)])
+  expect(await backupsIn(name, compress(both))).toBe(2)
+  const boundary = first.length - 1024
+  for (const damaged of [Buffer.concat([first, second]), both.subarray(0, boundary), Buffer.from(both).fill(0, boundary, boundary + 512)])
+    await expect(backupsIn(name, compress(damaged))).rejects.toMatchObject({ code: 'invalid_input' })
+  if (!name.endsWith('.br'))
+    await expect(backupsIn(name, Buffer.concat([compress(first), compress(second)]))).rejects.toMatchObject({ code: 'invalid_input' })
 })

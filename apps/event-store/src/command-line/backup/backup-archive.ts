@@ -7,7 +7,7 @@ import type { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
 import { backupOf, BackupFolder, pagePath, type Backup, type BackupTarget, type PageDigest } from '@synod/log/backup'
-import { extract, Pack, WriteEntry } from 'tar'
+import { extract, Header, Pack, Parser, WriteEntry, zlibCodecs, type Codec } from 'tar'
 import { stopSignals } from '../../stop-signals.ts'
 import { InputError } from '../command-errors.ts'
 import { openInput } from '../terminal/input.ts'
@@ -81,8 +81,16 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
   for (const name of stopSignals) process.once(name, onSignal)
   const cwd = mkdtempSync(join(tmpdir(), 'synod-backup-'))
   try {
-    // `file` is passed only because tar recognises Brotli compression by the file name.
-    await extract({ input: openInput(path).chunks, file: path, cwd, strict: true, preserveOwner: false, noMtime: true })
+    await extract({
+      input: openInput(path).chunks,
+      // `file` is passed only because tar recognises Brotli compression by the file name.
+      file: path,
+      codecs: [...zlibCodecs(), uncompressed].map(withEndChecked),
+      cwd,
+      strict: true,
+      preserveOwner: false,
+      noMtime: true,
+    })
     const folder = new BackupFolder(cwd)
     if ((await folder.backups()).length === 0) throw new InputError('there is no complete backup in the file: was it cut off?')
     return await use(folder)
@@ -90,4 +98,48 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
     await rm(cwd, { recursive: true, force: true })
     for (const name of stopSignals) process.off(name, onSignal)
   }
+}
+
+const blockBytes = 512
+
+/** Lets an archive that is not compressed pass through `withEndChecked` too. */
+const uncompressed: Codec = {
+  name: 'uncompressed',
+  headLength: blockBytes,
+  detect: (head) => head.length >= blockBytes && new Header(head).cksumValid,
+  decompress: () => new TransformStream(),
+}
+
+function withEndChecked(codec: Codec): Codec {
+  return {
+    ...codec,
+    decompress() {
+      const { readable, writable } = codec.decompress()
+      return { readable: ReadableStream.from(checkEnd(readable)), writable }
+    },
+  }
+}
+
+/**
+ * Passes an archive on, and throws unless its last file is followed by zeros and nothing else. Without this check, tar
+ * would silently stop at the first block of zeros, or at a cut between two files. An older backup before that place
+ * would then be mistaken for the newest one.
+ */
+async function* checkEnd(chunks: AsyncIterable<Bytes>): AsyncIterable<Bytes> {
+  const parser = new Parser({ strict: true })
+  // The chunk with the end of the archive is held back until the check is done, because tar reads nothing after it.
+  let last: Bytes | undefined
+  let length = 0
+  for await (const chunk of chunks) {
+    parser.push(chunk)
+    for (let event; (event = parser.next()) !== undefined;) if (event.type === 'end') last = chunk
+    if (last === undefined) yield chunk
+    else if (chunk.subarray(Math.max(0, parser.offset - length)).some((byte) => byte !== 0))
+      throw new InputError(
+        'there is more data after the end of the archive: it is damaged, or several archives were written into one file. Unpack it with "tar --ignore-zeros", and use the folder',
+      )
+    length += chunk.length
+  }
+  if (last === undefined) throw new InputError('the archive is incomplete: was it cut off?')
+  yield last
 }
