@@ -120,3 +120,7 @@ test.for([
   if (!name.endsWith('.br'))
     await expect(backupsIn(name, Buffer.concat([compress(first), compress(second)]))).rejects.toMatchObject({ code: 'invalid_input' })
 })
+
+test('an archive is read however well it was compressed', async () => {
+  expect(await backupsIn('a.tar.zst', zstdCompressSync(await archiveOf(Buffer.alloc(1024 * 1024, 'x'))))).toBe(1)
+})

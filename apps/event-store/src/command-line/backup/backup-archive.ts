@@ -86,6 +86,8 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
       // `file` is passed only because tar recognises Brotli compression by the file name.
       file: path,
       codecs: [...zlibCodecs(), uncompressed].map(withEndChecked),
+      // By default, tar refuses an archive that was compressed more than 1000 to 1. Large, similar events can reach that.
+      maxDecompressionRatio: Infinity,
       cwd,
       strict: true,
       preserveOwner: false,
