@@ -105,6 +105,13 @@ describe('a subscription', () => {
     expect(options).toEqual(expected)
   })
 
+  test.each(['log', 'fingerprint'])('with an overlong %s is refused, so that the node neither keeps nor repeats it', async (field) => {
+    client.send(subscribe(1, { start: { kind: 'afterPosition', position: 0, [field]: 'f'.repeat(100_000) } }))
+    const messages = await client.until(({ kind }) => kind === 'caughtUp' || kind === 'refused')
+    expect(messages.at(-1)).toMatchObject({ code: 'invalid_argument', message: expect.stringMatching(/^.{1,200}$/) as string })
+    expect(served.store.subscriptions).toEqual([])
+  })
+
   test('passes its filter to the store', async () => {
     const filter = { items: [{ types: ['A'] }], categories: ['order'] }
     client.send({ kind: 'subscribe', request: 1, filter, start: { kind: 'afterPosition', position: 9 }, creditBytes: 1_000_000 })

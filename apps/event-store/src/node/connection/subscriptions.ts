@@ -2,9 +2,17 @@
  * Sends the messages of subscriptions and group consumers. Each batch of events waits until the client has given credit
  * and the connection has room (see credit-window.ts).
  */
-import type { ClientMessage, NodeMessage, RequestNumber, Start } from '@synod/client-protocol'
+import {
+  checkpointText,
+  parseCheckpoint,
+  type Checkpoint,
+  type ClientMessage,
+  type NodeMessage,
+  type RequestNumber,
+  type Start,
+} from '@synod/client-protocol'
 import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
-import { busy, unavailable } from '../http/http-error.ts'
+import { busy, invalidArgument, unavailable } from '../http/http-error.ts'
 import { subscriptionEnded } from '../http/open-subscriptions.ts'
 import { requireLog, servingStore, subscribedStore } from '../http/routes/serving.ts'
 import type { ConnectionParts } from './connection-parts.ts'
@@ -38,7 +46,7 @@ export class Subscriptions {
         throw busy(`${connectionSubscriptionsMax} subscriptions are open on this connection: open another connection, or end some`)
       if (message.kind === 'subscribe') checkSelection(message)
       const store = message.kind === 'consume' ? servingStore(this.#parts) : subscribedStore(this.#parts)
-      if (message.kind !== 'consume' && message.start.kind === 'afterPosition') requireLog(message.start.log, node.log)
+      if (message.kind !== 'consume' && message.start.kind === 'afterPosition') checkCheckpoint(message.start, node.log)
       const controller = subscriptions.open()
       const feed =
         message.kind === 'consume' ? new Consumption(this.#parts, message, controller) : new Subscription(this.#parts, message, controller)
@@ -178,6 +186,17 @@ class Consumption extends Feed {
     this.#consumer = store.groups.consume(group, { ...options, ...(consumer !== undefined && { consumer }) })
     return this.#consumer.messages()
   }
+}
+
+/**
+ * Checks that the checkpoint has the same form as over HTTP, and belongs to this log. The form limits its size, which
+ * matters because the checkpoint stays in memory as long as its subscription is open.
+ * @throws HttpError 400 or 409
+ */
+function checkCheckpoint(checkpoint: Checkpoint, log: string): void {
+  if (parseCheckpoint(checkpointText(checkpoint)) === undefined)
+    throw invalidArgument('log must be at most 64 lower-case hexadecimal digits, and fingerprint at most 8')
+  requireLog(checkpoint.log, log)
 }
 
 function startOptions(start: Start): SubscribeOptions {
