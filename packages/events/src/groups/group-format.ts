@@ -47,5 +47,6 @@ export function shortReason(reason: string): string {
   let text = reason.toWellFormed()
   while (Buffer.byteLength(text) > groupFormat.reasonBytesMax)
     text = text.slice(0, Math.min(text.length - 1, groupFormat.reasonBytesMax)).toWellFormed()
-  return text
+  // Return a copy, because a slice keeps the whole string in memory, and a reason may wait a long time to be recorded.
+  return Buffer.from(text).toString()
 }
