@@ -6,7 +6,9 @@ import { timerMsMax } from '@synod/scheduler'
 import { z } from 'zod'
 import { idPattern } from './random-id.ts'
 
-export const packageName = z.string().min(1).max(214)
+/** The log stores the configuration as UTF-8, which cannot encode a lone surrogate. */
+const wellFormed = z.refine<string>((text) => text.isWellFormed(), 'contains an unpaired UTF-16 surrogate')
+export const packageName = z.string().min(1).max(214).check(wellFormed)
 const missingId = 'is missing: run "synod init --new" on one node to create it, and copy it to the others'
 const pluggable = z.strictObject({
   /** The name of a package, or a path that begins with `.` or `/`. A relative path is relative to the config file. */
@@ -27,11 +29,12 @@ export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 cha
 /** Trailing slashes are removed, because paths are appended to the URL. */
 const baseUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
 /** A member's URL and address must contain no secrets, because the log stores them and `GET /cluster` shows them. */
-export const memberUrl = baseUrl.refine((url) => !url.includes('@'), 'must have no user name or password')
+export const memberUrl = baseUrl.check(wellFormed).refine((url) => !url.includes('@'), 'must have no user name or password')
 export const memberAddress = z
   .string()
   .min(1)
   .max(256)
+  .check(wellFormed)
   .refine((address) => !address.includes('@'), 'must have no user name or password: put them into transport.options')
 const pemFile = z
   .string()
