@@ -26,8 +26,11 @@ const hex32 = z
   .string({ error: ({ input }) => (input === undefined ? missingId : undefined) })
   .regex(idPattern, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
-/** Trailing slashes are removed, because paths are appended to the URL. */
-const baseUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
+/** Paths are appended to this URL. So it has to end with its own path, and trailing slashes are removed. */
+const baseUrl = z
+  .url({ protocol: /^https?$/ })
+  .refine((url) => !/[?#]/.test(url), 'must have no query or fragment')
+  .overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
 /** A member's URL and address must contain no secrets, because the log stores them and `GET /cluster` shows them. */
 export const memberUrl = baseUrl.check(wellFormed).refine((url) => !url.includes('@'), 'must have no user name or password')
 export const memberAddress = z

@@ -43,6 +43,7 @@ test.each([
   ['members', '{"add":{"id":"n4","address":"nats://ada:hunter2@nats:4222/n4","url":"http://a"}}', /add\.address.*no user name or password/],
   ['members', '{"replace":"n3","remove":"n3"}', /one of add, replace, remove and force/],
   ['members', '{"force":{"without":"n3"}}', /force\.without/],
+  ['members', '{"add":{"id":"n4","address":"a:1","url":"http://a/?b"}}', /add\.url.*no query/],
   ['switch', '{"consensus":"\\ud800"}', /consensus.*surrogate/],
   ['members', '{"add":{"id":"n4","address":"a\\ud800:1","url":"http://a"}}', /add\.address.*surrogate/],
   ['members', '{"add":{"id":"n4","address":"a:1","url":"http://a/\\ud800"}}', /add\.url.*surrogate/],
