@@ -3,9 +3,18 @@
  * The `synod` command line. It enables Node's compile cache before it loads anything else, which reduces the start-up
  * time to a third.
  */
-import { enableCompileCache } from 'node:module'
+// An old Node.js has no `enableCompileCache`, so a named import would fail before the version is checked.
+import module from 'node:module'
 import { constants } from 'node:os'
+import { exitCodes } from './exit-codes.ts'
 import { stopSignals } from './stop-signals.ts'
+
+// This is the version in `engines` in package.json, which npm does not enforce.
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
+if (major < 22 || (major === 22 && minor < 19)) {
+  process.stderr.write(`error: Synod needs Node.js 22.19 or newer, but this is ${process.versions.node}: upgrade Node.js\n`)
+  process.exit(exitCodes.nodeRefused)
+}
 
 // In a container, this process may be PID 1, which ignores any signal that has no handler. So install a handler that
 // exits, as any other process does by default. If the command installs its own handler, this one does nothing.
@@ -15,6 +24,6 @@ if (process.pid === 1)
       if (process.listenerCount(name) === 1) process.exit(128 + constants.signals[name])
     })
 
-enableCompileCache()
+module.enableCompileCache()
 const { runProgram } = await import('./command-line/program.ts')
 await runProgram()

@@ -215,6 +215,20 @@ test(
   },
 )
 
+test('a Node.js that is older than "engines" allows gets a message instead of a stack trace', async () => {
+  const { engines } = JSON.parse(readFileSync(join(main, '../../package.json'), 'utf8')) as { engines: { node: string } }
+  const oldest = engines.node.replace('>=', '')
+  const runWith = (version: string) => {
+    const preload = `Object.defineProperty(process.versions, 'node', { value: '${version}' })`
+    const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import="data:text/javascript,${encodeURIComponent(preload)}"`
+    return new SynodProcess(['--version'], { NODE_OPTIONS }).ended
+  }
+  expect(await Promise.all(['22.9.0', `${oldest}.0`].map(runWith))).toMatchObject([
+    { code: 78, out: '', err: `error: Synod needs Node.js ${oldest} or newer, but this is 22.9.0: upgrade Node.js\n` },
+    { code: 0, err: '' },
+  ])
+})
+
 test('PID 1 in a container exits if it receives SIGTERM while it is loading its code', async () => {
   // `process.emit` has no effect if there is no listener, just like a signal that PID 1 does not handle.
   const preload = `import { registerHooks } from 'node:module'
