@@ -303,7 +303,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     if (link === undefined) return
     const { self } = this
     const why = {
-      notAPeer: `${from} does not know ${self}: add ${self} to its config`,
+      notAPeer: `${from} does not know ${self}: add ${self} to its config, or to the cluster if ${self} is new`,
       wrongAddress: `${from} answered instead: correct the address of ${wanted} in the config of ${self}`,
       notYou: `${from} expects ${self} on another subject: stop this process if it is a copy, or correct the address of ${self} in the config of ${from}`,
     }[verdict]

@@ -285,7 +285,7 @@ export class OutgoingLink implements Link<Address> {
       return true
     }
     const why = {
-      notAPeer: `${there} does not know ${self}: add ${self} to its config`,
+      notAPeer: `${there} does not know ${self}: add ${self} to its config, or to the cluster if ${self} is new`,
       wrongVersion: `${there} runs a different version: upgrade the older of the two nodes`,
       otherCluster: `${there} belongs to another cluster: correct the address of ${peer} in the config of ${self}`,
       notYou: `${there} is connected to another process that is ${self}, so this process is running on a copy of ${self}'s database. Stop this process, or give it addresses that lead only to its own peers`,

@@ -11,9 +11,10 @@ import type { NodeConfig } from './node-config.ts'
 export function requireAllowed(name: string, { consensus }: Pick<NodeConfig, 'consensus'>, configFile: string): void {
   const folder = dirname(resolve(configFile))
   const place = (text: string): string => (text.startsWith('.') || text.startsWith('/') ? resolve(folder, text) : text)
-  if ([consensus.package, ...consensus.allowed].some((allowed) => place(allowed) === place(name))) return
+  const allowed = [...new Set([consensus.package, ...consensus.allowed])]
+  if (allowed.map(place).includes(place(name))) return
   throw new ConfigError(
     'package_not_allowed',
-    `its config does not allow ${JSON.stringify(name)}: add it to consensus.allowed in ${configFile} and restart the node (if synod start runs the cluster: synod start --allow-consensus ${name})`,
+    `its config does not allow ${JSON.stringify(name)}: choose one of ${allowed.join(', ')}; or add it to consensus.allowed in ${configFile} and restart the node (if synod start runs the cluster: synod start --allow-consensus ${name})`,
   )
 }

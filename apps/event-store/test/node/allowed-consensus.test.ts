@@ -66,7 +66,7 @@ async function founded(): Promise<NodeConfig> {
   return config
 }
 
-const notAllowed = /its config does not allow .*consensus\.allowed in .*n1\.json/
+const notAllowed = /its config does not allow .*: choose one of .*@synod\/consensus-raft.*consensus\.allowed in .*n1\.json/
 
 test('a request to switch to a file of this machine is refused, and the file is never run', async () => {
   const life = await open(await founded())

@@ -53,7 +53,9 @@ test('a new cluster has the events, streams and groups that the old one had at a
   // The original cluster keeps running, and the new one must not connect to it.
   expect(await restored.run('n1', 'restore', folder, '--new', '--to-position', '302')).toMatchObject({
     code: 0,
-    printed: expect.stringMatching(/with n1, n2, n3[^]*run "synod restore '.*' --backup .* --to-position 302" there/) as string,
+    printed: expect.stringMatching(
+      /with n1, n2, n3[^]*run "synod restore '.*' --backup .* --to-position 302 --config <file>" there/,
+    ) as string,
   })
   restored.copyIds('n1')
   expect(await restored.run('n2', 'restore', folder, '--to-position', '302')).toMatchObject({ code: 0 })

@@ -44,7 +44,7 @@ export function found(
     process.stdout.write(`founded the store of ${id} as a member of cluster ${cluster} with ${Object.keys(peers).join(', ')}\n`)
     if (isNew && others.length > 0)
       process.stdout.write(
-        `${configFile} has the new ids: copy "cluster" and "peers" to the config of ${others.join(', ')}, and run "synod ${command()}" there\n`,
+        `${configFile} has the new ids: copy "cluster" and "peers" to the config of ${others.join(', ')}, and run "synod ${command()} --config <file>" there\n`,
       )
   })
 }
