@@ -247,6 +247,16 @@ describe('a frame that is arriving', () => {
     expect(own.connections()).toMatchObject({ connections: 1, overloadedEnded: 0 })
   })
 
+  test('counts the pongs between its fragments, because a fragment keeps the whole chunk from the socket in memory', async () => {
+    await using own = await serve({ bodyBytesInFlightMax: 1024 })
+    await using padded = await FrameClient.connect(own.port)
+    for (let sent = 0; sent < 300; sent++) {
+      padded.webSocket.send(Uint8Array.of(1), { fin: false, binary: true })
+      for (let pongs = 0; pongs < 10; pongs++) padded.webSocket.pong(new Uint8Array(125))
+    }
+    await expect.poll(() => own.connections()).toMatchObject({ overloadedEnded: 1 })
+  })
+
   test('is answered with pongs, because the pings of the client wait behind it', async () => {
     const send = (part: Uint8Array, fin = false): void => client.webSocket.send(part, { fin, binary: true })
     let sent = 100_000

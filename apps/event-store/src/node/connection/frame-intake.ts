@@ -10,12 +10,18 @@ import type { BytesInFlight } from '../http/bytes-in-flight.ts'
 import type { AwakeClock } from './awake-clock.ts'
 
 const freeBytes = 65_536
+/** The largest size of a WebSocket ping or pong, with its header. */
+const pingBytesMax = 131
 
 export class FrameIntake {
   readonly #bytes: BytesInFlight
   readonly #clock: AwakeClock
   /** Bytes that have arrived since the last complete frame. */
   #pending = 0
+  /** The value of `#pending` after the last chunk in which a frame ended. */
+  #leftOver = 0
+  /** True once more has arrived since that chunk than a part of a ping or pong could explain. */
+  #isArriving = false
   #counted = 0
   /** The total size of the frames that end in the chunk being read. */
   #ended = 0
@@ -34,16 +40,17 @@ export class FrameIntake {
   /** Called with the length of each complete frame, without its header. */
   onFrame(length: number): void {
     this.#ended += length + (length < 126 ? 6 : length < 65_536 ? 8 : 14)
+    this.#isArriving = false
     // Stop counting the frame here. From now on, the code that handles the frame accounts for its bytes.
     this.#count(0)
   }
 
   /**
-   * Called with the length of each WebSocket ping or pong, without its header. A ping or pong may arrive between the
-   * fragments of a frame, but its bytes do not belong to that frame.
+   * Called with the length of each WebSocket ping or pong, without its header. Its bytes count only if it arrives
+   * between the fragments of a frame, because each fragment keeps its whole chunk from the socket in memory.
    */
   onPingOrPong(length: number): void {
-    this.#pending -= length + 6
+    if (!this.#isArriving) this.#pending -= length + 6
   }
 
   /**
@@ -52,7 +59,8 @@ export class FrameIntake {
    */
   onChunk(length: number): boolean {
     this.#pending += length - this.#ended
-    if (this.#ended > 0) this.#pending = Math.min(length, Math.max(0, this.#pending))
+    if (this.#ended > 0) this.#pending = this.#leftOver = Math.min(length, Math.max(0, this.#pending))
+    this.#isArriving = this.#pending - this.#leftOver > pingBytesMax
     this.#ended = 0
     return this.#count(Math.max(0, this.#pending - freeBytes))
   }
