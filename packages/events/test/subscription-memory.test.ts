@@ -203,3 +203,16 @@ describe('the memory of all subscriptions is limited', () => {
     })
   })
 })
+
+test('a small event that a consumer group holds does not keep the other events of its slot in memory', async () => {
+  const { store } = await openNode()
+  await appendEvents(store, { stream: 's', events: [event('t'), event('other', 'x'.repeat(60_000))] })
+  await store.groups.put('g', { filter: { items: [{ types: ['t'] }] } })
+  for await (const message of store.groups.consume('g', {}).messages()) {
+    if (message.kind !== 'events') continue
+    const { record } = message.events[0]!
+    expect(record.buffer.byteLength).toBeLessThanOrEqual(2 * record.length)
+    break
+  }
+  expect.assertions(1)
+})
