@@ -98,6 +98,12 @@ describe('a group', () => {
     expect(await store.groups.list()).toEqual([])
   })
 
+  test('is reported as created, even if another group replaces it directly afterwards', async () => {
+    const { groups } = (await openNode()).store
+    const [status] = await Promise.all([groups.put('g', { partitions: 2 }), groups.delete('g'), groups.put('g', { partitions: 3 })])
+    expect(status.definition.partitions).toBe(2)
+  })
+
   test('gives a new consumer other events while it delays the retries that it has taken over', async () => {
     const { store } = await open({ partitions: 1 })
     await append(store, ...'abcdefgh'.split(''))

@@ -48,6 +48,8 @@ export interface GroupView {
   readonly owners: readonly (string | undefined)[]
   /** How many events are parked, or were replayed and have not been settled since. `parkedMax` limits this number. */
   readonly parkedOrReplayed: number
+  /** Whether this definition has the same filter, start and partitioning as the group. */
+  isSame(parts: DefinitionParts): boolean
   partition(partition: number): PartitionView
   /** Yields every parked event of the group, in no particular order. */
   parked(): Iterable<Parked & { readonly position: number; readonly partition: number }>

@@ -89,9 +89,13 @@ export class StoreGroups implements ConsumerGroups {
     // still exist when the group is created.
     if (typeof from === 'number') await this.#requirePosition(from - 1)
     // Capture the group's state in a listener, as each command is applied, because the group may be deleted before the
-    // verdict arrives.
+    // verdict arrives. Ignore a different group that has taken the name by then, because the caller may have no right
+    // to see it.
     let view: GroupView | undefined
-    const stopListening = this.#index.groups.listen(() => (view = this.#index.groups.get(group) ?? view))
+    const stopListening = this.#index.groups.listen(() => {
+      const current = this.#index.groups.get(group)
+      if (current?.isSame(checked) === true) view = current
+    })
     const verdict = await this.#propose({ kind: 'put', group, definition: checked }, principal).finally(stopListening)
     if (verdict.result === 'exists')
       throw new EventStoreError(
