@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { AccessFile, checkAccessFile } from '../../src/node/access/access-file.ts'
-import { Caller } from '../../src/node/access/caller.ts'
+import { anyone, Caller } from '../../src/node/access/caller.ts'
 import { permittedStore } from '../../src/node/access/permitted-store.ts'
 import { everything } from '../../src/node/access/rights.ts'
 import { call } from '../connection/records.ts'
@@ -150,6 +150,15 @@ test('a group with a category is refused with advice that works, if the caller m
   const { groups } = permittedStore(new ScriptedStore(), new Caller({ name: 'orders', rights }))
   await expect(groups.put('g', { filter: { categories: ['order'] } })).rejects.toThrow(/not limited to "prefixes" that it may read/)
   await groups.put('g', { filter: { prefixes: ['order-'] } })
+})
+
+test('a consumer does not learn the names of other streams if its group is replaced while it joins', async () => {
+  const admin = node.life.store(anyone).groups
+  const { groups } = node.life.store(new Caller({ name: 'orders', rights: { ...everything, read: ['order-'] } }))
+  await admin.put('replaced', { filter: { prefixes: ['order-'] } })
+  const consumed = Array.fromAsync(groups.consume('replaced', {}).messages()).catch((error: unknown) => error)
+  await Promise.all([admin.delete('replaced'), admin.put('replaced', { filter: { prefixes: ['invoice-'] } })])
+  expect(await consumed).toMatchObject({ code: 'forbidden', message: expect.not.stringContaining('invoice') })
 })
 
 test('a long replay locks a name out for at most ten seconds after it has ended', () => {

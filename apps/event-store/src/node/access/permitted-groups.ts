@@ -12,6 +12,9 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     caller.requireName('groups', group)
     caller.spend(0)
   }
+  /** The error does not name the streams, because the caller may not know that they exist. */
+  const refuseGroup = (group: string): void =>
+    caller.requireAll('read', `use consumer group ${JSON.stringify(group)}, which delivers streams that it may not read`)
   /**
    * Returns the group's status if the caller may read everything that the group delivers. The status includes the
    * group's definition. If someone with more rights created the group, the definition may name types and tags that the
@@ -20,13 +23,12 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
   const readable = async (group: string): Promise<GroupStatus> => {
     requireGroup(group)
     const status = await groups.get(group)
-    if (!coversFilter(rights.read, status.definition.filter))
-      caller.requireAll('read', `use consumer group ${JSON.stringify(group)}, which delivers streams that it may not read`)
+    if (!coversFilter(rights.read, status.definition.filter)) refuseGroup(group)
     return status
   }
   /** Checks that the caller may read the events, and counts them against its rate limit. */
-  const admitEvents = (events: readonly StoredRecord[]): void => {
-    for (const { stream } of events) caller.requireName('read', stream)
+  const admitEvents = (group: string, events: readonly StoredRecord[]): void => {
+    if (!events.every(({ stream }) => covers(rights.read, stream))) refuseGroup(group)
     caller.charge(events)
   }
   return {
@@ -52,7 +54,10 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     async parked(group, options) {
       await readable(group)
       const parked = await groups.parked(group, options)
-      admitEvents(parked.map(({ event }) => event))
+      admitEvents(
+        group,
+        parked.map(({ event }) => event),
+      )
       return parked
     },
     async replay(group, options) {
@@ -63,7 +68,12 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
       const signals = signal === undefined ? [caller.ended] : [caller.ended, signal]
       const consumer = groups.consume(group, { ...options, signal: AbortSignal.any(signals) })
       return {
-        messages: () => permittedMessages(consumer, () => readable(group), admitEvents),
+        messages: () =>
+          permittedMessages(
+            consumer,
+            () => readable(group),
+            (events) => admitEvents(group, events),
+          ),
         begin: (generation, positions) => consumer.begin(generation, positions),
         acknowledge: (generation, positions) => consumer.acknowledge(generation, positions),
         reject: (generation, position, rejection, reason) => consumer.reject(generation, position, rejection, reason),
