@@ -32,11 +32,21 @@ export function linkTo(path: readonly string[], parameters: Parameters = {}): st
 
 export function go(link: string): void {
   location.hash = link
+  announcePlace()
 }
 
 /** Changes the address without a new entry in the browser's history. */
 export function replacePlace(link: string): void {
   if (location.hash !== link) location.replace(link)
+  announcePlace()
+}
+
+/**
+ * Tells the views about the new address at once. The browser's own event may come after further keys, and a field that
+ * shows a part of the address would then lose those keys.
+ */
+function announcePlace(): void {
+  dispatchEvent(new HashChangeEvent('hashchange'))
 }
 
 /** Returns the `Place` that the page's URL names. The result stays the same object until the URL changes. */

@@ -116,6 +116,20 @@ test('a copy of an event keeps its tags and its subject, so that its data can be
   await page.close()
 })
 
+test('the filters lose no keys that are typed quickly', async () => {
+  const page = await open('streams')
+  const name = 'order-3f2b8c1e-77aa-4e0b-9c55-0d1e2f3a4b5c'
+  await page.getByLabel('stream', { exact: true }).pressSequentially(name)
+  expect(await page.getByLabel('stream', { exact: true }).inputValue()).toBe(name)
+
+  await page.getByRole('link', { name: 'Events', exact: true }).click()
+  await page.getByLabel('type', { exact: true }).focus()
+  // The keys are sent without waiting, so they queue up as they do when the page is busy.
+  await Promise.all(['a', 'Tab', 'b', 'c', 'Tab', 'd', 'e', 'Enter'].map((key) => page.keyboard.down(key)))
+  expect(await page.evaluate('location.hash')).toBe('#/events?type=a&tag=bc&prefix=de')
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
