@@ -73,7 +73,8 @@ function View({ place, view, name }: { readonly place: Place; readonly view: str
   if (view === 'streams') return name === undefined ? <StreamsPage place={place} /> : <StreamPage place={place} stream={name} />
   if (view === 'groups') return name === undefined ? <GroupsPage /> : <GroupPage group={name} />
   if (view === 'cluster') return <ClusterPage />
-  if (view === 'append') return <AppendPage place={place} />
+  // The key gives each address its own form. Otherwise, edited fields would keep their text while the others change.
+  if (view === 'append') return <AppendPage key={String(place.parameters)} place={place} />
   return (
     <p class="page nothing-here">
       There is no view “{view}”. <a href="#/events">Show the events</a>

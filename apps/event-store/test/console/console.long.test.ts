@@ -130,6 +130,20 @@ test('the filters lose no keys that are typed quickly', async () => {
   await page.close()
 })
 
+test('the append form starts afresh when its address changes', async () => {
+  const page = await open('append?stream=person-8&type=Registered&subject=customer-8')
+  await page.getByLabel('Data (JSON)').fill('{"name": "Ada"}')
+  await page.getByRole('link', { name: '+ Append' }).click()
+  await expect.poll(() => page.getByLabel('Subject').inputValue()).toBe('')
+  // Otherwise, the personal data would stay in a form that has lost its subject.
+  expect(await page.getByLabel('Data (JSON)').inputValue()).toBe('{}')
+  await page.getByLabel('Stream', { exact: true }).fill('order-8')
+  await page.goBack()
+  await expect.poll(() => page.getByLabel('Subject').inputValue()).toBe('customer-8')
+  expect(await page.getByLabel('Stream', { exact: true }).inputValue()).toBe('person-8')
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
