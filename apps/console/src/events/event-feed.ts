@@ -4,6 +4,7 @@
  * it.
  */
 import { StreamNotFoundError } from '@synod/client'
+import { jsonIncludes } from '../parts/json-text.ts'
 import { pause } from '../parts/pause.ts'
 import { client, explain, type StoredEvent } from '../store.ts'
 import { toFilter, type EventCriteria } from './event-criteria.ts'
@@ -231,7 +232,7 @@ export class EventFeed {
 
   #matches({ data, metadata }: StoredEvent): boolean {
     const { text } = this.#criteria
-    return text === '' || [data, metadata].some((payload) => typeof payload === 'string' && payload.includes(text))
+    return text === '' || [data, metadata].some((payload) => typeof payload === 'string' && jsonIncludes(payload, text))
   }
 
   async #giveTurn(): Promise<void> {

@@ -29,6 +29,12 @@ export function formatJson(text: string): readonly Token[] {
   return formatted
 }
 
+/** Whether JSON text contains `wanted`, either as it is written or with its escape sequences decoded. */
+export function jsonIncludes(text: string, wanted: string): boolean {
+  if (text.includes(wanted)) return true
+  return text.replace(/(?:\\u[\dA-Fa-f]{4}|\\["\\/bfnrt]){1,256}/g, (escapes) => JSON.parse(`"${escapes}"`) as string).includes(wanted)
+}
+
 function kindOf(token: string, next: string | undefined): Token['kind'] {
   if (token.startsWith('"')) return next === ':' ? 'key' : 'string'
   return /^[-\d]/.test(token) ? 'number' : 'word'

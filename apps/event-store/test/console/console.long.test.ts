@@ -144,6 +144,18 @@ test('the append form starts afresh when its address changes', async () => {
   await page.close()
 })
 
+test('a correlation is found even if JSON writes it with escapes', async () => {
+  // Many JSON libraries escape characters that need no escape, such as the slash, the plus sign or an umlaut.
+  const body = String.raw`[{"type": "Escaped", "data": {}, "metadata": {"correlationId": "a\/b\u002B\u00fc\\"}}]`
+  expect((await fetch(`${cluster.url('n1')}/streams/escaped-1`, { method: 'POST', body })).ok).toBe(true)
+  const page = await open('streams/escaped-1')
+  await page.getByRole('row', { name: 'Escaped' }).click()
+  await page.getByRole('link', { name: 'same correlation' }).click()
+  await page.getByRole('row', { name: 'escaped-1' }).or(page.getByText('No event matches')).waitFor()
+  expect(await page.getByRole('row', { name: 'escaped-1' }).count()).toBe(1)
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
