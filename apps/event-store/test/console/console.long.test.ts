@@ -156,6 +156,17 @@ test('a correlation is found even if JSON writes it with escapes', async () => {
   await page.close()
 })
 
+test('many tags and long names leave room for the data of an event, also on a phone', async () => {
+  const stream = 'long'.repeat(25)
+  const tags = Array.from({ length: 20 }, (_, n) => `product-${n}-3f2b8c1e-77aa-4e0b-9c55`)
+  const { position } = await client.append(stream, { type: 'Acme.Orders.Events.OrderShippingAddressChanged', data: { to: 'Oslo' }, tags })
+  const page = await browser.open(`${cluster.url('n1')}/#/streams/${stream}?event=${position}`, { width: 375, height: 700 })
+  await page.locator('.payloads').waitFor({ state: 'attached' })
+  expect((await page.locator('.payloads').boundingBox())?.height).toBeGreaterThan(100)
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375)
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
