@@ -167,6 +167,14 @@ test('many tags and long names leave room for the data of an event, also on a ph
   await page.close()
 })
 
+test('a key is shown before its value, also in right-to-left text', async () => {
+  const { position } = await client.append('hebrew-1', { type: 'Named', data: { שם: 'עדה' } })
+  const page = await open(`streams/hebrew-1?event=${position}`)
+  const [key, value] = await Promise.all(['.json-key', '.json-string'].map((kind) => page.locator(kind).boundingBox()))
+  expect(key!.x + key!.width).toBeLessThan(value!.x)
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
