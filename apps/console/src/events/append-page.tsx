@@ -22,7 +22,11 @@ export function AppendPage({ place: { parameters } }: { readonly place: Place })
   const given = (name: string): string => parameters.get(name) ?? ''
 
   const append = async (form: FormData): Promise<Outcome> => {
-    const valueOf = (name: string): string => formText(form, name)
+    // A field of one line drops line breaks. If the user has not changed the field, use the name as it was given.
+    const valueOf = (name: string): string => {
+      const text = formText(form, name)
+      return text === given(name).replace(/[\r\n]/g, '') ? given(name) : text
+    }
     const stream = valueOf('stream')
     try {
       const event: NewEvent = {

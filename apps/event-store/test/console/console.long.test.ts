@@ -175,6 +175,17 @@ test('a key is shown before its value, also in right-to-left text', async () => 
   await page.close()
 })
 
+test('a copy of an event keeps the line breaks in its names', async () => {
+  const names = { type: 'Im\nported', tags: ['a\nb'] }
+  const { position } = await client.append('import-1\r', { ...names, data: {} })
+  const page = await open(`events?event=${position}`)
+  await page.getByRole('link', { name: 'append another' }).click()
+  await page.getByRole('button', { name: 'Append', exact: true }).click()
+  await page.getByText('Appended at position').waitFor()
+  expect(await Array.fromAsync(client.readStream('import-1\r'))).toMatchObject([names, names])
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
