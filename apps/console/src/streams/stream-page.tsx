@@ -20,7 +20,7 @@ export function StreamPage({ place, stream }: { readonly place: Place; readonly 
         {describeRetention(answer?.metadata ?? {}).map((rule) => (
           <span class="dim">{rule}</span>
         ))}
-        <a href={linkToEvents({ categories: [category] })}>category {category}</a>
+        {category !== '' && <a href={linkToEvents({ categories: [category] })}>category {category}</a>}
         <a href={linkTo(['append'], { stream })}>append</a>
       </div>
     </EventList>
