@@ -133,6 +133,8 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   readonly #owner: string
   #position: bigint
   #isLive: boolean
+  /** Whether the last save could not make this version live, because a live version was further ahead. */
+  #wasBehind = false
 
   constructor(client: SqlClient<Db>, dialect: SqlDialect, options: LeaseOptions<Db>, owner: string, row: SqlRow) {
     this.#client = client
@@ -147,11 +149,13 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   async save({ position, checkpoint }: SavedPosition, hasCaughtUp: boolean, write: (db: Db) => Promise<void>): Promise<void> {
     const isLive = await this.#client.transaction(async (db) => {
       await this.#update(db, ['position = $5', 'checkpoint = $6'], [position, checkpoint ?? null])
+      if (this.#wasBehind) await this.#holdBackLive(db, position)
       await write(db)
       return this.#isLive || (hasCaughtUp && (await this.#replace(db, position, checkpoint)))
     })
     this.#position = position
     this.#isLive = isLive
+    this.#wasBehind = hasCaughtUp && !isLive
   }
 
   async renew(): Promise<void> {
@@ -163,6 +167,15 @@ class SqlLease<Db> implements ProjectionLease<Db> {
     const statement = `update ${table} set leased_until = 0 where name = $1 and version = $2 and owner = $3
       returning ${idleTimeout(this.#dialect, leaseMs)}`
     await this.#client.transaction((db) => this.#client.query(db, statement, [name, version, this.#owner]))
+  }
+
+  /**
+   * Locks the live versions that have not passed this position, so that they cannot pass it while the handlers run.
+   * Otherwise, a version with slower handlers than the live one would never replace it as long as events keep arriving.
+   */
+  async #holdBackLive(db: Db, position: bigint): Promise<void> {
+    const statement = `update ${table} set is_live = 1 where name = $1 and is_live = 1 and position <= $2`
+    await this.#client.query(db, statement, [this.#options.name, position])
   }
 
   /**

@@ -67,6 +67,37 @@ test.each(['repeatable read', 'serializable'])('an instance can wait for the lea
   }
 })
 
+test('a new version becomes live, even if the old one would save again during each of its transactions', async () => {
+  await using database = await testDatabase()
+  const pool = new Pool({ connectionString: database.connectionString })
+  try {
+    const store = postgresStore(pool)
+    const acquire = async (version: number) => (await store.acquire({ name: 'seats', version, leaseMs: 600_000, create: () => undefined }))!
+    const [old, next] = [await acquire(1), await acquire(2)]
+    const at = (position: bigint) => ({ position, checkpoint: `${position}@log` })
+    const blocked = `select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`
+    /** Saves the new version while the old one tries to save too. Returns whether the old one had to wait. */
+    const race = async (position: bigint, oldPosition: bigint): Promise<boolean> => {
+      let saving: Promise<unknown> | undefined
+      let isSaved = false
+      let hadToWait = false
+      await next.save(at(position), true, async () => {
+        saving = old.save(at(oldPosition), true, async () => undefined).then(() => (isSaved = true))
+        await expect.poll(async () => isSaved || (hadToWait = (await pool.query(blocked)).rowCount === 1)).toBe(true)
+      })
+      await saving
+      return hadToWait
+    }
+    expect(await race(1n, 3n)).toBe(false)
+    // The old version is not held up for a transaction that cannot replace it.
+    expect(await race(2n, 4n)).toBe(false)
+    await race(4n, 5n)
+    expect((await store.versions('seats'))[0]).toEqual({ version: 2, position: 4n, isLive: true })
+  } finally {
+    await pool.end()
+  }
+})
+
 test('an instance that pauses within a transaction does not keep the lease', async () => {
   const database = await openDatabase((pool) => ({
     store: () => postgresStore(pool),
