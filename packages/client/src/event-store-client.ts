@@ -172,7 +172,8 @@ export class EventStoreClient extends StreamCalls implements Client {
     return this.#reads.query(filter, options)
   }
 
-  subscribe(options: SubscribeOptions = {}): AsyncIterable<SubscriptionMessage> {
+  /** `codec` is not part of the public API. Reactors pass one to read their follow-ups (follow-ups.ts). */
+  subscribe(options: SubscribeOptions = {}, codec = this.codec): AsyncIterable<SubscriptionMessage> {
     const { stream, from, after, signal } = toOptions(options, 'stream', 'filter', 'from', 'after')
     if (stream !== undefined) toStream(stream)
     const filter = toFilter(options.filter)
@@ -181,7 +182,7 @@ export class EventStoreClient extends StreamCalls implements Client {
     }
     const { subscriptionBytesMax, readTimeout } = this.#limits
     const range = { stream, filter, ...toStart(from, after), bytesMax: subscriptionBytesMax, timeout: readTimeout, signal }
-    return this.codec.iterable(() => new EventSubscription(range, this.codec, this.#context))
+    return codec.iterable(() => new EventSubscription(range, codec, this.#context))
   }
 
   status(): ClientStatus {

@@ -19,7 +19,7 @@ import {
   type RecordedEvent,
   type StreamWrite,
 } from '@synod/client'
-import { checkFollowUp, messageOf } from '@synod/client/internal'
+import { checkFollowUp, EventCodec, messageOf, parseJsonExactly, type EventStoreClient } from '@synod/client/internal'
 import { toReporter } from './background-work.ts'
 import { idempotencyKey } from './idempotency-key.ts'
 import { MessageQueue } from './message-queue.ts'
@@ -32,6 +32,12 @@ export const followUpEvents: Readonly<Record<FollowUpEvent['type'], EventSchemas
   FollowUpScheduled: anySchema,
   FollowUpAppended: anySchema,
 }
+
+/**
+ * Follow-ups are read with this codec instead of the client's. They are appended again, so they must keep the form in
+ * which they were stored, but the client's `parseJson` may round numbers or return values that are not JSON.
+ */
+const exactCodec = new EventCodec(undefined, 'refuse', parseJsonExactly)
 
 /** How many messages are read ahead. */
 const queueMax = 500
@@ -71,7 +77,8 @@ export class FollowUps {
 
   /** Appends follow-ups when they are due, until the signal aborts. Calls `succeeded` after each pass. */
   async run(signal: AbortSignal, succeeded: () => void): Promise<void> {
-    const queue = new MessageQueue(this.#client.subscribe({ stream: this.#stream, signal }), queueMax)
+    const messages = (this.#client as EventStoreClient).subscribe({ stream: this.#stream, signal }, exactCodec)
+    const queue = new MessageQueue(messages, queueMax)
     const open = new OpenFollowUps()
     let hasCaughtUp = false
     while (!signal.aborted) {

@@ -163,6 +163,24 @@ test('a client with schemas can schedule follow-ups', async () => {
   await expect.poll(async () => (await checked.query(overdue)).events).toMatchObject([{ data: { amount: 3 } }])
 })
 
+test.for<[string, (text: string) => unknown]>([
+  ['rounds large numbers', (text) => JSON.parse(text)],
+  ['returns bigints', (text) => JSON.parse(text, (_, value: unknown) => (typeof value === 'number' ? BigInt(value) : value))],
+  ['returns the text', (text) => text],
+])('a follow-up is appended as it was given, even if parseJson %s', async ([, parseJson]) => {
+  await using own = connect<OrderEvent>({ nodes: [node.url], parseJson })
+  await using exact = connect({ nodes: [node.url], parseJson: (text) => text })
+  const amount = (JSON as unknown as { rawJSON(text: string): number }).rawJSON('12345678901234567891')
+  const options = orders(({ stream }, { followUp }) => followUp(stream, { type: 'PaymentOverdue', data: { amount } }, { after: 0 }), {
+    client: own,
+  })
+  await using reactor = react(options)
+  reactor.start()
+  await client.append(`${options.name}-1`, placed(1))
+  const texts = async () => (await exact.query({ categories: [options.name] })).events.map(({ data }) => data)
+  await expect.poll(texts).toEqual(['{"amount":1}', '{"amount":12345678901234567891}'])
+})
+
 test.for(['throws', 'rejects'])('a reactor carries on if onError %s', async (how) => {
   using logged = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const throwing = (): never => {
