@@ -96,7 +96,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       const saved = Promise.withResolvers<void>()
       this.#onSaved.add(saved.resolve)
       try {
-        const { version, position: reached } = (await abortable(this.#live(), signal)) ?? { version: this.#options.version, position: 0n }
+        // Until the first version has created its table, there is nothing to read, so not even the position 0 is reached.
+        const { version, position: reached = -1n } = (await abortable(this.#live(), signal)) ?? {}
         if (reached >= position) return
         // As long as no new event passes the filter, the projection saves its position only occasionally. Do not wait
         // for the next save: return now if none of the events from `reached + 1` to `position` passes the filter. This

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 /** Runs projections in Postgres against a real node in this process. */
 import { queryObjects } from 'node:v8'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
@@ -79,6 +80,15 @@ test('reads see what was just written, from any instance', async () => {
   expect(await amounts(await reader.table())).toEqual([1, 2, 4])
   await expect.poll(() => reader.progress()).toMatchObject({ lag: 0, active: 0, live: 1, failures: 0 })
   expect(await writer.progress()).toMatchObject({ active: 1, live: 1 })
+})
+
+test('waiting does not end before the table exists, even if no event passes the filter', async () => {
+  const position = await book({ name: 'other' }, 1)
+  const { create, ...options } = booked()
+  await using projection = project({ ...options, create: (target) => sleep(100).then(() => create?.(target)) })
+  projection.start()
+  await projection.waitFor(position)
+  expect(await amounts(await projection.table())).toEqual([])
 })
 
 test('waiting ends when the time is over', async () => {
