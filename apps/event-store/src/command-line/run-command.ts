@@ -14,7 +14,7 @@ import { describeError, exitCodeOf } from './describe-error.ts'
 import type { TextEventType } from './terminal/event-lines.ts'
 import { toJsonText } from './terminal/json-text.ts'
 import { Output } from './terminal/output.ts'
-import { printable } from './terminal/printable.ts'
+import { printable, printableJson } from './terminal/printable.ts'
 
 export interface ClusterOptions extends CredentialOptions {
   readonly nodes: readonly string[]
@@ -52,8 +52,9 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     ending.abort(interrupted)
   }
   for (const name of stopSignals) process.on(name, onSignal)
-  const output = new Output(process.stdout, (error) => ending.abort(toOutputError(error)))
   const isJson = options.json === true
+  const escape = isJson && process.stdout.isTTY ? printableJson : undefined
+  const output = new Output(process.stdout, (error) => ending.abort(toOutputError(error)), escape)
   const note = (text: string): void => {
     if (!isJson) process.stderr.write(`${styleText('dim', text, { stream: process.stderr })}\n`)
   }
@@ -107,7 +108,7 @@ export function reportError(error: unknown, isJson: boolean): void {
   // Print nothing if the output was closed or the command was interrupted. The exit code is enough.
   if (error instanceof OutputClosedError || error instanceof InterruptedError) return
   if (isJson) {
-    process.stderr.write(`${toJsonText({ kind: 'error', ...describeError(error), exitCode: exitCodeOf(error) })}\n`)
+    process.stderr.write(`${printableJson(toJsonText({ kind: 'error', ...describeError(error), exitCode: exitCodeOf(error) }))}\n`)
   } else {
     const isKnown = error instanceof ClientError || error instanceof CommandError || isSystemError(error)
     const text = isKnown ? (error as Error).message : ((error as Error).stack ?? String(error))

@@ -100,6 +100,21 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect((await synod(['append-writes'], '\u001b[2J')).err).toMatch(/^error: standard input is not JSON \P{Cc}*\n$/u)
   })
 
+  test('with --json, control characters are escaped for a terminal, and are printed as stored for a program', async () => {
+    // JSON allows these characters in a string, but a terminal may obey them. U+009B is the same as `ESC [`.
+    const evil = '\u009b2J\u202e'
+    await synod(['append', `sly${evil}`, 'T', `"${evil}"`])
+    const env = { ...process.env, SYNOD_NODES: cluster.urls.join(',') }
+    const command = `${process.execPath} ${main} read --prefix sly --json`
+    const { stdout } = spawnSync('script', ['-qec', command, '/dev/null'], { env, encoding: 'utf8', timeout: 20_000 })
+    expect(stdout).not.toMatch(/[\u009b\u202e]/)
+    expect(JSON.parse(stdout)).toMatchObject({ stream: `sly${evil}`, data: evil })
+    expect((await synod(['read', '--prefix', 'sly', '--json'])).out).toContain(`"data":"${evil}"`)
+    const { err } = await synod(['append', `sly${evil}`, 'T', '--expected', 'noStream', '--json'])
+    expect(err).not.toMatch(/[\u009b\u202e]/)
+    expect(JSON.parse(err)).toMatchObject({ stream: `sly${evil}` })
+  })
+
   test('each kind of error has its own exit code', async () => {
     const ended = (given: readonly string[], input?: string): Promise<SynodResult> => runSynod(given, cluster.urls, input)
     const conflict = await ended(['append', 'orders', 'Placed', '--expected', 'noStream', '--json'])

@@ -11,13 +11,16 @@ const chunkCharactersMax = 65_536
 export class Output {
   readonly #stream: Writable
   readonly #onClosed: (error: NodeJS.ErrnoException) => void
+  readonly #escape: (text: string) => string
   #text = ''
   #isScheduled = false
   #isClosed = false
   /** Resolves when the operating system has accepted everything that was written so far. */
   #written: Promise<void> = Promise.resolve()
 
-  constructor(stream: Writable, onClosed: (error: NodeJS.ErrnoException) => void) {
+  /** All text passes through `escape` before it is written. */
+  constructor(stream: Writable, onClosed: (error: NodeJS.ErrnoException) => void, escape = (text: string) => text) {
+    this.#escape = escape
     this.#stream = stream
     this.#onClosed = onClosed
     stream.on('error', (error) => this.#close(error))
@@ -31,7 +34,7 @@ export class Output {
   /** Adds text, which must include its line breaks. */
   async write(text: string): Promise<void> {
     if (this.#isClosed) return
-    this.#text += text
+    this.#text += this.#escape(text)
     if (this.#text.length >= chunkCharactersMax) return this.flush()
     if (!this.#isScheduled) {
       this.#isScheduled = true

@@ -9,3 +9,11 @@ const unprintable = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\
 export function printable(text: string): string {
   return text.replace(unprintable, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }
+
+/**
+ * Makes JSON lines safe for a terminal, without changing their values. Tabs and line feeds are kept, because they can
+ * only be between tokens. Any other character that needs an escape is inside a string.
+ */
+export function printableJson(text: string): string {
+  return text.replace(/[^\t\n]+/g, printable)
+}
