@@ -90,6 +90,19 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     })
   })
 
+  test('append-writes reports a mistake in its document as a failure, on one line', async () => {
+    const append = (stream: string, event: object): Promise<SynodResult> =>
+      synod(['append-writes'], JSON.stringify({ writes: [{ stream, events: [event] }] }))
+    expect(await append('$reserved', { type: 'T', data: 1 })).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/^error: .*reserved.*\n$/) as string,
+    })
+    expect(await append('two\nlines', { type: 'T' })).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/^error: .*data is missing.*\n$/) as string,
+    })
+  })
+
   test('control characters are escaped', async () => {
     await synod(['append', 'evil\u001b[2J', 'T', '"\\u001b[31m\u202e"'])
     const { out } = await synod(['read', 'evil\u001b[2J'])

@@ -2,13 +2,14 @@
  * The command `append-writes`. It takes the same document as `POST /append` (docs/http.md), from a file or standard
  * input.
  */
-import type { AppendCondition, AppendRequest, EventPlace } from '@synod/client'
+import { InvalidArgumentError, type AppendCondition, type AppendRequest, type EventPlace } from '@synod/client'
 import { parseJsonExactly } from '@synod/codec'
 import type { AppendCondition as ConditionJson, EventPlace as PlaceJson } from '@synod/event-record'
 import { refuseRepeatedKeys } from '../../node/http/json/json-body.ts'
 import { membersOfObject } from '../../node/http/json/json-members.ts'
 import { appendShape } from '../../node/http/json/parse-append.ts'
-import { InputError } from '../command-errors.ts'
+import { exitCodes } from '../../exit-codes.ts'
+import { CommandError, InputError } from '../command-errors.ts'
 import { toExpected, toNewEvent } from './event-line.ts'
 import { readInputText } from '../terminal/input.ts'
 import { toJsonText } from '../terminal/json-text.ts'
@@ -18,7 +19,10 @@ import { runCommand, type ClusterOptions } from '../run-command.ts'
 export function appendWrites(file: string, options: ClusterOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
     const asked = parseRequest(await readInputText(file, signal), file)
-    const appended = await client.append(asked, { signal })
+    const appended = await client.append(asked, { signal }).catch((error: unknown) => {
+      // This is not a usage error, because the mistake is in the document, not in the command line.
+      throw error instanceof InvalidArgumentError ? new CommandError(error.code, exitCodes.failure, error.message) : error
+    })
     if (options.json) return output.line(toJsonText(appended))
     const places = asked.writes.map(({ stream }, at) => `${printable(stream)}@${appended.revisions[at]}`)
     return output.line(`appended ${places.join(', ')}, up to position ${appended.position}`)
@@ -48,7 +52,9 @@ function parseRequest(text: string, file: string): AppendRequest {
     writes: writes.map(({ stream, expected, events }) => ({
       stream,
       expected: toExpected(expected),
-      events: events.map((event) => toNewEvent(event, (field, what) => new InputError(`an event of stream ${stream}: ${field} ${what}`))),
+      events: events.map((event) =>
+        toNewEvent(event, (field, what) => new InputError(`an event of stream ${JSON.stringify(stream)}: ${field} ${what}`)),
+      ),
     })),
     ...(checks !== undefined && { checks: checks.map((check) => ({ stream: check.stream, expected: toExpected(check.expected) })) }),
     ...(condition !== undefined && { condition: toCondition(condition) }),
