@@ -135,7 +135,7 @@ test('rights are added, tokens replaced and names removed, and everything else i
   expect(await access('grant', 'orders', '--read', 'invoice-', '--monitor')).toMatchObject({
     code: 0,
     out: '',
-    err: expect.stringContaining('synod access token orders'),
+    err: expect.stringContaining(`synod access token --config ${config} orders`),
   })
   const second = await access('token', 'orders')
   expect(read().names.orders).toMatchObject({ read: ['order-', 'invoice-'], append: ['order-'], monitor: true, requestsPerSecond: 500 })
@@ -184,4 +184,12 @@ test('the name __proto__ is refused, because the nodes would ignore it', async (
   const before = readFileSync(file, 'utf8')
   expect(await runSynodHere(['access', 'grant', '__proto__', '--all', '--config', config], [])).toMatchObject({ code: 1, out: '' })
   expect(readFileSync(file, 'utf8')).toBe(before)
+})
+
+test.for(['billing', "-it's me"])('the command that grant suggests for another token of %s works in a shell', async (name) => {
+  const given = ['access', 'grant', '--monitor', '--config', config, '--', name]
+  await runSynodHere(given, [])
+  const [, suggested] = (await runSynodHere(given, [])).err.match(/run: synod (.*)/) ?? []
+  const { stdout } = await promisify(execFile)('sh', ['-c', `printf '%s\\n' ${suggested}`])
+  expect(await runSynodHere(stdout.trimEnd().split('\n'), [])).toMatchObject({ code: 0, out: expect.stringMatching(/^[\w-]{43}\n$/) })
 })

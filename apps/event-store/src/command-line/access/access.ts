@@ -44,9 +44,9 @@ export function grant(name: string, options: GrantOptions): Promise<number> {
     for (const right of otherRights) if (options[right] === true) entry[right] = true
     document.names.set(name, entry)
     if (former === undefined) return addToken(entry)
-    process.stderr.write(
-      `${name} already exists and keeps its tokens, so none is printed. For another one, run: synod access token ${quoteForShell(name)}\n`,
-    )
+    // Without `--`, a name that begins with a dash would be taken for an option.
+    const command = `synod access token --config ${quoteForShell(options.config)} ${name.startsWith('-') ? '-- ' : ''}${quoteForShell(name)}`
+    process.stderr.write(`${name} already exists and keeps its tokens, so none is printed. For another one, run: ${command}\n`)
     return undefined
   })
 }
