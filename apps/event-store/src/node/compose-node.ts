@@ -26,6 +26,12 @@ import { openCertificates } from '../config/open-certificates.ts'
 import { createStore, foundingProtocol, genesisOf, loadLoglet } from './found-store.ts'
 import { openNode, type OpenNode } from './open-node.ts'
 
+/**
+ * All frames of a message enter the transport's queue at once, so a message that is larger than the queue never
+ * arrives. An answer to a node that is catching up can have 13 MiB, and a promise of Paxos can have 24 MiB.
+ */
+const queueBytesMin = 32 * 1024 * 1024
+
 export interface ComposedNode extends OpenNode {
   /** Absent if the config turns the journal off. */
   readonly journalFolder?: string
@@ -134,10 +140,16 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
 }
 
 /**
- * Loads the transport package. Throws a ConfigError if that fails, or if the config requires certificates and the
- * transport does not use them.
+ * Loads the transport package. Throws a ConfigError if that fails, if the transport's queue is too small, or if the
+ * config requires certificates and the transport does not use them.
  */
 async function loadTransport({ transport, tls }: NodeConfig, configFile: string): Promise<TransportFactory> {
+  const { queueBytesMax } = transport.options
+  if (typeof queueBytesMax === 'number' && queueBytesMax < queueBytesMin)
+    throw new ConfigError(
+      'config_invalid',
+      `${configFile}: transport.options.queueBytesMax: must be at least ${queueBytesMin}, or a large message would never reach a peer: raise it, or leave it out`,
+    )
   const factory = (await loadPackage(transport.package, ['transport'], configFile)).value as TransportFactory
   if (tls.mode === 'off' || factory.usesCredentials === true) return factory
   throw new ConfigError(

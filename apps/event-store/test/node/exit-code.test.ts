@@ -1,7 +1,11 @@
+import { join } from 'node:path'
 import { ReadSideError } from '@synod/events'
+import { freePort } from '@synod/local-servers'
 import { StoreError } from '@synod/log'
 import { expect, test } from 'vitest'
+import { nodeConfigSchema } from '../../src/config/node-config.ts'
 import { openCertificates } from '../../src/config/open-certificates.ts'
+import { composeNode } from '../../src/node/compose-node.ts'
 import { nodeExitCode } from '../../src/node/node-exit-code.ts'
 
 test.each([
@@ -20,4 +24,25 @@ test.skipIf(process.platform !== 'linux').each([
 ])('a node that cannot read the certificate $authority ends with $code', ({ authority, code }) => {
   const open = (): unknown => openCertificates({ id: 'n1', cluster: 'c1', tls: { mode: 'require', authority } }, 'node.json', () => {})
   expect(open).toThrow(expect.toSatisfy((error: Error) => nodeExitCode(error) === code))
+})
+
+test('a node ends with 78 if the queue of its transport could never hold a large message', async () => {
+  const adapters = { package: join(import.meta.dirname, '../fixtures/memory-adapters.ts') }
+  const compose = async (queueBytesMax: number) => {
+    const config = nodeConfigSchema.parse({
+      id: 'n1',
+      cluster: 'cd'.repeat(16),
+      peers: { n1: { address: `127.0.0.1:${await freePort()}`, url: 'http://127.0.0.1:1' } },
+      http: { port: 1 },
+      transport: { package: '@synod/transport-tcp', options: { queueBytesMax } },
+      store: adapters,
+      readSide: adapters,
+      journal: 'none',
+    })
+    return composeNode(config, 'node.json', { onFailure: () => {}, warn: () => {} })
+  }
+  await expect(compose(8 * 2 ** 20)).rejects.toSatisfy(
+    (error: Error) => nodeExitCode(error) === 78 && error.message.includes('transport.options.queueBytesMax'),
+  )
+  await (await compose(32 * 2 ** 20)).close()
 })
