@@ -176,7 +176,7 @@ function originOf({ remoteAddress, remotePort, localAddress }: Socket): string {
   return `${remoteAddress}:${remotePort} ${localAddress}`
 }
 
-function cannotListen({ self, address }: IncomingOptions, cause: unknown): TransportError {
+function cannotListen({ self, address, options }: IncomingOptions, cause: unknown): TransportError {
   const reason = cause instanceof Error && 'code' in cause ? cause.code : undefined
   if (reason === 'EADDRINUSE')
     return new TransportError(
@@ -184,6 +184,7 @@ function cannotListen({ self, address }: IncomingOptions, cause: unknown): Trans
       `${self} cannot listen on ${address.text}: another process is already listening there: stop it, or change the address of ${self}`,
       { cause },
     )
-  const message = `${self} cannot listen on ${address.text} (${String(reason ?? cause)}): its address must belong to this machine`
+  const what = options.listenHost === undefined ? 'its address' : `its listenHost, ${options.listenHost},`
+  const message = `${self} cannot listen on ${address.text} (${String(reason ?? cause)}): ${what} must belong to this machine`
   return new TransportError('unavailable', message, { cause })
 }

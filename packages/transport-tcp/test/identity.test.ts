@@ -33,6 +33,7 @@ test('a node can listen at a different host than its address names, for example 
   const addresses = new Map([...nodes.addresses, ['n2', `n2.not-yet-known.invalid:${nodes.portOf('n2')}`]])
   await expect(nodes.open('n2', { addresses })).rejects.toMatchObject({ code: 'unavailable' })
   await expect(nodes.open('n2', { addresses, options: { listenHost: ' ' } })).rejects.toMatchObject({ code: 'invalid_options' })
+  await expect(nodes.open('n2', { options: { listenHost: '192.0.2.1' } })).rejects.toThrow(/listenHost, 192\.0\.2\.1,/)
   const n2 = await nodes.open('n2', { addresses, options: { listenHost: '0.0.0.0' } })
   n2.onFrame((from, frame) => n2.send(from, frame))
   await echoed(await nodes.open('n1'), 'n2')
