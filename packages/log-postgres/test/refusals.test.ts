@@ -276,6 +276,8 @@ describe('other refusals', () => {
     [undefined, 'options'],
     [{}, 'connectionString'],
     [{ connectionString: 'mysql://x' }, 'connectionString'],
+    [{ connectionString: 'postgres://x:99999/synod' }, 'connectionString'],
+    [{ connectionString: 'postgres://x:5432,y:5432/synod' }, 'connectionString'],
     [{ connectionString: 'postgres://x', colour: 'red' }, 'colour'],
     [{ connectionString: 'postgres://x', schema: 'Robert"); drop table' }, 'schema'],
     [{ connectionString: 'postgres://x', readConnectionsMax: 1 }, 'readConnectionsMax'],
@@ -286,6 +288,10 @@ describe('other refusals', () => {
     expect(() => factory.create({ options })).toThrow(
       expect.objectContaining({ code: 'invalid_options', message: expect.stringContaining(named) }),
     )
+  })
+
+  it('the options may name a socket instead of a host', async () => {
+    await factory.create({ options: { connectionString: 'postgres://synod@/synod?host=/run/postgresql' } }).close()
   })
 
   it('processes that open an empty database at the same time get different boot numbers', async () => {

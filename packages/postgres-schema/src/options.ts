@@ -23,6 +23,9 @@ export function checkOptions<D extends { readonly schema: string }>(
   // Postgres would quote that value.
   if (/^[^?]*password=|\?.*[?;,\s]password=/is.test(connectionString.replace(/^\w+:\/\/[^/?]*@/, '')))
     throw invalid('connectionString', 'a URL with the password before the host, as in postgres://user:password@host:port/database')
+  // The host may be empty if a parameter names a socket. pg accepts that, although it is not a valid URL.
+  if (!URL.canParse(connectionString.replace('@/', '@socket/')))
+    throw invalid('connectionString', 'a URL with one host and a valid port, as in postgres://user:password@host:port/database')
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {
     if (!(name in defaults)) throw invalid(name, `one of connectionString, ${Object.keys(defaults).join(', ')}`)
