@@ -82,7 +82,9 @@ export async function takeSnapshot(
       header: snapshotHeader({ form, settings, mark }),
       page: (place) => readPage(reads, schema, place),
       release: async () => {
-        await dropPages(reads.pool, schema, releaseWaitMs)
+        await dropPages(reads.pool, schema, releaseWaitMs).catch((error: unknown) => {
+          throw reads.readFailed(error)
+        })
       },
     }
   } catch (error) {

@@ -141,6 +141,17 @@ describe('a Postgres read side', () => {
     await expectFlushes(side, 3)
   })
 
+  test('is unavailable if the connection is lost while a snapshot is released', async () => {
+    const { connectionString } = await testDatabase()
+    await using proxy = await answerEatingProxy(connectionString)
+    const side = postgresReadSide({ connectionString: proxy.connectionString })
+    opened.push(side)
+    await side.open('s')
+    const snapshot = await side.takeSnapshot(async () => {})
+    proxy.eatAnswerTo('drop table')
+    await expect(snapshot.release()).rejects.toMatchObject({ code: 'unavailable' })
+  })
+
   test('is not fenced by a late statement of an earlier attempt to open it', async () => {
     const { side, another, connectionString } = await opening()
     await side.close()
