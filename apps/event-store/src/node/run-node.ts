@@ -271,12 +271,18 @@ class ExitReason {
   }
 }
 
-function explain(error: Error, config: NodeConfig): Error {
-  if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') return error
-  const { port, address } = error as NodeJS.ErrnoException & { readonly port?: number; readonly address?: string }
-  const how = port === config.http.port ? 'http.port, SYNOD_HTTP_PORT or --http-port' : 'operating.port or SYNOD_OPERATING_PORT'
-  const message = `port ${port} at ${address} is in use by another process: stop that one, or choose another with ${how}`
-  return Object.assign(new Error(message, { cause: error }), { code: 'EADDRINUSE' })
+/** If an HTTP listener could not be opened, returns an error that names the setting to change. */
+function explain(error: Error, { http, operating }: NodeConfig): Error {
+  const { code, port, address, hostname } = error as NodeJS.ErrnoException & { port?: number; address?: string; hostname?: string }
+  const explained = (message: string): Error => Object.assign(new Error(message, { cause: error }), { code, syscall: 'listen' })
+  if (code === 'EADDRINUSE') {
+    const how = port === http.port ? 'http.port, SYNOD_HTTP_PORT or --http-port' : 'operating.port or SYNOD_OPERATING_PORT'
+    return explained(`port ${port} at ${address} is in use by another process: stop that one, or choose another with ${how}`)
+  }
+  const host = code === 'EADDRNOTAVAIL' ? address : hostname
+  if (host !== http.host && host !== operating.host) return error
+  const how = host === http.host ? 'http.host, SYNOD_HTTP_HOST or --http-host' : 'operating.host or SYNOD_OPERATING_HOST'
+  return explained(`the node cannot listen on ${host} (${code}): set ${how} to an address of this machine`)
 }
 
 async function stop(

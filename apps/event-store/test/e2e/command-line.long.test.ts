@@ -68,7 +68,12 @@ describe('the command line', { timeout: 60_000 }, () => {
     expect(code).toBe(1)
   })
 
-  test.each(['http', 'peers'])('a node that cannot listen at its address in %s exits with 1', async (where) => {
+  test.each([
+    // No machine has this address, because it is reserved for documentation.
+    { host: '192.0.2.77', message: /EADDRNOTAVAIL.*set http.host/ },
+    { host: '[::1]', message: /\[::1\] \(E.*set http.host/ },
+    { host: '127.0.0.1', message: /cannot listen on 127.0.0.1:\d+: another process/ },
+  ])('a node that cannot listen exits with 1 and says why: $message', async ({ host, message }) => {
     using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-listen-'))
     await using taken = createServer().listen({ port: 0, host: '127.0.0.1' })
     await once(taken, 'listening')
@@ -80,8 +85,7 @@ describe('the command line', { timeout: 60_000 }, () => {
       id: 'n1',
       cluster: '7c1e94b0d25f4a6f8e03b9a17d64c258',
       peers: { n1: { address, url: 'http://127.0.0.1:1', incarnation: 'e86a30d7195b4c0fa2f8c35b6e9d1740' } },
-      // No machine has this address, because it is reserved for documentation.
-      http: { host: where === 'http' ? '192.0.2.77' : '127.0.0.1', port: block.port },
+      http: { host, port: block.port },
       operating: { port: block.port + 1 },
       insecure: true,
       journal: 'none',
@@ -92,7 +96,7 @@ describe('the command line', { timeout: 60_000 }, () => {
     }
     writeFileSync(join(folder.path, 'node.json'), JSON.stringify(config))
     const { code, err } = await run(['node', '--config', join(folder.path, 'node.json')])
-    expect(err).toContain(where === 'http' ? 'EADDRNOTAVAIL' : `cannot listen on ${address}`)
+    expect(err).toMatch(message)
     expect(code).toBe(1)
   })
 
