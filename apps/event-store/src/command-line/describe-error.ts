@@ -1,5 +1,5 @@
 /** Converts the error of a failed command to an exit code and, for `--json`, to an object with the error's fields. */
-import { ClientError, ConditionFailedError, UnavailableError, WrongExpectedRevisionError } from '@synod/client'
+import { ClientError, ConditionFailedError, GroupNotFoundError, UnavailableError, WrongExpectedRevisionError } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
 import { CommandError } from './command-errors.ts'
 
@@ -31,9 +31,14 @@ export function exitCodeOf(error: unknown): number {
   }
 }
 
+/** Returns the message of an error. If the client's advice names one of its methods, this names the command instead. */
+export function messageFor(error: Error): string {
+  return error instanceof GroupNotFoundError ? error.message.replace(/groups\.put$/, '"synod groups create"') : error.message
+}
+
 /** Describes an error as `{code, message, …}` for `--json`. The caller formats the result with `toJsonText`. */
 export function describeError(error: unknown): Readonly<Record<string, unknown>> {
-  const { message } = error as Error
+  const message = messageFor(error as Error)
   const code = (error as { readonly code?: unknown }).code
   const described = { code: typeof code === 'string' && /^[a-z_]+$/.test(code) ? code : 'failure', message }
   if (error instanceof WrongExpectedRevisionError) {

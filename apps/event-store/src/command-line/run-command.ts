@@ -10,7 +10,7 @@ import { isSystemError } from '../is-system-error.ts'
 import { stopSignals } from '../stop-signals.ts'
 import { CommandError, InputError, InterruptedError, OutputClosedError } from './command-errors.ts'
 import { Credentials, type Ask, type CredentialOptions } from './credentials.ts'
-import { describeError, exitCodeOf } from './describe-error.ts'
+import { describeError, exitCodeOf, messageFor } from './describe-error.ts'
 import type { TextEventType } from './terminal/event-lines.ts'
 import { toJsonText } from './terminal/json-text.ts'
 import { Output } from './terminal/output.ts'
@@ -111,7 +111,7 @@ export function reportError(error: unknown, isJson: boolean): void {
     process.stderr.write(`${printableJson(toJsonText({ kind: 'error', ...describeError(error), exitCode: exitCodeOf(error) }))}\n`)
   } else {
     const isKnown = error instanceof ClientError || error instanceof CommandError || isSystemError(error)
-    const text = isKnown ? (error as Error).message : ((error as Error).stack ?? String(error))
+    const text = isKnown ? messageFor(error as Error) : ((error as Error).stack ?? String(error))
     // Escape control characters, because the message may quote the input or stored data. Keep the message's line
     // breaks.
     process.stderr.write(`${styleText('red', 'error:', { stream: process.stderr })} ${text.split('\n').map(printable).join('\n')}\n`)

@@ -98,7 +98,7 @@ export function testStreamCommands({ folder, url, synod: run, started }: Command
   test('groups: create, consume, list, show, parked, replay, delete', async () => {
     expect(await synod('groups show mailer')).toMatchObject({
       code: 4,
-      err: expect.stringMatching(/consumer group "mailer" does not exist/) as string,
+      err: expect.stringMatching(/consumer group "mailer" does not exist: create it with "synod groups create"/) as string,
     })
     const created = await synod('groups create mailer --category account --partitions 4 --ack-deadline 5 --json')
     expect(JSON.parse(created.out)).toMatchObject({
