@@ -137,6 +137,14 @@ export class TransportError extends Error {
     this.code = code
   }
 
+  /**
+   * A transport that is installed apart from Synod has its own copy of this class. So `instanceof` goes by the name, and
+   * recognises the errors of every copy.
+   */
+  static override [Symbol.hasInstance](value: unknown): value is TransportError {
+    return value instanceof Error && value.name === 'TransportError'
+  }
+
   static frameTooLarge(to: NodeId, frameBytes: number, frameBytesMax: number): TransportError {
     const message = `the frame to ${to} has ${frameBytes} bytes, but at most ${frameBytesMax} are allowed: split it first`
     return new TransportError('frame_too_large', message)
