@@ -91,6 +91,16 @@ test('a connection ends when its token expires, or when the provider is no longe
   expect(await client.closed).toMatchObject({ code: unauthenticatedCode })
 })
 
+test('a node that cannot connect to the provider says why', async () => {
+  const provider = createServer()
+  await new Promise<void>((resolve) => provider.listen(0, '127.0.0.1', resolve))
+  onTestFinished(() => void provider.close())
+  // The provider does not speak TLS, so the handshake fails.
+  use({ ...jwt, keys: `https://127.0.0.1:${(provider.address() as AddressInfo).port}/certs` })
+  await vi.waitFor(async () => expect(await asked('/events', {})).toMatchObject({ status: 503 }), { timeout: 10_000 })
+  expect((await asked('/events', {})).body.message).toContain('(ERR_SSL_')
+})
+
 test('people have the rights of their group, by keys that the node fetches', async () => {
   let fetched = 0
   let isDown = true

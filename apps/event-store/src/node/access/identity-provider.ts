@@ -123,10 +123,11 @@ export class IdentityProvider {
         return await fetched(header, token)
       } catch (error) {
         if (error instanceof errors.JWKSNoMatchingKey || error instanceof errors.JWKSMultipleMatchingKeys) throw error
+        // The message of `fetch` is always "fetch failed". Only the code of its cause says what went wrong.
+        const { message, cause } = error as Error
+        const why = (cause as NodeJS.ErrnoException | undefined)?.code ?? message
         // Show only the URL's origin. The rest of the URL may contain a secret, and the caller is not authenticated.
-        throw unavailable(
-          `this node cannot fetch the keys of the identity provider from ${url.origin} (${(error as Error).message}): try again`,
-        )
+        throw unavailable(`this node cannot fetch the keys of the identity provider from ${url.origin} (${why}): try again`)
       }
     }
   }
