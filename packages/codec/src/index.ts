@@ -29,4 +29,4 @@ export {
   type Shape,
 } from './shapes.ts'
 export { VarintReader, varintBytesMax, writeVarint } from './varint.ts'
-export { asError, messageOf } from './thrown-values.ts'
+export { asError, messageOf, recogniseByName } from './thrown-values.ts'

@@ -14,3 +14,17 @@ export function messageOf(thrown: unknown): string {
 export function asError(thrown: unknown): Error {
   return thrown instanceof Error ? thrown : new Error(messageOf(thrown))
 }
+
+/**
+ * Makes `instanceof` accept every error with this name. A package that implements a port may be installed apart from
+ * Synod. It then has its own copy of the port's error class, whose errors `instanceof` would not recognise.
+ */
+export function recogniseByName(type: abstract new (...parameters: never) => Error, name: string): void {
+  Object.defineProperty(type, Symbol.hasInstance, {
+    value(this: unknown, value: unknown): boolean {
+      // A subclass inherits this method, but keeps the usual meaning of `instanceof`.
+      if (this !== type) return Function.prototype[Symbol.hasInstance].call(this, value)
+      return value instanceof Error && value.name === name
+    },
+  })
+}

@@ -2,7 +2,7 @@
  * The LogStore port: the storage of one node. For each epoch, it stores slots and small values. It is independent of
  * the consensus protocol. A batch of operations is atomic (an idea from OmniPaxos). One process owns a store at a time.
  */
-import type { Bytes, NodeId } from '@synod/codec'
+import { recogniseByName, type Bytes, type NodeId } from '@synod/codec'
 import type { Genesis } from './members/configuration.ts'
 import type { Epoch, Index } from './slot.ts'
 
@@ -235,6 +235,10 @@ export interface Recovered {
 }
 
 export class StoreError extends Error {
+  static {
+    recogniseByName(this, 'StoreError')
+  }
+
   readonly code:
     | 'wrong_node'
     | 'wrong_cluster'

@@ -2,7 +2,7 @@
  * The OrderedLog port: the log as an application sees it. An application can propose a command at any node, without
  * knowing the leader. A proposal has three possible outcomes (see `Outcome`).
  */
-import type { Bytes, NodeId } from '@synod/codec'
+import { recogniseByName, type Bytes, type NodeId } from '@synod/codec'
 import type { Configuration } from './members/configuration.ts'
 import type { Entry, Envelope } from './entries/entry.ts'
 import type { KeptSlot, Piece } from './log-store.ts'
@@ -141,6 +141,10 @@ export interface OrderedLog<O> {
 }
 
 export class LogError extends Error {
+  static {
+    recogniseByName(this, 'LogError')
+  }
+
   readonly code: 'unavailable' | 'busy' | 'aborted' | 'closed' | 'unknown_version' | 'invalid_configuration' | 'refused' | 'restart'
   constructor(code: LogError['code'], message: string, options?: ErrorOptions) {
     super(message, options)

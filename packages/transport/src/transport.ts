@@ -3,7 +3,7 @@
  * transport may lose, duplicate, delay and reorder frames, but it never alters or invents one. There are no remote
  * procedure calls and no guarantees of delivery, so the layers above must never wait for a frame without a timeout.
  */
-import type { Bytes, NodeId } from '@synod/codec'
+import { recogniseByName, type Bytes, type NodeId } from '@synod/codec'
 
 export interface Transport {
   /**
@@ -130,19 +130,15 @@ export interface TransportFactory {
 
 /** Thrown by transports. The message says what to do. */
 export class TransportError extends Error {
+  static {
+    recogniseByName(this, 'TransportError')
+  }
+
   readonly code: 'address_in_use' | 'invalid_options' | 'frame_too_large' | 'unknown_peer' | 'unavailable'
   constructor(code: TransportError['code'], message: string, options?: ErrorOptions) {
     super(message, options)
     this.name = 'TransportError'
     this.code = code
-  }
-
-  /**
-   * A transport that is installed apart from Synod has its own copy of this class. So `instanceof` goes by the name, and
-   * recognises the errors of every copy.
-   */
-  static override [Symbol.hasInstance](value: unknown): value is TransportError {
-    return value instanceof Error && value.name === 'TransportError'
   }
 
   static frameTooLarge(to: NodeId, frameBytes: number, frameBytesMax: number): TransportError {

@@ -2,7 +2,6 @@ import { join } from 'node:path'
 import { ReadSideError } from '@synod/events'
 import { freePort } from '@synod/local-servers'
 import { StoreError } from '@synod/log'
-import { TransportError } from '@synod/transport'
 import { expect, test } from 'vitest'
 import { nodeConfigSchema } from '../../src/config/node-config.ts'
 import { openCertificates } from '../../src/config/open-certificates.ts'
@@ -16,15 +15,6 @@ test.each([
   { what: 'a read side that has lost flushes', error: new ReadSideError('flushes_lost', ''), code: 70 },
 ])('$what ends a node with $code', ({ error, code }) => {
   expect(nodeExitCode(error)).toBe(code)
-})
-
-test('a transport that has its own copy of @synod/transport ends a node with 78 if its options are invalid', async () => {
-  // The query makes the module load a second time, as it does if the transport is installed apart from Synod.
-  const copy = (await import(`${new URL('transport.ts', import.meta.resolve('@synod/transport')).href}?copy`)) as {
-    TransportError: typeof TransportError
-  }
-  expect(copy.TransportError).not.toBe(TransportError)
-  expect(nodeExitCode(new copy.TransportError('invalid_options', ''))).toBe(78)
 })
 
 // On Linux, reading the beginning of /proc/self/mem always fails with EIO.

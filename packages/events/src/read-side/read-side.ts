@@ -10,7 +10,7 @@
  * Only the mark and the cells are ever updated in place. For example, a stream has no field for its last revision,
  * which would have to be updated. That revision is read from the stream's last event instead.
  */
-import type { Bytes } from '@synod/codec'
+import { recogniseByName, type Bytes } from '@synod/codec'
 import type { MachineRestoration, MachineSnapshot, Slot } from '@synod/log'
 import type { Term } from './terms.ts'
 
@@ -245,6 +245,10 @@ export const rebuildHint =
   "drop this node's read side (by default, the schema synod_events): it is rebuilt from the log, as long as no part of the log was reclaimed (docs/reclaiming.md)"
 
 export class ReadSideError extends Error {
+  static {
+    recogniseByName(this, 'ReadSideError')
+  }
+
   readonly code:
     | 'fenced'
     /** The storage has lost flushes that it had not synced. The node repeats them when it next starts. */

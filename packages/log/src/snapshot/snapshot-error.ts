@@ -1,4 +1,10 @@
+import { recogniseByName } from '@synod/codec'
+
 export class SnapshotError extends Error {
+  static {
+    recogniseByName(this, 'SnapshotError')
+  }
+
   readonly code:
     /** No peer has sent the next part for a long time. The installed parts are kept: start the installation again. */
     | 'unavailable'
