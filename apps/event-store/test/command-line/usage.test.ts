@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempDisposableSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -227,6 +227,14 @@ test('a Node.js that is older than "engines" allows gets a message instead of a 
     { code: 78, out: '', err: `error: Synod needs Node.js ${oldest} or newer, but this is 22.9.0: upgrade Node.js\n` },
     { code: 0, err: '' },
   ])
+})
+
+test('init --new names the config file that is invalid, not its temporary copy', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-init-'))
+  writeFileSync(join(folder.path, 'n1.json'), '{"id": 1}')
+  const { err } = await runSynodHere(['init', '--new', '--config', join(folder.path, 'n1.json')], nowhere)
+  expect(err).toContain('n1.json')
+  expect(err).not.toContain('n1.json.new')
 })
 
 test('PID 1 in a container exits if it receives SIGTERM while it is loading its code', async () => {

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto'
 import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { writeWhole } from '@synod/durable-files'
 import { initStore } from '../../node/found-store.ts'
+import { ConfigError } from '../../config/config-error.ts'
 import type { NodeConfig } from '../../config/node-config.ts'
 import { randomId } from '../../config/random-id.ts'
 import { readNodeConfig } from '../../config/read-node-config.ts'
@@ -62,13 +63,18 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
 async function foundNewCluster(configFile: string, cluster: string, write: Found): Promise<NodeConfig> {
   let config: NodeConfig | undefined
   const { mode, uid } = statSync(configFile)
-  await writeWhole(realpathSync(configFile), withNewIds(readFileSync(configFile, 'utf8'), cluster), {
+  const path = realpathSync(configFile)
+  const temporary = `${path}.new`
+  await writeWhole(path, withNewIds(readFileSync(configFile, 'utf8'), cluster), {
+    temporary,
     mode,
     // The config file is replaced by a new file. Give the new file the same owner if this process is allowed to, which
     // is only when it runs as root or as that owner.
     keepsReaders: [0, uid].includes(process.getuid?.() ?? 0),
-    beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
+    beforeRename: async () => (config = await foundFrom(temporary, configFile, write)),
   }).catch((cause: Error) => {
+    // The mistake was found in the temporary file, but has to be corrected in the original.
+    if (cause instanceof ConfigError) cause.message = cause.message.replaceAll(temporary, () => path)
     if (config === undefined) throw cause
     // The store is founded, but the config file could not be replaced, for example because it is mounted into a
     // container. Print the ids, because the node cannot use its store without them.
