@@ -119,6 +119,8 @@ test('waitFor is not disturbed by an event that its own client refuses', async (
   }
   const before = await old.append('other-1', { type: 'PageViewed', data: null })
   const { position } = await old.append('desk-1', { type: 'OfNewerRelease', data: null })
+  // The projection exists, but has not handled any event yet.
+  await (await options.store.acquire({ name: 'rows', version: 1, leaseMs: 1000, create: () => undefined }))?.release()
   const waiting = project({ ...options, client: strict })
   await waiting.waitFor(before.position)
   await expect(waiting.waitFor(position, { signal: AbortSignal.timeout(100) })).rejects.toMatchObject({ name: 'TimeoutError' })

@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 /** Runs projections in Postgres against a real node in this process. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
