@@ -139,6 +139,7 @@ describe('a call', () => {
     ['getGroup', { group: 'g', more: 1 }, /argument: has the unknown key "more"/],
     ['streamInfo', { stream: 's' }, /argument\.consistency: must be linearizable or local/],
     ['parkedEvents', { group: 'g', limit: 257 }, /argument\.limit: must be at most 256/],
+    ['replayParked', { group: 'g', positions: [0] }, /argument\.positions\.0: must be at least 1/],
     ['setStreamMetadata', { stream: 's', metadata: { maxCount: 0 } }, /argument\.metadata\.maxCount: must be at least 1/],
     ['setStreamMetadata', `{"stream":"s","metadata":{"custom":${'['.repeat(300)}${']'.repeat(300)}}}`, /is nested more than 256/],
   ])('of %s %j is refused', async (method, argument, message) => {

@@ -6,10 +6,10 @@
 import { consistencies, streamOrders } from '@synod/event-record'
 import { z } from 'zod'
 import { encodeList } from '../http/json/event-json.ts'
-import { encodeParked, groupShape, parkedMax, withoutPartitions } from '../http/json/group-json.ts'
+import { encodeParked, groupShape, parkedMax, replayShape, withoutPartitions } from '../http/json/group-json.ts'
 import { invalidArgument, tooLarge } from '../http/http-error.ts'
 import { parseRequest, checkShape } from '../http/json/json-body.ts'
-import { expectedShape as expected, integerFrom, listOf } from '../http/json/json-shapes.ts'
+import { expectedShape as expected, integerFrom } from '../http/json/json-shapes.ts'
 import { servingStore, storeFor, type NodeAccess } from '../http/routes/serving.ts'
 import { encodeStreamInfo, metadataShape, toStreamPageJson } from '../http/json/stream-json.ts'
 
@@ -74,9 +74,8 @@ const methods: Readonly<Record<string, Method>> = {
     }),
     async (access, { group, ...page }) => String(encodeList('[', encodeParked(await servingStore(access).groups.parked(group, page)), ']')),
   ),
-  replayParked: method(
-    z.strictObject({ group: name, positions: listOf(count, 'must be an array of positions').exactOptional() }),
-    async (access, { group, ...asked }) => JSON.stringify(await servingStore(access).groups.replay(group, asked)),
+  replayParked: method(z.strictObject({ group: name, ...replayShape.shape }), async (access, { group, ...asked }) =>
+    JSON.stringify(await servingStore(access).groups.replay(group, asked)),
   ),
 }
 
