@@ -39,6 +39,13 @@ describe('a filter', () => {
     expect(served.store.subscriptions[0]?.filter).toEqual(filter)
   })
 
+  test('that is too long for a URL is refused with the limit and what to do', async () => {
+    const prefixes = Array.from({ length: 256 }, (_, tenant) => `${tenant}-`.padEnd(70, 'x'))
+    const { status, body } = await ask(`${served.url}/events?prefix=${list(...prefixes)}`)
+    expect(status).toBe(431)
+    expect(body).toEqual({ code: 'too_large', message: expect.stringMatching(/URL and the headers .* 16384 bytes: shorten/) as string })
+  })
+
   test.each(['types=', 'types=A,', 'tags=,x', 'prefix=', 'category=,', 'types=%E0', 'types=A&types=', 'limit=1&limit=2', 'type=A'])(
     '%s is refused',
     async (query) => {

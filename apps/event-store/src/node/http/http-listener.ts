@@ -3,7 +3,7 @@
  * and a shutdown that lets requests in progress finish. Each listener adds its own routes.
  */
 import { constants } from 'node:crypto'
-import type { IncomingMessage, Server, ServerResponse } from 'node:http'
+import { maxHeaderSize, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import type { Server as TlsServer } from 'node:tls'
@@ -351,14 +351,14 @@ function onClientError(error: Error & { code?: string }, socket: Socket): void {
   // After a TLS error there is no working connection, so the client could not read an answer.
   const isTlsError = /^ERR_(SSL|TLS)_/.test(error.code ?? '')
   if (error.code === 'ECONNRESET' || isTlsError || socket.destroyed || !socket.writable) return void socket.destroy()
-  const [status, reason] =
+  const tooLong = `the URL and the headers together exceed ${maxHeaderSize} bytes: shorten them, for example by splitting a filter`
+  const [status, reason, what] =
     error.code === 'HPE_HEADER_OVERFLOW'
-      ? [431, 'Request Header Fields Too Large']
+      ? [431, 'Request Header Fields Too Large', tooLong]
       : error.code === 'ERR_HTTP_REQUEST_TIMEOUT'
-        ? [408, 'Request Timeout']
-        : [400, 'Bad Request']
+        ? [408, 'Request Timeout', 'the request did not arrive in time: send the request again']
+        : [400, 'Bad Request', 'this is not a valid HTTP request']
   const code = status === 431 ? 'too_large' : 'invalid_argument'
-  const what = status === 408 ? 'the request did not arrive in time: send the request again' : 'this is not a valid HTTP request'
   const body = JSON.stringify({ code, message: `${what} (${error.code ?? error.message})` })
   socket.write(
     `HTTP/1.1 ${status} ${reason}\r\ncontent-type: application/json; charset=utf-8\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
