@@ -31,7 +31,8 @@ export function transportPort(httpPort: number): number {
 
 /**
  * Checks that the nodes' ports are free, and reserves them. Without the reservation, a database could pick one of these
- * ports before the node starts listening on it.
+ * ports before the node starts listening on it. So could a second cluster, whose `start` would then mistake the nodes of
+ * this cluster for its own.
  * @throws StartError naming the first port that is taken, and the option to change it
  */
 export async function reserveNodePorts(host: string, first: number, nodes: readonly string[]): Promise<PortReservation[]> {
@@ -42,8 +43,20 @@ export async function reserveNodePorts(host: string, first: number, nodes: reado
   ])
   if (wanted.some(({ port }) => port > 65_535)) throw new StartError(`--port ${first}: ${nodes.length} nodes would need ports above 65535`)
   for (const { at, port, what } of wanted) await requireFreePort(at, port, what)
-  const reservations = await Promise.all(wanted.map(({ port }) => reservePort(port)))
-  return reservations.filter((reservation) => reservation !== undefined)
+  const reservations: PortReservation[] = []
+  // Reserve one port at a time, so that one of two clusters that start at the same moment gets all of them.
+  for (const { port, what } of wanted) {
+    const reservation = await reservePort(port)
+    if (reservation !== undefined) reservations.push(reservation)
+    // Whoever chose the first port with `reservePortBlock` still holds its reservation.
+    else if (port !== first) {
+      for (const held of reservations) held.release()
+      throw new StartError(
+        `port ${port}, for ${what}, is reserved by another process, such as a cluster that is starting: stop that process, or choose other ports with --port`,
+      )
+    }
+  }
+  return reservations
 }
 
 /**

@@ -33,6 +33,13 @@ test('a database cannot choose the port of a node that does not listen yet', asy
   for (const port of reserved) port.release()
 })
 
+test('of two clusters that start on the same ports at once, one is refused before its nodes listen', async () => {
+  const first = await firstPort()
+  const reserved = await reserveNodePorts(host, first, nodes)
+  onTestFinished(() => reserved.forEach((port) => port.release()))
+  await expect(reserveNodePorts(host, first, nodes)).rejects.toThrow(/is reserved by another process.*--port/)
+})
+
 test('all ports have to be below 65536', async () => {
   await expect(reserveNodePorts(host, 65_500, nodes)).rejects.toThrow('--port 65500: 3 nodes would need ports above 65535')
 })
