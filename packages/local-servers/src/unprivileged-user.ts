@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 
 export interface UserIds {
@@ -26,19 +26,21 @@ export function unprivilegedUser(dataFolder?: string): UserIds | undefined {
 
 /**
  * Returns the first folder along `path` that `user` may not enter, or undefined if there is none. `path` itself is also
- * checked. Assumes that any missing folders will be created with the right owner.
+ * checked, and so are the folders above the target of a symbolic link. Assumes that any missing folders will be created
+ * with the right owner.
  */
 export function blockedFolder(path: string, user: UserIds | undefined): string | undefined {
   if (user === undefined) return undefined
-  const folders: string[] = []
-  for (let folder = resolve(path); ; folder = dirname(folder)) {
-    folders.unshift(folder)
-    if (folder === dirname(folder)) break
-  }
+  const folders = foldersAlong(resolve(path)).flatMap((folder) => (existsSync(folder) ? foldersAlong(realpathSync(folder)) : []))
   return folders.find((folder) => {
     const stat = statSync(folder, { throwIfNoEntry: false })
     if (stat === undefined || !stat.isDirectory()) return false
     const bit = stat.uid === user.uid ? 0o100 : stat.gid === user.gid ? 0o010 : 0o001
     return (stat.mode & bit) === 0
   })
+}
+
+/** Returns the root, every folder between the root and the absolute `path`, and `path` itself, in that order. */
+function foldersAlong(path: string): string[] {
+  return path === dirname(path) ? [path] : [...foldersAlong(dirname(path)), path]
 }

@@ -9,6 +9,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { createServer } from 'node:net'
@@ -208,6 +209,17 @@ describe('startPostgres', () => {
   it('creates a cluster even if the Postgres user cannot enter the temporary folder', async ({ onTestFinished }) => {
     vi.stubEnv('TMPDIR', folder)
     onTestFinished(() => void vi.unstubAllEnvs())
+    const server = await startPostgres({ dataDir, settings: { fsync: 'off' } })
+    expect(await query(server, 'select 1 as one')).toEqual([{ one: 1 }])
+    await server.stop()
+  })
+
+  it('starts behind a symbolic link that leads into a folder that the Postgres user cannot enter', async () => {
+    const target = join(folder, 'closed', 'data')
+    mkdirSync(target, { recursive: true })
+    chmodSync(join(folder, 'closed'), 0o700)
+    chmodSync(folder, 0o755)
+    symlinkSync(target, join(folder, 'n1'))
     const server = await startPostgres({ dataDir, settings: { fsync: 'off' } })
     expect(await query(server, 'select 1 as one')).toEqual([{ one: 1 }])
     await server.stop()
