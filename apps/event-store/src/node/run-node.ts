@@ -250,7 +250,12 @@ class ExitReason {
     this.#resolve = resolve
     // The terminal and the supervisor may both send a signal. Only the first one counts.
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => this.#resolve(signal))
-    if (process.send !== undefined) process.once('disconnect', () => this.#resolve('its supervisor has ended'))
+    if (process.send !== undefined) {
+      const onDisconnect = (): void => this.#resolve('its supervisor has ended')
+      // The supervisor may have ended while this process was still loading its modules.
+      if (process.connected) process.once('disconnect', onDisconnect)
+      else onDisconnect()
+    }
     process.on('uncaughtException', (error) => this.fail(error))
     process.on('unhandledRejection', (error) => this.fail(asError(error)))
   }

@@ -8,7 +8,7 @@ import { describeFailure } from '../../src/supervisor/describe-failure.ts'
 import { createOwnAccess } from '../../src/supervisor/own-credentials.ts'
 import { SupervisedNode } from '../../src/supervisor/supervised-node.ts'
 import { Supervisor } from '../../src/supervisor/supervisor.ts'
-import { startCluster } from '../fixtures/local-cluster.ts'
+import { LocalCluster, startCluster } from '../fixtures/local-cluster.ts'
 
 test('while `start` waits for a node that hangs, it says which one', { timeout: 120_000 }, async () => {
   await using cluster = await startCluster({ nodes: 1 })
@@ -64,6 +64,27 @@ test('`start` stops the databases and fails when its last node has ended for goo
   await expect.poll(() => isAlive(cluster.pid)).toBe(false)
   expect(isAlive(postgres)).toBe(false)
   await expect.poll(() => cluster.printed).toContain('error: no node is running')
+})
+
+test('a node stops even if `start` was killed while the node was still loading', { timeout: 120_000 }, async () => {
+  const slowLoader = `
+    if (process.argv.includes('--lock')) {
+      console.log(process.pid)
+      process.kill(process.ppid, 'SIGKILL')
+      while (process.connected) await new Promise((resolve) => setTimeout(resolve, 10))
+    }`
+  const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent(slowLoader)}`
+  await using cluster = new LocalCluster({ nodes: 1, environment: { NODE_OPTIONS } })
+  await expect(cluster.start()).rejects.toThrow('start ended with SIGKILL')
+  const node = Number.parseInt(readFileSync(join(cluster.data, 'n1', 'node.log'), 'utf8'))
+  try {
+    expect(node).toBeGreaterThan(0)
+    await expect.poll(() => isAlive(node), { timeout: 20_000 }).toBe(false)
+  } finally {
+    if (isAlive(node)) process.kill(node, 'SIGKILL')
+    // Starting a new server is the way to stop the one that was left behind.
+    await (await startPostgres({ dataDir: join(cluster.data, 'n1', 'postgres') })).stop('immediate')
+  }
 })
 
 test('a node whose log cannot be opened says so, and can be stopped', async () => {
