@@ -1,9 +1,9 @@
 import { appendFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { copyFile } from 'node:fs/promises'
+import { copyFile, open, type FileHandle } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileSnapshots, type MachineSnapshots } from '@synod/log'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { digestOf } from '../src/snapshot/manifest.ts'
 
 const state = Buffer.from('the state of a machine, which fills five pages and a half'.padEnd(88, '.'))
@@ -119,4 +119,22 @@ it('if the state cannot be copied, nothing remains, and pages of another build a
   expect(readdirSync(folder)).toEqual(['from'])
   await expect(snapshots.restore('ab', Uint8Array.of(2, 0, 0, 0, 16))).rejects.toThrow(/same build/)
   expect(statSync(file).size).toBe(state.length)
+})
+
+/** Returns the prototype of all file handles, so that a test can replace one of their methods. */
+async function fileHandles(): Promise<FileHandle> {
+  await using handle = await open(import.meta.filename)
+  return Object.getPrototypeOf(handle) as FileHandle
+}
+
+it('a read that returns only a part of a page leaves no hole in the snapshot', async () => {
+  const { file, snapshots } = snapshotsOf('from')
+  writeFileSync(file, state)
+  // For example, a read that runs into a bad sector returns the bytes before that sector, and reports no error.
+  using _short = vi
+    .spyOn(await fileHandles(), 'read')
+    .mockImplementationOnce(async (page: unknown) => ({ bytesRead: state.copy(page as Uint8Array, 0, 0, 5), buffer: page as Uint8Array }))
+  const { taken, pages } = await takeFrom(snapshots)
+  await taken.release()
+  expect(Buffer.concat(pages).toString()).toBe(state.toString())
 })

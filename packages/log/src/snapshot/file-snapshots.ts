@@ -103,9 +103,16 @@ async function restoreFile(
 
 async function readPage(handle: FileHandle, place: number, pageBytes: number): Promise<Bytes> {
   const page = new Uint8Array(pageBytes)
-  const { bytesRead } = await handle.read(page, 0, pageBytes, place * pageBytes)
-  if (bytesRead === 0) throw new RangeError(`the snapshot file has no page ${place}`)
-  return page.subarray(0, bytesRead)
+  let length = 0
+  // A read may return fewer bytes than the file has, for example if it runs into a bad sector. Only a read that returns
+  // nothing marks the end of the file.
+  while (length < pageBytes) {
+    const { bytesRead } = await handle.read(page, length, pageBytes - length, place * pageBytes + length)
+    if (bytesRead === 0) break
+    length += bytesRead
+  }
+  if (length === 0) throw new RangeError(`the snapshot file has no page ${place}`)
+  return page.subarray(0, length)
 }
 
 /** Encodes the snapshot header: version u8 · page size u32. */
