@@ -138,3 +138,13 @@ it('a read that returns only a part of a page leaves no hole in the snapshot', a
   await taken.release()
   expect(Buffer.concat(pages).toString()).toBe(state.toString())
 })
+
+it('a restoration that cannot begin closes its file', async () => {
+  const { file, snapshots } = snapshotsOf('from')
+  writeFileSync(file, state)
+  const { taken } = await takeFrom(snapshots)
+  await taken.release()
+  using sync = vi.spyOn(await fileHandles(), 'datasync').mockRejectedValueOnce(new Error('ENOSPC: fdatasync'))
+  await expect(snapshotsOf('to').snapshots.restore('ab', taken.header)).rejects.toThrow('ENOSPC')
+  expect((sync.mock.contexts[0] as FileHandle).fd).toBe(-1)
+})

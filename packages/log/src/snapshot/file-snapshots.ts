@@ -71,17 +71,23 @@ async function restoreFile(
   for (const other of await readdir(folder)) if (other !== name) await rm(join(folder, other))
   const path = join(folder, name)
   const handle = await open(path, 'a+')
-  const { size } = await handle.stat()
-  // Keep the pages up to the first one that is incomplete, damaged or unreadable. The rest are fetched again.
   let pages = 0
-  for (const digest of digests) {
-    const page = await readPage(handle, pages, pageBytes).catch(() => undefined)
-    if (page === undefined || !hasHash(page, digest)) break
-    pages++
+  try {
+    const { size } = await handle.stat()
+    // Keep the pages up to the first one that is incomplete, damaged or unreadable. The rest are fetched again.
+    for (const digest of digests) {
+      const page = await readPage(handle, pages, pageBytes).catch(() => undefined)
+      if (page === undefined || !hasHash(page, digest)) break
+      pages++
+    }
+    await handle.truncate(Math.min(size, pages * pageBytes))
+    // A killed process may have written the last page without syncing it.
+    await handle.datasync()
+  } catch (error) {
+    // Node throws an uncaught exception if a handle is still open when it is garbage collected.
+    await handle.close()
+    throw error
   }
-  await handle.truncate(Math.min(size, pages * pageBytes))
-  // A killed process may have written the last page without syncing it.
-  await handle.datasync()
   const finish = async (): Promise<void> => {
     await handle.close()
     await discard?.()
