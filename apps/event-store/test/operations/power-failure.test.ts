@@ -148,6 +148,21 @@ describe('a command', () => {
     expect.soft(readFileSync(disk.path('shared/node.json'), 'utf8')).not.toContain(cluster)
   })
 
+  test('does not replace a link to the access file if the disk fails while the link is followed', async () => {
+    await expectDurable('access', 'grant', 'orders', '--all')
+    renameSync(disk.path('access.json'), disk.path('shared.json'))
+    symlinkSync('shared.json', disk.path('access.json'))
+    // `existsSync` turns every error into false.
+    wrap(fs, 'existsSync', (call, [path]: [string]) => path !== disk.path('access.json') && call())
+    wrap(fs, 'realpathSync', (call, [path]: [string]) => {
+      if (path === disk.path('access.json')) throw Object.assign(new Error('EIO: i/o error'), { code: 'EIO', syscall: 'lstat' })
+      return call()
+    })
+    const revoked = await runSynodHere(['access', 'revoke', 'orders', '--config', disk.path('node.json')], [])
+    expect(revoked).toMatchObject({ code: 1, err: expect.stringContaining('EIO') as string })
+    expect(fs.lstatSync(disk.path('access.json')).isSymbolicLink()).toBe(true)
+  })
+
   test('saves a checkpoint durably', async () => {
     await (await CheckpointFile.open(disk.path('checkpoint'), undefined, undefined)).save('17')
     expect(disk.atRisk()).toEqual([])

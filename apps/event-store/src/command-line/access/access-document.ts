@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, realpathSync } from 'node:fs'
+import { readFileSync, realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError } from '@synod/local-servers'
@@ -34,7 +34,17 @@ export function findAccessFile(configFile: string): AccessFilePlace {
   const path = resolve(dirname(configFile), access ?? defaultName)
   // Resolve symlinks, so that the commands replace the link's target. If they replaced the link itself, the target
   // would keep its old content, and nodes that read the target would still accept a revoked token.
-  return { path: existsSync(path) ? realpathSync(path) : path, isUsed: access !== undefined, others }
+  return { path: followLinks(path), isUsed: access !== undefined, others }
+}
+
+/** Returns `path` itself if the file does not exist. Any other error is thrown, because the path may still be a link. */
+function followLinks(path: string): string {
+  try {
+    return realpathSync(path)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+    return path
+  }
 }
 
 /** The access file, which says who may do what, in the form in which the commands edit it. */
