@@ -97,7 +97,10 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
 export async function runLocalCommand(work: () => number | void | Promise<number | void>, isJson = false): Promise<number> {
   try {
     return (await work()) ?? exitCodes.ok
-  } catch (error) {
+  } catch (thrown) {
+    let error = thrown
+    // If the cleanup of a `using` declaration has failed too, report the first error. The wrapper does not say what went wrong.
+    while (error instanceof SuppressedError) error = error.suppressed
     reportError(error instanceof CommandError ? error : new CommandError('failure', exitCodes.failure, (error as Error).message), isJson)
     return exitCodes.failure
   }

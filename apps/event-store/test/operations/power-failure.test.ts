@@ -163,6 +163,17 @@ describe('a command', () => {
     expect(fs.lstatSync(disk.path('access.json')).isSymbolicLink()).toBe(true)
   })
 
+  test('says why it has failed, even if it cannot remove its lock either', async () => {
+    const failure = (syscall: string): Error => Object.assign(new Error(`EROFS: ${syscall}`), { code: 'EROFS', syscall })
+    wrap(promises, 'rename', () => Promise.reject(failure('rename')))
+    wrap(fs, 'rmSync', (call, [path]: [string]) => {
+      if (path.endsWith('.lock')) throw failure('unlink')
+      return call()
+    })
+    const granted = await runSynodHere(['access', 'grant', 'orders', '--all', '--config', disk.path('node.json')], [])
+    expect(granted).toMatchObject({ code: 1, err: expect.stringContaining('EROFS: rename') as string })
+  })
+
   test('saves a checkpoint durably', async () => {
     await (await CheckpointFile.open(disk.path('checkpoint'), undefined, undefined)).save('17')
     expect(disk.atRisk()).toEqual([])
