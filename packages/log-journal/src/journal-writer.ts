@@ -58,14 +58,14 @@ export class JournalWriter {
         record = encodeRecord({ sequence, operations }, this.#segment.salt)
       }
       await this.#segment.file.write(record, this.#at)
+      if (!folder.isOurs)
+        throw new StoreError(
+          'fenced',
+          'another process has taken over the journal of this node: only one process may own it, so stop this one',
+        )
     } catch (error) {
       throw journalError(error, folder.path)
     }
-    if (!folder.isOurs)
-      throw new StoreError(
-        'fenced',
-        'another process has taken over the journal of this node: only one process may own it, so stop this one',
-      )
     this.#at += record.length
     this.#sequence = sequence
     return record.length

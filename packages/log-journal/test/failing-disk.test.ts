@@ -1,9 +1,11 @@
+import fs from 'node:fs'
 import { mkdtemp, open as openFile, readdir, rm, writeFile, stat, type FileHandle } from 'node:fs/promises'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { journaledLogStore, openSegment, type SegmentFile } from '@synod/log-journal'
 import type { LogStore, StoreOperation } from '@synod/log'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { StoreWithHistory } from './store-with-history.ts'
 
 const slot = (index: number): StoreOperation => ({ op: 'slot', epoch: 1, index, header: Uint8Array.of(1), entry: new Uint8Array(1000) })
@@ -190,4 +192,26 @@ it('syncs after each write on macOS, where O_DSYNC leaves the bytes in the cache
   const segment = openSegment('/dev/null')
   platform.mockRestore()
   await expect(segment.write(Uint8Array.of(1), 0).finally(() => segment.close())).rejects.toMatchObject({ syscall: 'fdatasync' })
+})
+
+/** Spies on a function of `node:fs` until the end of the test, also for modules that import it by name. */
+function spyOnFiles(name: 'readSync' | 'fsyncSync') {
+  const spy = vi.spyOn(fs, name)
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    spy.mockRestore()
+    syncBuiltinESMExports()
+  })
+  return spy
+}
+
+function failWithEio(): never {
+  throw Object.assign(new Error('EIO: i/o error'), { code: 'EIO', syscall: 'any' })
+}
+
+it('a write rejects with a StoreError if the mark of the owner cannot be read', async () => {
+  const store = await open(undefined)
+  await store.write([slot(1)])
+  spyOnFiles('readSync').mockImplementationOnce(failWithEio)
+  await expect(store.write([slot(2)])).rejects.toMatchObject({ name: 'StoreError', code: 'unavailable' })
 })
