@@ -60,10 +60,15 @@ export class JournalFolder {
     this.#segmentBytes = segmentBytes
     this.#open = open
     this.#owner = openSync(join(path, 'owner'), constants.O_RDWR | constants.O_CREAT, 0o600)
-    writeSync(this.#owner, this.#mark, 0, ownerBytes, 0)
-    fsyncSync(this.#owner)
-    // The previous owner may have left incomplete files.
-    for (const unready of this.#files('.new')) rmSync(unready, { force: true })
+    try {
+      writeSync(this.#owner, this.#mark, 0, ownerBytes, 0)
+      fsyncSync(this.#owner)
+      // The previous owner may have left incomplete files.
+      for (const unready of this.#files('.new')) rmSync(unready, { force: true })
+    } catch (error) {
+      this.close()
+      throw error
+    }
   }
 
   /** True as long as no other process has taken over the folder. */

@@ -58,7 +58,6 @@ export interface JournalOptions {
 }
 
 interface Opened {
-  readonly folder: JournalFolder
   readonly releaser: SegmentReleaser
   readonly writer: JournalWriter
   readonly checker: StoreOperationChecker
@@ -82,6 +81,8 @@ class JournaledLogStore implements LogStore {
   readonly #options: JournalOptions
   readonly #unsaved = new UnsavedOperations()
   #opened: Opened | undefined
+  /** Kept apart from `#opened`, because the folder must also be closed if `open` has failed. */
+  #folder: JournalFolder | undefined
   #lock: { release(): void } | undefined
   /**
    * Whether the inner store contains the name of this journal. If not, the next write goes directly to the inner store,
@@ -131,6 +132,7 @@ class JournaledLogStore implements LogStore {
 
   async #openJournal(found: Recovered): Promise<Recovered> {
     const folder = new JournalFolder(this.#options.folder, this.#options.segmentBytes, this.#options.openFile)
+    this.#folder = folder
     const segments = folder.segments()
     const { recovered, link } = await replayJournal(this.#inner, found, segments)
     const journal = link?.journal ?? randomBytes(16).toString('hex')
@@ -148,7 +150,7 @@ class JournaledLogStore implements LogStore {
       onFilled: (path, last) => releaser.onFilled(path, last),
     })
     this.#isLinked = link !== undefined
-    this.#opened = { folder, releaser, writer, journal, checker: new StoreOperationChecker(recovered.epochs) }
+    this.#opened = { releaser, writer, journal, checker: new StoreOperationChecker(recovered.epochs) }
     return { ...recovered, boot }
   }
 
@@ -248,7 +250,7 @@ class JournaledLogStore implements LogStore {
     clearTimeout(this.#copyTimer)
     await this.#inner.close()
     await this.#opened?.writer.close()
-    this.#opened?.folder.close()
+    this.#folder?.close()
     this.#lock?.release()
   }
 

@@ -215,3 +215,11 @@ it('a write rejects with a StoreError if the mark of the owner cannot be read', 
   spyOnFiles('readSync').mockImplementationOnce(failWithEio)
   await expect(store.write([slot(2)])).rejects.toMatchObject({ name: 'StoreError', code: 'unavailable' })
 })
+
+it.each(['the mark', 'a segment'])('a journal leaves no file open if it cannot write %s while it opens', async (failing) => {
+  const sync = spyOnFiles('fsyncSync')
+  if (failing === 'the mark') sync.mockImplementationOnce(failWithEio)
+  await expect(open(failWithEio)).rejects.toMatchObject({ code: 'unavailable' })
+  await stores[0]!.close()
+  expect(() => fs.fstatSync(sync.mock.calls[0]![0])).toThrow('EBADF')
+})
