@@ -61,18 +61,23 @@ export class LogFile {
   constructor(path: string, pieceBytes: number) {
     this.#database = new DatabaseSync(path, { timeout: 5000 })
     this.pieces = new Pieces((text) => this.#sql(text), pieceBytes)
-    // On a Mac, only `fullfsync` makes data durable. It has no effect elsewhere.
-    this.#database.exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON')
-    this.transaction(() => {
-      const { user_version: found } = this.#sql('PRAGMA user_version').get() as { user_version: number }
-      if (found === 0) this.#database.exec(schema)
-      else if (found !== version)
-        throw new StoreError(
-          'unknown_version',
-          `${path} has version ${found}, but this build only knows version ${version}: use the build that wrote the file`,
-        )
-    })
-    keepTally(this.#database)
+    try {
+      // On a Mac, only `fullfsync` makes data durable. It has no effect elsewhere.
+      this.#database.exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON')
+      this.transaction(() => {
+        const { user_version: found } = this.#sql('PRAGMA user_version').get() as { user_version: number }
+        if (found === 0) this.#database.exec(schema)
+        else if (found !== version)
+          throw new StoreError(
+            'unknown_version',
+            `${path} has version ${found}, but this build only knows version ${version}: use the build that wrote the file`,
+          )
+      })
+      keepTally(this.#database)
+    } catch (error) {
+      this.close()
+      throw error
+    }
   }
 
   /**

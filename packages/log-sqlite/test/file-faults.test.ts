@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
@@ -139,4 +139,14 @@ it('raises no alarm after any mix of operations on a healthy file', async () => 
     })
     expect(setBack).toBeUndefined()
   }
+})
+
+it('closes a file that it cannot use', async () => {
+  await boot()
+  const database = new DatabaseSync(file)
+  database.exec('PRAGMA user_version = 999')
+  database.close()
+  await expect(boot()).rejects.toMatchObject({ code: 'unknown_version' })
+  // SQLite removes its write-ahead log when the last connection is closed.
+  expect(existsSync(`${file}-wal`)).toBe(false)
 })
