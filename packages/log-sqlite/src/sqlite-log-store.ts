@@ -165,7 +165,13 @@ class SqliteLogStore implements LogStore {
   }
 
   counters(): Readonly<Record<string, number>> {
-    return { ...this.#commits.counters(), storage_bytes: this.#closing === undefined ? (this.#file?.bytes ?? 0) : 0 }
+    const counters = this.#commits.counters()
+    try {
+      return { ...counters, storage_bytes: this.#closing === undefined ? (this.#file?.bytes ?? 0) : 0 }
+    } catch {
+      // Leave out the size if the disk fails, so that the status of the node can still be shown.
+      return counters
+    }
   }
 
   close(): Promise<void> {

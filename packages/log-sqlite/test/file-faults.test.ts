@@ -1,11 +1,11 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
+import { DatabaseSync, StatementSync } from 'node:sqlite'
 import { seededDice } from '@synod/codec'
 import type { Genesis, LogStore, Recovered, StoreOperation } from '@synod/log'
 import { sqliteLogStore } from '@synod/log-sqlite'
-import { afterAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, beforeEach, expect, it, vi } from 'vitest'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-log-sqlite-'))
 const file = join(folder, 'log.db')
@@ -149,4 +149,14 @@ it('closes a file that it cannot use', async () => {
   await expect(boot()).rejects.toMatchObject({ code: 'unknown_version' })
   // SQLite removes its write-ahead log when the last connection is closed.
   expect(existsSync(`${file}-wal`)).toBe(false)
+})
+
+it('returns its other counters if the size of the file cannot be read', async () => {
+  await boot(async (store) => {
+    await store.write([slot(1)])
+    using _failing = vi.spyOn(StatementSync.prototype, 'get').mockImplementation(() => {
+      throw new Error('disk I/O error')
+    })
+    expect(store.counters()).toMatchObject({ writes: 1 })
+  })
 })
