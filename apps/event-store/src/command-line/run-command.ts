@@ -5,6 +5,7 @@
 import { constants } from 'node:os'
 import { styleText } from 'node:util'
 import { ClientError, connect, type Client, type EventType } from '@synod/client'
+import { asError } from '@synod/codec'
 import { exitCodes } from '../exit-codes.ts'
 import { isSystemError } from '../is-system-error.ts'
 import { stopSignals } from '../stop-signals.ts'
@@ -98,10 +99,11 @@ export async function runLocalCommand(work: () => number | void | Promise<number
   try {
     return (await work()) ?? exitCodes.ok
   } catch (thrown) {
-    let error = thrown
-    // If the cleanup of a `using` declaration has failed too, report the first error. The wrapper does not say what went wrong.
-    while (error instanceof SuppressedError) error = error.suppressed
-    reportError(error instanceof CommandError ? error : new CommandError('failure', exitCodes.failure, (error as Error).message), isJson)
+    let error = asError(thrown)
+    // If the cleanup of a `using` declaration has failed too, report the first error, because the wrapper does not say
+    // what went wrong. Node 22 has no class `SuppressedError`, so the wrapper is recognised by its field.
+    while ('suppressed' in error) error = asError(error.suppressed)
+    reportError(error instanceof CommandError ? error : new CommandError('failure', exitCodes.failure, error.message), isJson)
     return exitCodes.failure
   }
 }
