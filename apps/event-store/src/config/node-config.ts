@@ -2,6 +2,7 @@
  * The schema of a node's configuration after the file, the environment and the command line have been merged.
  * docs/config.md documents it for users.
  */
+import { frameBytesMax } from '@synod/client-protocol'
 import { timerMsMax } from '@synod/scheduler'
 import { z } from 'zod'
 import { idPattern } from './random-id.ts'
@@ -189,9 +190,9 @@ export const nodeConfigSchema = z.strictObject({
     })
     .optional(),
   limits: limits
-    .refine(({ bodyBytesInFlightMax, bodyBytesMax }) => bodyBytesInFlightMax >= bodyBytesMax, {
+    .refine(({ bodyBytesInFlightMax, bodyBytesMax }) => bodyBytesInFlightMax >= Math.max(bodyBytesMax, frameBytesMax), {
       path: ['bodyBytesInFlightMax'],
-      error: 'must be at least bodyBytesMax, or a large request would always get "busy": raise it, or lower bodyBytesMax',
+      error: `must be at least ${frameBytesMax}, and at least bodyBytesMax, or a large request would always get "busy"`,
     })
     .prefault({}),
 })

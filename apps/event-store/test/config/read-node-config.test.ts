@@ -60,10 +60,13 @@ describe('a node’s configuration', () => {
     expect(read({ ...good, tracing: { url: 'http://127.0.0.1:4318/' } }).tracing).toEqual({ url: 'http://127.0.0.1:4318' })
   })
 
-  test('the largest body must fit into the bytes in flight, or it would get busy forever', () => {
-    const message = /limits\.bodyBytesInFlightMax: must be at least bodyBytesMax/
-    expect(refusal({ ...good, limits: { bodyBytesInFlightMax: 1_000_000 } })).toMatch(message)
-    expect(read({ ...good, limits: { bodyBytesInFlightMax: 1_000_000, bodyBytesMax: 1_000_000 } }).limits.bodyBytesMax).toBe(1_000_000)
+  test('the largest body and the largest frame must fit into the bytes in flight, or they would get busy forever', () => {
+    const limits = (inFlight: number, body: number) => ({
+      ...good,
+      limits: { bodyBytesInFlightMax: inFlight * 2 ** 20, bodyBytesMax: body * 2 ** 20 },
+    })
+    for (const config of [limits(15, 1), limits(16, 17)]) expect(refusal(config)).toMatch(/limits\.bodyBytesInFlightMax: must be at least/)
+    expect(read(limits(16, 16)).limits.bodyBytesInFlightMax).toBe(2 ** 24)
   })
 
   test('SYNOD_INSECURE is true or false', () => {
