@@ -103,9 +103,7 @@ export class CertificateFiles implements Credentials {
   #check(files: Certificates): ValidCertificates {
     const { authority, certificate, key: keyFile, node } = this.#with
     const { cert, key } = files
-    // Leave out authorities that lead to no root, such as a copy of the root that another authority has signed. TLS
-    // takes the first issuer that it finds, and does not try a second one.
-    const usable = parse(authority, files.ca).filter((one, _, all) => pathToAuthority(one, [], all) !== undefined)
+    const usable = usableAuthorities(parse(authority, files.ca))
     const ca = usable.join('')
     // An authority that was extended with the same key may be in the file twice. Prefer the certificate that is already
     // valid and lasts longest.
@@ -130,6 +128,14 @@ export class CertificateFiles implements Credentials {
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
     return { ca, cert, key, files, startsAt: new Date(Math.max(...path.map(({ validFrom }) => Date.parse(validFrom)))), expiresAt }
   }
+}
+
+/**
+ * Leaves out the authorities that lead to no root, such as a copy of the root that an unknown authority has signed. They
+ * must not be given to TLS, because it takes the first issuer that it finds, and does not try a second one.
+ */
+export function usableAuthorities(authorities: readonly X509Certificate[]): readonly X509Certificate[] {
+  return authorities.filter((authority) => pathToAuthority(authority, [], authorities) !== undefined)
 }
 
 /**

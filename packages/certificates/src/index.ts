@@ -1,5 +1,5 @@
 export { CertificateError } from './certificate-error.ts'
-export { CertificateFiles, type CertificateFilesOptions } from './certificate-files.ts'
+export { CertificateFiles, usableAuthorities, type CertificateFilesOptions } from './certificate-files.ts'
 export { CertificateFolder } from './certificate-folder.ts'
 export { clientNameIn } from './names.ts'
 export { isTrusted } from './is-trusted.ts'

@@ -1,4 +1,5 @@
 import { getCACertificates, setDefaultCACertificates } from 'node:tls'
+import { parseCertificates, usableAuthorities } from '@synod/certificates'
 
 let usual: readonly string[] | undefined
 let trusted: string | undefined
@@ -10,6 +11,6 @@ let trusted: string | undefined
 export function trustAuthority(authority: string): void {
   if (authority === trusted) return
   usual ??= getCACertificates('default')
-  setDefaultCACertificates([...usual, authority])
+  setDefaultCACertificates([...usual, ...usableAuthorities(parseCertificates(authority)).map(String)])
   trusted = authority
 }
