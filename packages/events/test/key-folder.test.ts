@@ -165,17 +165,22 @@ test('a file that the disk cannot read counts as damaged', async () => {
   expect(await contentsOf(store)).toEqual({})
 })
 
-test.for([' copy', ' (1)', '.old'])('a node starts with its keys although a copy of a file ends in "%s.keys"', async (addition) => {
-  const folder = await temporaryFolder()
-  const create = () => new NodeKeys({ store: keyFolder(folder), forgotten: new Map(), scheduler: systemScheduler, onFailure() {} })
-  const before = create()
-  await before.open(undefined)
-  const tree = await before.offer(['n1'])
-  before.use(tree)
-  await before.close()
-  await copyFile(join(folder, `${tree}-0.keys`), join(folder, `${tree}-0${addition}.keys`))
-  const after = create()
-  onTestFinished(() => after.close())
-  await after.open(tree)
-  expect(after.key('ada', 0)).toEqual(before.key('ada', 0))
-})
+test.for([' copy', ' (1)', '.old'])(
+  'a copy of a file that ends in "%s.keys" is refused, because it keeps forgotten keys',
+  async (addition) => {
+    const folder = await temporaryFolder()
+    const create = () => new NodeKeys({ store: keyFolder(folder), forgotten: new Map(), scheduler: systemScheduler, onFailure() {} })
+    const before = create()
+    await before.open(undefined)
+    const tree = await before.offer(['n1'])
+    before.use(tree)
+    await before.close()
+    await copyFile(join(folder, `${tree}-0.keys`), join(folder, `${tree}-0${addition}.keys`))
+    const after = create()
+    onTestFinished(() => after.close())
+    await expect(after.open(tree)).rejects.toMatchObject({
+      code: 'unsafe_settings',
+      message: expect.stringContaining(`-0${addition}`) as string,
+    })
+  },
+)

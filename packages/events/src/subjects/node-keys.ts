@@ -89,8 +89,12 @@ export class NodeKeys {
     const parts = new Map<string, [number, SavedKeys][]>()
     for (const [name, nodes] of (await this.#options.store?.load((path) => (this.#damagedFile = path))) ?? []) {
       const [, tree, part] = /^([^-]+)-(\d+)$/.exec(name) ?? []
-      // Ignore a file that this node did not name, such as a copy that a file manager has called `…-0 copy.keys`.
-      if (tree === undefined) continue
+      // For example, a file manager calls a copy `…-0 copy.keys`. Forgetting a subject would leave its key in that copy.
+      if (tree === undefined)
+        throw new StoreError(
+          'unsafe_settings',
+          `the folder with the keys for personal data has the file "${name}.keys", which this node did not create: remove it, because it would keep the keys of forgotten subjects`,
+        )
       parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), this.#stopIfDamaged(nodes)]])
     }
     for (const [id, own] of parts) {
