@@ -131,8 +131,8 @@ export class CertificateFiles implements Credentials {
 }
 
 /**
- * Leaves out the authorities that lead to no root, such as a copy of the root that an unknown authority has signed. They
- * must not be given to TLS, because it takes the first issuer that it finds, and does not try a second one.
+ * Leaves out the authorities that lead to no root, such as a copy of the root that an unknown authority has signed.
+ * They must not be given to TLS, because it takes the first issuer that it finds, and does not try a second one.
  */
 export function usableAuthorities(authorities: readonly X509Certificate[]): readonly X509Certificate[] {
   return authorities.filter((authority) => pathToAuthority(authority, [], authorities) !== undefined)

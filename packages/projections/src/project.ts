@@ -96,7 +96,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       const saved = Promise.withResolvers<void>()
       this.#onSaved.add(saved.resolve)
       try {
-        // Until the first version has created its table, there is nothing to read, so not even the position 0 is reached.
+        // Until the first version has created its table, no position counts as reached, not even 0.
         const { version, position: reached = -1n } = (await abortable(this.#live(), signal)) ?? {}
         if (reached >= position) return
         // As long as no new event passes the filter, the projection saves its position only occasionally. Do not wait

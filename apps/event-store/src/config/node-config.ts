@@ -27,7 +27,7 @@ const hex32 = z
   .string({ error: ({ input }) => (input === undefined ? missingId : undefined) })
   .regex(idPattern, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
-/** Paths are appended to this URL. So it has to end with its own path, and trailing slashes are removed. */
+/** Paths are appended to this URL. So a query or a fragment is refused, and trailing slashes are removed. */
 const baseUrl = z
   .url({ protocol: /^https?$/ })
   .refine((url) => !/[?#]/.test(url), 'must have no query or fragment')

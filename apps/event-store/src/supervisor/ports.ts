@@ -31,8 +31,8 @@ export function transportPort(httpPort: number): number {
 
 /**
  * Checks that the nodes' ports are free, and reserves them. Without the reservation, a database could pick one of these
- * ports before the node starts listening on it. So could a second cluster, whose `start` would then mistake the nodes of
- * this cluster for its own.
+ * ports before the node starts listening on it. So could a second cluster, whose `start` would then mistake the nodes
+ * of this cluster for its own.
  * @throws StartError naming the first port that is taken, and the option to change it
  */
 export async function reserveNodePorts(host: string, first: number, nodes: readonly string[]): Promise<PortReservation[]> {

@@ -89,7 +89,7 @@ export class NodeKeys {
     const parts = new Map<string, [number, SavedKeys][]>()
     for (const [name, nodes] of (await this.#options.store?.load((path) => (this.#damagedFile = path))) ?? []) {
       const [, tree, part] = /^([^-]+)-(\d+)$/.exec(name) ?? []
-      // For example, a file manager calls a copy `…-0 copy.keys`. Forgetting a subject would leave its key in that copy.
+      // A file manager may name a copy `…-0 copy.keys`. Forgetting a subject would leave its key in that copy.
       if (tree === undefined)
         throw new StoreError(
           'unsafe_settings',

@@ -37,7 +37,7 @@ export function findAccessFile(configFile: string): AccessFilePlace {
   return { path: followLinks(path), isUsed: access !== undefined, others }
 }
 
-/** Returns `path` itself if the file does not exist. Any other error is thrown, because the path may still be a link. */
+/** Returns `path` itself if the file does not exist. Other errors are thrown, because the path may be a link. */
 function followLinks(path: string): string {
   try {
     return realpathSync(path)

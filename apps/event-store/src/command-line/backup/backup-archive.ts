@@ -86,7 +86,7 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
       // `file` is passed only because tar recognises Brotli compression by the file name.
       file: path,
       codecs: [...zlibCodecs(), uncompressed].map(withEndChecked),
-      // By default, tar refuses an archive that was compressed more than 1000 to 1. Large, similar events can reach that.
+      // By default, tar refuses a compression ratio above 1000 to 1. Large, similar events can reach that.
       maxDecompressionRatio: Infinity,
       cwd,
       strict: true,
