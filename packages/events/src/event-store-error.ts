@@ -1,4 +1,4 @@
-import { describeConflict, type AppendViolation, type Expected, type RefusalCode } from '@synod/event-record'
+import { describeConflict, describePlace, type AppendViolation, type Expected, type RefusalCode } from '@synod/event-record'
 import { StoreError } from '@synod/log'
 import { ReadSideError } from './read-side/read-side.ts'
 
@@ -106,10 +106,7 @@ export function unknownPosition(position: number, head: number): EventStoreError
  */
 export function unknownRevision(stream: string, revision: number, last: number): EventStoreError {
   const why = last < 0 ? 'the stream has no events' : `the stream ends at revision ${last}`
-  return new EventStoreError(
-    'unknown_position',
-    `revision ${revision} of stream ${JSON.stringify(stream)} does not exist, because ${why}: ${elsewhere}`,
-  )
+  return new EventStoreError('unknown_position', `${describePlace({ stream, revision })} does not exist, because ${why}: ${elsewhere}`)
 }
 
 /** The error for an attempt to read or change a stream that was permanently deleted. */

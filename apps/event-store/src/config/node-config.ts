@@ -5,10 +5,9 @@
 import { frameBytesMax } from '@synod/client-protocol'
 import { timerMsMax } from '@synod/scheduler'
 import { z } from 'zod'
+import { wellFormed } from '../well-formed.ts'
 import { idPattern } from './random-id.ts'
 
-/** The log stores the configuration as UTF-8, which cannot encode a lone surrogate. */
-const wellFormed = z.refine<string>((text) => text.isWellFormed(), 'contains an unpaired UTF-16 surrogate')
 export const packageName = z.string().min(1).max(214).check(wellFormed)
 const missingId = 'is missing: run "synod init --new" on one node to create it, and copy it to the others'
 const pluggable = z.strictObject({

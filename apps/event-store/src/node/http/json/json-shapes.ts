@@ -4,6 +4,7 @@
  */
 import { expectedWords, type EventFilter } from '@synod/event-record'
 import { z } from 'zod'
+import { wellFormed } from '../../../well-formed.ts'
 
 /** Makes all fields optional. Unlike with zod's `partial`, a field that is present cannot be undefined. */
 export function optionalFields<F extends Readonly<Record<string, z.ZodType>>>(fields: F) {
@@ -40,7 +41,7 @@ export const revisionShape = integerFrom(0).describe('The place of the event in 
 export const positionShape = integerFrom(0).describe('The place of the event among all events, counted from 1 without gaps.')
 
 /** Text that can be encoded as UTF-8. It may be empty. */
-export const wellFormedShape = z.string('must be a string').refine((value) => value.isWellFormed(), 'contains an unpaired UTF-16 surrogate')
+export const wellFormedShape = z.string('must be a string').check(wellFormed)
 
 export const textShape = wellFormedShape.min(1, 'must not be empty')
 
