@@ -17,6 +17,15 @@ test('options are checked, by name', () => {
   expect(protocol(undefined).capabilities.leader).toBe(true)
 })
 
+test('a timer is refused if it is so long that a dead leader would not be replaced, or too short to be measured', () => {
+  expect(() => protocol({ electionTimeoutMs: 800_000_000 })).toThrow('electionTimeoutMs (800000000) must be at most 120000')
+  expect(() => protocol({ retransmitMs: 120_001 })).toThrow('retransmitMs (120001) must be at most 120000')
+  expect(() => protocol({ electionTimeoutMs: 120_000, windowBytesMax: 2 ** 24 })).not.toThrow()
+  expect(() => protocol({ readTimeoutMs: 2 })).toThrow('readTimeoutMs (2) must be at least 60')
+  expect(() => protocol({ offerTimeoutMs: 59 })).toThrow('offerTimeoutMs (59) must be at least 60')
+  expect(() => protocol({ windowMax: Infinity })).toThrow('windowMax must be a whole number')
+})
+
 test('a messageBytesMax that could keep a lagging follower from ever catching up is refused', () => {
   expect(() => protocol({ windowBytesMax: 2 ** 28, messageBytesMax: 2 ** 28 })).toThrow(
     'messageBytesMax (268435456) must be at most 16 MiB',

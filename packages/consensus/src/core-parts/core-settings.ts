@@ -58,8 +58,15 @@ export const coreDefaults: CoreSettings = {
 }
 
 /**
- * Reads the options of a core. Each option is a whole number of at least 1, and has a default. If an option is invalid,
- * throws a RangeError that names the core and the option.
+ * The upper limit for every timer. If a cluster were switched to a timeout of days, for example because of a wrong
+ * unit, it would not replace a dead leader, and without a leader it could not be switched back.
+ */
+const timerMsMax = 120_000
+
+/**
+ * Reads the options of a core. Each option is a whole number of at least 1, and has a default. An option whose name ends
+ * in `Ms` is a timer. Test tools can turn a timer off with `Infinity`. Operators cannot, because their options are JSON.
+ * If an option is invalid, throws a RangeError that names the core and the option.
  */
 export function numericOptions<O extends CoreSettings & { readonly [name in keyof O]: number }>(
   core: string,
@@ -72,8 +79,12 @@ export function numericOptions<O extends CoreSettings & { readonly [name in keyo
   for (const [name, value] of given) {
     if (!Object.hasOwn(defaults, name))
       throw new RangeError(`${core} has no option ${JSON.stringify(name)}; it has ${Object.keys(defaults).join(', ')}`)
+    const isTimer = name.endsWith('Ms')
+    if (isTimer && value === Infinity) continue
     if (!Number.isSafeInteger(value) || Number(value) < 1)
       throw new RangeError(`${core} option ${name} must be a whole number of at least 1, not ${JSON.stringify(value)}`)
+    if (isTimer && Number(value) > timerMsMax)
+      throw new RangeError(`${core} option ${name} (${Number(value)}) must be at most ${timerMsMax} (the unit is milliseconds)`)
   }
   const settings: O = { ...defaults, ...Object.fromEntries(given) }
   const { electionTimeoutMs, heartbeatMs } = settings
@@ -81,10 +92,11 @@ export function numericOptions<O extends CoreSettings & { readonly [name in keyo
     throw new RangeError(
       `${core} option electionTimeoutMs (${electionTimeoutMs}) must be at least three times heartbeatMs (${heartbeatMs})`,
     )
-  if (electionTimeoutMs < tickMs * 3)
-    throw new RangeError(
-      `${core} option electionTimeoutMs (${electionTimeoutMs}) must be at least ${tickMs * 3}, because heartbeats are at least ${tickMs} ms apart`,
-    )
+  for (const name of ['electionTimeoutMs', 'offerTimeoutMs', 'readTimeoutMs'] as const)
+    if (settings[name] < tickMs * 3)
+      throw new RangeError(
+        `${core} option ${name} (${settings[name]}) must be at least ${tickMs * 3}, because timers are checked only every ${tickMs} ms`,
+      )
   return settings
 }
 

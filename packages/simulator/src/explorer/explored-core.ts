@@ -78,14 +78,14 @@ export interface Disk {
   readonly decidedThrough: Index
 }
 
-export const neverMs = 1e12
+export const neverMs = Infinity
 export const waitMs = 400_000
 
 export function roundText({ round, node, boot }: { readonly round: number; readonly node: NodeId; readonly boot: number }): string {
   return `${round}.${node}.${boot}`
 }
 
-const times = /\b(?:(?:\w+At|at|now|until|timeoutMs|stuckSince|quietSince|state):-?\d[\d.e+-]*|\w+At:Map\{[^{}]*\})/g
+const times = /\b(?:(?:\w+At|at|now|until|timeoutMs|stuckSince|quietSince|state):-?(?:\d[\d.e+-]*|Infinity)|\w+At:Map\{[^{}]*\})/g
 
 /**
  * Removes times and the state of the random generator. They are recognised by the names of their fields. Tests check
