@@ -108,6 +108,12 @@ export async function runLocalCommand(work: () => number | void | Promise<number
   }
 }
 
+/** Prints a result of a command that needs no cluster, as `text` or as `json`. It is escaped as in `runCommand`. */
+export function printResult(text: string, json: object, isJson = false): void {
+  const line = isJson ? JSON.stringify(json) : text
+  process.stdout.write(`${isJson && !process.stdout.isTTY ? line : printable(line)}\n`)
+}
+
 /** Reports an error on standard error. */
 export function reportError(error: unknown, isJson: boolean): void {
   // Print nothing if the output was closed or the command was interrupted. The exit code is enough.

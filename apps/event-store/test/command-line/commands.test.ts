@@ -128,6 +128,15 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(JSON.parse(err)).toMatchObject({ stream: `sly${evil}` })
   })
 
+  test.each(['', '--json'])('verify %s escapes the name of a backup for a terminal', (option) => {
+    const backups = mkdtempSync(join(folder, 'backups-'))
+    writeFileSync(join(backups, `2026-12-24T03-05-00.000Z_n\u009b2J_${'0'.repeat(64)}.backup`), '')
+    const command = `${process.execPath} ${main} verify ${backups} ${option}`
+    const { stdout } = spawnSync('script', ['-qec', command, '/dev/null'], { encoding: 'utf8', timeout: 20_000 })
+    expect(stdout).toContain('n\\u009b2J')
+    expect(stdout).not.toContain('\u009b')
+  })
+
   test('each kind of error has its own exit code', async () => {
     const ended = (given: readonly string[], input?: string): Promise<SynodResult> => runSynod(given, cluster.urls, input)
     const conflict = await ended(['append', 'orders', 'Placed', '--expected', 'noStream', '--json'])

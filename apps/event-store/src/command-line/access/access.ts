@@ -5,8 +5,7 @@ import { everything } from '../../node/access/rights.ts'
 import { createToken, hashOfToken } from '../../node/access/token.ts'
 import { AccessDocument, findAccessFile, lockAccessFile, defaultName, type Entry } from './access-document.ts'
 import { InputError } from '../command-errors.ts'
-import { printable } from '../terminal/printable.ts'
-import { runLocalCommand } from '../run-command.ts'
+import { printResult, runLocalCommand } from '../run-command.ts'
 import { quoteForShell } from '../../quote-for-shell.ts'
 
 export interface AccessOptions {
@@ -70,7 +69,7 @@ export function list(options: AccessOptions): Promise<number> {
     for (const [name, { tokens = [], ...rights }] of names) {
       const given = Object.entries(rights).map(([right, value]) => `${right} ${JSON.stringify(value)}`)
       const text = `${name}  ${counted(tokens.length, 'token')}  ${given.join('  ')}`
-      process.stdout.write(`${options.json === true ? JSON.stringify({ name, ...rights, tokens: tokens.length }) : printable(text)}\n`)
+      printResult(text, { name, ...rights, tokens: tokens.length }, options.json)
     }
   }, options.json)
 }

@@ -12,6 +12,7 @@ import { quoteForShell } from '../../quote-for-shell.ts'
 import { withBackups } from './backup-archive.ts'
 import { InputError } from '../command-errors.ts'
 import { found, type Found, type InitOptions } from '../cluster/init.ts'
+import { printable } from '../terminal/printable.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
 import { runLocalCommand } from '../run-command.ts'
 
@@ -45,7 +46,7 @@ async function restoreFrom(
     throw new InputError(
       `the last backup is dated in the future, so it may not be the newest. Name one with --backup ("synod verify ${quoteForShell(path)}" shows where each one ends)${list(backups)}`,
     )
-  process.stderr.write(`restoring ${backup.file}\n`)
+  process.stderr.write(`restoring ${printable(backup.file)}\n`)
   const until = untilOf(toPosition, toTime)
   let last = 0
   const bar = new ProgressBar('{bar} {percentage} %')

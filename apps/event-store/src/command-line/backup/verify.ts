@@ -6,7 +6,7 @@ import { quoteForShell } from '../../quote-for-shell.ts'
 import { withBackups } from './backup-archive.ts'
 import { InputError } from '../command-errors.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
-import { runLocalCommand } from '../run-command.ts'
+import { printResult, runLocalCommand } from '../run-command.ts'
 
 /** The command `verify`. It needs no cluster. The exit code is 1 if a backup is damaged, or if there is none. */
 export function verify(path: string, { json: isJson = false }: { readonly json?: boolean }): Promise<number> {
@@ -21,7 +21,7 @@ async function verifyAll(folder: BackupFolder, path: string, isJson: boolean): P
     const { position, damage } = await verifyOne(folder, backup)
     isDamaged ||= damage !== undefined
     const text = damage === undefined ? `is complete, up to position ${position}` : `is damaged: ${damage}`
-    process.stdout.write(isJson ? `${JSON.stringify({ backup: backup.file, position, damage })}\n` : `${backup.file} ${text}\n`)
+    printResult(`${backup.file} ${text}`, { backup: backup.file, position, damage }, isJson)
   }
   return isDamaged ? exitCodes.failure : exitCodes.ok
 }
