@@ -6,7 +6,7 @@ export interface EventTable {
   readonly name: string
   /**
    * Selects the columns `position`, `id`, `stream`, `type`, `data`, `metadata` and `time`. `position` is a number, 0
-   * or more, that grows with each insert. `id` is a UUID, or null.
+   * or more, that grows with each event. `id` is a UUID, or null.
    */
   readonly query: string
 }
@@ -39,6 +39,7 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
   return async function* (after = '-1') {
     let from = after
     const end = await endOf(database, name, query)
+    await requireUniquePositions(database, query, from, end)
     for (;;) {
       const page = `SELECT *, (extract(epoch FROM time) * 1000)::float8 AS milliseconds FROM (${query}) AS event
         WHERE position > $1 AND position <= $2 ORDER BY position LIMIT ${pageRows}`
@@ -63,4 +64,12 @@ async function endOf(database: Client, name: string, query: string): Promise<str
   const { rows } = await database.query<{ end: string }>(`SELECT coalesce(max(position), 0) AS end FROM (${query}) AS event`)
   await database.query(`BEGIN; LOCK TABLE ${name} IN SHARE MODE; COMMIT`)
   return rows[0]?.end ?? '0'
+}
+
+/** The copy continues after a position, so it would skip an event that has the same position as the one before it. */
+async function requireUniquePositions(database: Client, query: string, from: string, end: string): Promise<void> {
+  const shared = `SELECT position FROM (${query}) AS event
+    WHERE position > $1 AND position <= $2 GROUP BY position HAVING count(*) > 1 LIMIT 1`
+  const [row] = (await database.query<Pick<Row, 'position'>>(shared, [from, end])).rows
+  if (row !== undefined) throw new Error(`several events have the position ${row.position}: give each its own in the query`)
 }

@@ -9,11 +9,18 @@ test('the table is not searched while it is locked, because the old service cann
     return { rows: [] }
   }
   await Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
-  expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'LOCK', 'COMMIT', 'SELECT'])
+  expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'LOCK', 'COMMIT', 'SELECT', 'SELECT'])
 })
 
 test('an event without a time stops the copy, instead of being dated 1970', async () => {
-  const query = (): object => ({ rows: [{ position: '7', metadata: {}, milliseconds: null }] })
+  const query = (text: string): object => ({ rows: text.includes('HAVING') ? [] : [{ position: '7', metadata: {}, milliseconds: null }] })
   const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
   await expect(reading).rejects.toThrow('the event at position 7 has no time')
+})
+
+test('events that share a position stop the copy before the first event, because a page could end between them', async () => {
+  const row = { position: '7', metadata: {}, milliseconds: 0 }
+  const query = (): object => ({ rows: [row, row] })
+  const events = tableStore({ query } as unknown as Client, emmett)(undefined)[Symbol.asyncIterator]()
+  await expect(events.next()).rejects.toThrow('several events have the position 7')
 })
