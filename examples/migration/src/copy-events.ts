@@ -3,7 +3,14 @@
  * the migration in a separate stream. So the migration can be interrupted and resumed, and no event is stored twice. If
  * two migrations run at the same time by mistake, one of them fails.
  */
-import type { Client, NewEvent, StreamWrite } from '@synod/client'
+import {
+  EventIdConflictError,
+  InvalidArgumentError,
+  TooLargeError,
+  WrongExpectedRevisionError,
+  type Client,
+  type NewEvent,
+} from '@synod/client'
 
 interface OldEvent {
   /** The event's position in the old store, as a string. */
@@ -46,26 +53,47 @@ export async function copyEvents(client: Client, store: OldStore, source: string
     }
   }
   let copied = 0
-  let writes: StreamWrite[] = []
-  let characters = 0
-  let place = ''
-  const append = async (): Promise<void> => {
-    const progress = { stream: progressStream, expected, events: { type: 'Copied', data: { source, place } } }
-    expected = (await client.append({ writes: [...writes, progress] })).revision
-    copied += writes.length
-    writes = []
-    characters = 0
+  const append = async (events: readonly OldEvent[]): Promise<void> => {
+    const last = events.at(-1)
+    if (last === undefined) return
+    const writes = events.map(({ stream, event }) => ({ stream, events: event }))
+    const progress = { stream: progressStream, expected, events: { type: 'Copied', data: { source, place: last.place } } }
+    try {
+      expected = (await client.append({ writes: [...writes, progress] })).revision
+      copied += events.length
+    } catch (cause) {
+      if (cause instanceof WrongExpectedRevisionError) throw new Error('another copy is running: let it finish', { cause })
+      if (!(cause instanceof InvalidArgumentError || cause instanceof TooLargeError || cause instanceof EventIdConflictError)) throw cause
+      if (events.length === 1) throw new Error(explain(cause, last), { cause })
+      // Nothing was written. Appending the events one at a time shows which of them is refused.
+      for (const event of events) await append([event])
+    }
   }
-  for await (const { place: next, stream, event } of store(after)) {
+  let batch: OldEvent[] = []
+  let characters = 0
+  for await (const old of store(after)) {
+    const { stream, event } = old
     if (stream === progressStream) throw new Error(`the old store has a stream named ${stream}: rename it in the code that reads the store`)
     const length = JSON.stringify(event).length
-    if (writes.length === writesMax || (writes.length > 0 && characters + length > charactersMax)) await append()
-    writes.push({ stream, events: event })
+    if (batch.length === writesMax || characters + length > charactersMax) {
+      await append(batch)
+      batch = []
+      characters = 0
+    }
+    batch.push(old)
     characters += length
-    place = next
   }
-  if (writes.length > 0) await append()
+  await append(batch)
   return copied
+}
+
+/** Says which event of the old store was refused, and what to do about it. */
+function explain(refusal: Error, { place, stream }: OldEvent): string {
+  const what = `the event at position ${place} of stream ${JSON.stringify(stream)}`
+  if (refusal instanceof EventIdConflictError)
+    return `${what} has an id that is already in that stream. Either another copy is running or has finished, or the old store has this id twice. Do not give it a new id unless the old store has the id twice`
+  const raise = refusal instanceof TooLargeError ? 'raise the limit with synod limits, or ' : ''
+  return `${what} was refused (${refusal.message}): ${raise}change the event in the code that reads the store. Then copy again`
 }
 
 /** Saves the event's original time as `recordedAt` in the metadata, because Synod gives each event a new time. */
