@@ -62,7 +62,12 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
  */
 async function endOf(database: Client, name: string, query: string): Promise<string> {
   const { rows } = await database.query<{ end: string }>(`SELECT coalesce(max(position), 0) AS end FROM (${query}) AS event`)
-  await database.query(`BEGIN; LOCK TABLE ${name} IN SHARE MODE; COMMIT`)
+  try {
+    await database.query(`BEGIN; LOCK TABLE ${name} IN SHARE MODE; COMMIT`)
+  } catch (cause) {
+    const advice = 'the lock needs the primary server, and a user who owns the table or has the UPDATE privilege on it'
+    throw new Error(`cannot lock ${name} (${(cause as Error).message}): ${advice}`, { cause })
+  }
   return rows[0]?.end ?? '0'
 }
 

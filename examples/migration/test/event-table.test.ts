@@ -24,3 +24,12 @@ test('events that share a position stop the copy before the first event, because
   const events = tableStore({ query } as unknown as Client, emmett)(undefined)[Symbol.asyncIterator]()
   await expect(events.next()).rejects.toThrow('several events have the position 7')
 })
+
+test('a user who may only read the table is told that the lock needs more', async () => {
+  const query = async (text: string): Promise<object> => {
+    if (text.includes('LOCK')) throw new Error('permission denied for table emt_messages')
+    return { rows: [] }
+  }
+  const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
+  await expect(reading).rejects.toThrow(/cannot lock emt_messages \(permission denied.*UPDATE/)
+})
