@@ -169,7 +169,9 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
     this.#peerCounters.set(peer, counters)
     this.links.set(
       peer,
-      this.open(peer, addresses, counters, (state) => this.#onLink(peer, state)),
+      this.open(peer, addresses, counters, (state) => {
+        if (!this.isClosed) this.#onLink(peer, state)
+      }),
     )
   }
 

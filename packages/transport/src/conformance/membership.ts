@@ -123,6 +123,16 @@ export function membershipCases(tested: TransportConformance): void {
       }
     })
 
+    test('onLink does not report a peer as unreachable because the transport itself is closed', async () => {
+      cluster = await Cluster.create(tested, ['n1', 'n2'])
+      const told: string[] = []
+      const n1 = await cluster.openWithPeers('n1', ['n2'], (peer, state) => told.push(`${peer} ${state}`))
+      await cluster.connect(n1, 'n2', new Inbox(await cluster.open('n2')))
+      told.length = 0
+      await n1.close()
+      expect(told).toEqual([])
+    })
+
     test('connect and disconnect do nothing after closing', async () => {
       cluster = await Cluster.create(tested, ['n1', 'n2'])
       const n1 = await cluster.openWithPeers('n1', [])
