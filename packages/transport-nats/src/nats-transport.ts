@@ -309,7 +309,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     }[verdict]
     link.counters.linksMisdirected++
     link.onRefusal(why)
-    this.#throttle.warn(`refused by ${wanted}`, `${self} tried to reach ${wanted}: ${why}`)
+    this.#throttle.warn(`${verdict} for ${wanted}`, `${self} tried to reach ${wanted}: ${why}`)
   }
 }
 

@@ -84,6 +84,14 @@ describe('a stranger that publishes on the subject of a node', () => {
     await echoed(n1, 'n2')
   })
 
+  test('a forged refusal does not hide the warning about a real refusal with another reason', async () => {
+    stranger.publish(subject, encodeAnswer({ ...head, from: 'n7' }, 'wrongAddress', 'n1'))
+    await counted(n2, { linksMisdirected: 1 })
+    n1.disconnect('n2')
+    await counted(n2, { linksMisdirected: 2 })
+    expect(warned).toEqual([expect.stringMatching(/n7 answered instead/), expect.stringMatching(/n1 does not know n2/)])
+  })
+
   test('a forged goodbye or answer in the name of a connected peer does no lasting harm', async () => {
     for (let instance = 0; instance < 100; instance++) {
       stranger.publish(subject, encodeAnswer({ ...head, from: 'n7' }, 'notAPeer', 'n1'))
