@@ -78,7 +78,10 @@ export class ServerConnection {
     const connection = this.#connection.current
     if (connection === undefined || connection.isClosed()) return false
     // The server's operator can change the limit while the connection is open.
-    this.#payloadBytes = payloadBytesOf(connection)
+    if (!this.#adoptLimit(connection)) {
+      void connection.close()
+      return false
+    }
     if (message.length > this.#payloadBytes) return false
     connection.publish(subject, message)
     return true
@@ -101,8 +104,9 @@ export class ServerConnection {
     return this.#connection.close()
   }
 
-  #onOpen(connection: NatsConnection): boolean {
-    const { counters, throttle, self, address, onUp } = this.#with
+  /** Adopts the server's limit on messages. If the limit is too low to be of use, warns and returns false instead. */
+  #adoptLimit(connection: NatsConnection): boolean {
+    const { throttle, self } = this.#with
     const payloadBytes = payloadBytesOf(connection)
     if (payloadBytes < payloadBytesMin) {
       const server = `NATS at ${connection.getServer()}`
@@ -110,6 +114,12 @@ export class ServerConnection {
       return false
     }
     this.#payloadBytes = payloadBytes
+    return true
+  }
+
+  #onOpen(connection: NatsConnection): boolean {
+    const { counters, address, onUp } = this.#with
+    if (!this.#adoptLimit(connection)) return false
     this.#openings++
     counters.connectionsOpened++
     connection.subscribe(address.subject, { callback: (error, message) => this.#onMessage(connection, error, message) })
@@ -147,6 +157,8 @@ export class ServerConnection {
   }
 }
 
-function payloadBytesOf(connection: NatsConnection): number {
-  return Math.min(connection.info?.max_payload ?? payloadBytesDefault, payloadBytesMax)
+/** A limit that is not a whole number counts as zero. nats.js does not check what the server has announced. */
+function payloadBytesOf({ info }: NatsConnection): number {
+  const { max_payload: announced = payloadBytesDefault } = info ?? {}
+  return Number.isInteger(announced) ? Math.min(announced, payloadBytesMax) : 0
 }

@@ -1,7 +1,9 @@
+import { once } from 'node:events'
+import { connect, createServer, type AddressInfo } from 'node:net'
 import { startNats, type NatsServer } from '@synod/local-servers'
 import { TransportError } from '@synod/transport'
-import { afterEach, describe, expect, test, vi } from 'vitest'
-import { addressesAt, echoed, Nodes } from './nodes.ts'
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { addressesAt, counted, echoed, Nodes } from './nodes.ts'
 
 let server: NatsServer
 let nodes: Nodes
@@ -88,6 +90,25 @@ describe("the server's limit on messages", { timeout: 60_000 }, () => {
     await serve(undefined, port)
     await nodes.openEcho('n2')
     await echoed(n1, 'n2')
+  })
+
+  // A server announces the limit of an account in a second INFO, after it has accepted the client.
+  test.each([100, null, 'much'])('is reported and not used if the server changes it to %s on an open connection', async (limit) => {
+    await serve()
+    const proxy = createServer((client) => {
+      const upstream = connect(server.port, '127.0.0.1').on('error', () => {})
+      client.on('error', () => {}).on('close', () => upstream.destroy())
+      client.pipe(upstream).pipe(client)
+      client.on('data', (bytes) => bytes.includes('SUB ') && client.write(`INFO ${JSON.stringify({ max_payload: limit })}\r\n`))
+    })
+    onTestFinished(() => void proxy.close())
+    await once(proxy.listen(0, '127.0.0.1'), 'listening')
+    nodes = new Nodes(addressesAt((proxy.address() as AddressInfo).port, 'n1', 'n2'))
+    const warned: string[] = []
+    const n1 = await nodes.open('n1', { options: { pingMs: 200 }, warn: (message) => warned.push(message) })
+    await vi.waitFor(() => expect(warned).toContainEqual(expect.stringMatching(/raise its max_payload/)), 30_000)
+    await counted(n1, { connectionsClosed: 1 })
+    expect(n1.frameBytesMax).toBeGreaterThan(8000)
   })
 })
 
