@@ -37,12 +37,18 @@ export class Parking {
    * key's list.
    */
   readonly #removed = new Set<number>()
+  /**
+   * The results of `follows` for replayed events, by position, until the parked events change. One report may park
+   * hundreds of events, and for each of them the feed asks about every waiting event with the same key.
+   */
+  readonly #following = new Map<number, boolean>()
 
   /** Loads the parked events from the replicated state, except for those that are about to be settled. */
   read(parked: ReadonlyMap<number, Parked>, acknowledged: ReadonlySet<number>): void {
     const remaining = [...parked].filter(([position]) => !acknowledged.has(position))
     this.#parked = Map.groupBy(remaining, ([, { key }]) => key)
     this.#removed.clear()
+    this.#following.clear()
   }
 
   /**
@@ -52,6 +58,7 @@ export class Parking {
   remove(position: number, key: string): void {
     const events = this.#parked.get(key) ?? []
     this.#removed.add(position)
+    this.#following.clear()
     while (events.length > 0 && this.#removed.has(events.at(-1)![0])) events.pop()
   }
 
@@ -66,9 +73,13 @@ export class Parking {
    */
   follows({ event, key, replayedIn }: OpenEvent): boolean {
     if (replayedIn === undefined) return /* @fault parked-key-lets-later-pass */ this.hasKey(key)
-    return (this.#parked.get(key) ?? []).some(
-      ([position, { generation }]) => position < event.position && generation >= replayedIn && !this.#removed.has(position),
-    )
+    const follows =
+      this.#following.get(event.position) ??
+      (this.#parked.get(key) ?? []).some(
+        ([position, { generation }]) => position < event.position && generation >= replayedIn && !this.#removed.has(position),
+      )
+    this.#following.set(event.position, follows)
+    return follows
   }
 
   mayDeliver({ replayedIn }: OpenEvent): boolean {
