@@ -173,3 +173,14 @@ test('readers with long filters are woken over several turns, because each has t
   await turns()
   expect([woken, new Set(tickets.map(({ position }) => position))]).toEqual([600, new Set([1])])
 })
+
+test('a filtered read does not compare each event with each of its prefixes', async () => {
+  const store = await openStore()
+  const streams = ['a', 'b-1', 'b-10x', 'b-25', 'b-3', 'c', 'c-1', 'c-2', 'd', '\uffff', '😀1']
+  for (const stream of streams) await appendEvents(store, { stream, events: Array.from({ length: 20 }, () => event('A')) })
+  const prefixes = ['😀', 'c-1', 'c', ...Array.from({ length: 200 }, (_, at) => `b-${at + 10}`)]
+  using startsWith = vi.spyOn(String.prototype, 'startsWith')
+  const { events } = await store.query({ filter: { prefixes }, limit: 1000, consistency: 'local' })
+  expect(startsWith.mock.calls.length).toBeLessThan(2000)
+  expect([...new Set(events.map(({ stream }) => stream))]).toEqual(['b-10x', 'b-25', 'c', 'c-1', 'c-2', '😀1'])
+})
