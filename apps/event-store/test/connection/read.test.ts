@@ -139,6 +139,21 @@ test('at most four reads run at a time, and a waiting one that is cancelled neve
   await client.until((message) => message.kind === 'page' && message.request === 6)
 })
 
+test('reads that are answered from memory are spread over several turns of the event loop', async () => {
+  const other = await serve()
+  onTestFinished(() => other.close())
+  await using reader = await FrameClient.connect(other.port)
+  let [inTurn, most] = [0, 0]
+  other.store.onRead = async () => {
+    if (inTurn++ === 0) setImmediate(() => (inTurn = 0))
+    most = Math.max(most, inTurn)
+    return []
+  }
+  reader.send(...Array.from({ length: 400 }, (_, at) => read(at + 1, { consistency: 'local' })))
+  await reader.until((message) => message.kind === 'page' && message.request === 400)
+  expect(most).toBeLessThan(100)
+})
+
 test('is refused as busy beyond the limit of open requests', async () => {
   served.store.onRead = () => new Promise(() => {})
   client.send(...Array.from({ length: 21 }, (_, at) => read(at + 1)))

@@ -4,7 +4,7 @@
  */
 import type { ClientMessage, NodeMessage, Page, Selection } from '@synod/client-protocol'
 import type { EventStore, ReadOptions } from '@synod/events'
-import { untilAborted } from '@synod/scheduler'
+import { systemScheduler, untilAborted } from '@synod/scheduler'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { busy, tooLarge, unavailable } from '../http/http-error.ts'
 import { storeFor } from '../http/routes/serving.ts'
@@ -20,6 +20,11 @@ export type ReadMessage = MessageOf<'read' | 'call'>
 
 /** The maximum number of reads that one connection runs at a time. Further reads wait. */
 const readsAtOnceMax = 4
+/**
+ * After a connection has begun this many reads, the next one waits for a later turn of the event loop. A read that is
+ * answered from memory may never yield, so thousands of them in one frame would block the node for seconds.
+ */
+const readsPerTurn = 16
 /** The maximum number of characters in the argument of a call. */
 const argumentLengthMax = 1_048_576
 
@@ -27,6 +32,7 @@ export class Reads {
   readonly #parts: ConnectionParts
   readonly #waiting = new Set<Read>()
   #running = 0
+  #leftInTurn = readsPerTurn
   #isAskingForRoom = false
 
   constructor(parts: ConnectionParts) {
@@ -63,15 +69,21 @@ export class Reads {
   #pump(): void {
     const { outbox } = this.#parts
     for (const read of this.#waiting) {
-      if (this.#running >= readsAtOnceMax) return
+      if (this.#running >= readsAtOnceMax || this.#leftInTurn === 0) return
       if (!outbox.hasRoom) return this.#askForRoom()
       this.#waiting.delete(read)
       this.#running++
+      if (--this.#leftInTurn === 0) systemScheduler.defer(() => this.#onNextTurn())
       void read.run().finally(() => {
         this.#running--
         this.#pump()
       })
     }
+  }
+
+  #onNextTurn(): void {
+    this.#leftInTurn = readsPerTurn
+    this.#pump()
   }
 
   #askForRoom(): void {
