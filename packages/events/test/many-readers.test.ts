@@ -184,3 +184,13 @@ test('a filtered read does not compare each event with each of its prefixes', as
   expect(startsWith.mock.calls.length).toBeLessThan(2000)
   expect([...new Set(events.map(({ stream }) => stream))]).toEqual(['b-10x', 'b-25', 'c', 'c-1', 'c-2', '😀1'])
 })
+
+test('many conditions are looked up over several turns, even if all their events are in memory', async () => {
+  const store = await openStore()
+  await appendEvents(store, { stream: 's', events: [event('A')] })
+  using find = vi.spyOn(EventReader.prototype, 'find')
+  const condition = { failIfEventsMatch: { items: [{ types: ['B'] }] } }
+  const appends = Array.from({ length: 1500 }, () => appendEvents(store, { stream: 's', events: [event('A')], condition }))
+  expect(await largestShare(() => find.mock.calls.length, 1500)).toBeLessThan(0.5)
+  await Promise.all(appends)
+})

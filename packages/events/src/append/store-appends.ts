@@ -129,8 +129,9 @@ class ConditionLookup {
       throw readFailure(error)
     } finally {
       const next = this.#waiting.shift()
+      // The next lookup begins in a later turn of the event loop, because a lookup in memory may never yield.
       if (next === undefined) this.#running--
-      else next()
+      else this.#parts.machine.index.scheduler.defer(next)
     }
   }
 
