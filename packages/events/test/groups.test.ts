@@ -1,5 +1,7 @@
 // Tests the API of consumer groups.
 import { describe, expect, test, vi } from 'vitest'
+import { DeliveryDeadlines } from '../src/groups/delivery-deadlines.ts'
+import { GroupSettlement } from '../src/groups/group-settlement.ts'
 import { ByteReader } from '@synod/codec'
 import { StoreError, type Envelope } from '@synod/log'
 import type { GroupDefinition, GroupRecord } from '@synod/event-record'
@@ -141,6 +143,20 @@ describe('a group', () => {
     const stale = reader.told.flatMap((told) => (told.kind === 'stale' ? [told.positions] : []))
     expect(stale.flat()).toEqual(positions)
     expect(stale.map(({ length }) => length)).toEqual([256, 256, 88])
+    await reader.end()
+  })
+
+  test('does not search all partitions and consumers for each answer that changes nothing', async () => {
+    const { store } = await open({ partitions: 1 })
+    const reader = new Reader(store)
+    await reader.assigned(1)
+    using settlement = vi.spyOn(GroupSettlement, 'begin')
+    using deadlines = vi.spyOn(DeliveryDeadlines.prototype, 'update')
+    reader.consumer.begin(reader.generation, [1])
+    reader.consumer.acknowledge(reader.generation, [])
+    reader.consumer.acknowledge(reader.generation, [1])
+    reader.consumer.reject(reader.generation, 1, 'park')
+    expect([settlement.mock.calls.length, deadlines.mock.calls.length]).toEqual([0, 0])
     await reader.end()
   })
 

@@ -136,15 +136,14 @@ export class GroupDispatcher {
 
   begin(consumer: LocalConsumer, generation: number, positions: readonly number[]): void {
     if (generation !== this.#local?.generation) return
-    consumer.begin(positions, this.#options.scheduler.now())
-    this.#deadlines.update()
+    if (consumer.begin(positions, this.#options.scheduler.now())) this.#deadlines.update()
   }
 
   acknowledge(consumer: LocalConsumer, generation: number, positions: readonly number[]): void {
     // Remove duplicates by sorting. A Set would take quadratic time if a client chose positions whose hashes collide.
     const distinct = positions.toSorted((a, b) => a - b).filter((position, at, sorted) => position !== sorted[at - 1])
     const stale = distinct.filter((position) => this.#take(consumer, generation, position)?.settle(position) !== true)
-    this.#answered(consumer, generation, stale)
+    this.#answered(consumer, generation, stale, stale.length < distinct.length)
   }
 
   reject(consumer: LocalConsumer, generation: number, position: number, rejection: Rejection, reason: string): void {
@@ -154,7 +153,7 @@ export class GroupDispatcher {
     if (rejection === 'retry' && generation === this.#local?.generation && consumer.late.has(position)) return
     const feed = this.#take(consumer, generation, position)
     const isTaken = feed?.reject(position, rejection === 'park', reason) === true
-    this.#answered(consumer, generation, isTaken ? [] : [position])
+    this.#answered(consumer, generation, isTaken ? [] : [position], isTaken)
   }
 
   #take(consumer: LocalConsumer, generation: number, position: number): PartitionFeed | undefined {
@@ -162,12 +161,14 @@ export class GroupDispatcher {
     return generation === this.#local?.generation ? consumer.answer(position) : undefined
   }
 
-  #answered(consumer: LocalConsumer, generation: number, stale: readonly number[]): void {
+  #answered(consumer: LocalConsumer, generation: number, stale: readonly number[], isAnyTaken: boolean): void {
     if (stale.length > 0) consumer.notify({ kind: 'stale', generation, positions: stale })
     // The consumer has room for more events again, and the next event with the same key may now be delivered.
     consumer.wake()
     this.#scan.wake()
-    this.#pump()
+    // Looking for something to propose visits every partition and consumer, and one frame may hold thousands of
+    // answers that change nothing.
+    if (isAnyTaken) this.#pump()
   }
 
   #onLate(consumer: LocalConsumer, position: number, now: number): void {

@@ -169,14 +169,17 @@ export class LocalConsumer {
     return [...this.inFlight.values()].filter(({ isRetry, begunAt }) => !isRetry || begunAt !== undefined).length < window
   }
 
-  /** Called when the handlers of these events have begun. */
-  begin(positions: readonly number[], now: number): void {
+  /** Called when the handlers of these events have begun. Returns false if that changes nothing. */
+  begin(positions: readonly number[], now: number): boolean {
+    let isChanged = false
     for (const position of positions) {
       const event = this.inFlight.get(position)
       if (event === undefined || event.begunAt !== undefined) continue
       event.begunAt = now
       this.late.delete(position)
+      isChanged = true
     }
+    return isChanged
   }
 
   /**
