@@ -1,4 +1,5 @@
 /** Decides whether an event passes a filter. */
+import { firstWhere } from '@synod/codec'
 import type { EventFilter } from './vocabulary.ts'
 
 /** The properties of an event that a filter's items look at. */
@@ -17,6 +18,23 @@ export function categoryOf(stream: string): string {
 export function streamMatches({ prefixes = [], categories = [] }: EventFilter, stream: string): boolean {
   if (prefixes.length > 0 && !prefixes.some((prefix) => stream.startsWith(prefix))) return false
   return categories.length === 0 || categories.includes(categoryOf(stream))
+}
+
+/**
+ * Returns a function that says whether a stream's name begins with one of the prefixes. Use it instead of
+ * `streamMatches` for many names. It does a binary search, because comparing thousands of names with hundreds of long
+ * prefixes would take seconds. If there are no prefixes, every name passes.
+ */
+export function prefixMatcher(prefixes: readonly string[]): (stream: string) => boolean {
+  if (prefixes.length === 0) return () => true
+  // Leave out each prefix that begins with another one. Then a name can only match the last prefix that does not sort
+  // after it.
+  const sorted: string[] = []
+  for (const prefix of prefixes.toSorted()) if (sorted.length === 0 || !prefix.startsWith(sorted.at(-1)!)) sorted.push(prefix)
+  return (stream) => {
+    const after = firstWhere(0, sorted.length, (at) => sorted[at]! > stream)
+    return after > 0 && stream.startsWith(sorted[after - 1]!)
+  }
 }
 
 /**

@@ -17,7 +17,7 @@ export {
   type EventToRecord,
   type RecordBody,
 } from './event-record.ts'
-export { categoryOf, contentMatches, streamMatches, type TypeAndTags } from './filter-matching.ts'
+export { categoryOf, contentMatches, prefixMatcher, streamMatches, type TypeAndTags } from './filter-matching.ts'
 export {
   hasSubject,
   withDecryptedData,

@@ -8,8 +8,7 @@
  * A page reports how far the read got, as a position or a revision. It may hold fewer events than asked for, or none,
  * if many are hidden or few pass the filter.
  */
-import { firstWhere } from '@synod/codec'
-import { fingerprintedBytes, fingerprintOf, type EventFilter, type StoredRecord } from '@synod/event-record'
+import { fingerprintedBytes, fingerprintOf, prefixMatcher, type EventFilter, type StoredRecord } from '@synod/event-record'
 import { StoreError, type OrderedLog } from '@synod/log'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { withRecords, type LocatedEvent } from './event-payloads.ts'
@@ -150,11 +149,11 @@ export class EventReader {
     const { from, to, backward, limit, scanMax } = page
     const { postings, scheduler, visibility } = this.#index
     const positions = new FilteredPositions({ postings, scheduler, filter, range: { from, to, backward }, stepsMax: scanMax })
-    const passes = filter.prefixes === undefined ? undefined : prefixFilter(filter.prefixes)
+    const passes = filter.prefixes === undefined ? undefined : prefixMatcher(filter.prefixes)
     let found: LocatedEvent[] = []
     for (let wanted = limit; ;) {
       const places = await this.#places(await positions.take(wanted), backward)
-      const shown = await this.#visible(passes === undefined ? places : places.filter(passes))
+      const shown = await this.#visible(passes === undefined ? places : places.filter(({ stream }) => passes(stream)))
       checkAborted(page)
       found = found.length === 0 ? shown : found.concat(shown)
       if (found.length >= limit || positions.isOver || fills(found, page)) return { found, next: positions.next }
@@ -367,21 +366,6 @@ export function placeOf({ slot, firstPosition }: SlotRow, { streamNumbers, revis
     slot,
     offset: offsets[event]!,
     length: lengths[event]!,
-  }
-}
-
-/**
- * Returns a function that says whether an event's stream begins with one of the prefixes. It uses a binary search,
- * because comparing thousands of events with hundreds of long prefixes would take seconds.
- */
-function prefixFilter(prefixes: readonly string[]): (event: LocatedEvent) => boolean {
-  // Leave out each prefix that begins with another one. Then a name can only match the last prefix that does not sort
-  // after it.
-  const sorted: string[] = []
-  for (const prefix of prefixes.toSorted()) if (sorted.length === 0 || !prefix.startsWith(sorted.at(-1)!)) sorted.push(prefix)
-  return ({ stream }) => {
-    const after = firstWhere(0, sorted.length, (at) => sorted[at]! > stream)
-    return after > 0 && stream.startsWith(sorted[after - 1]!)
   }
 }
 
