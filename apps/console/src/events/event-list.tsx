@@ -31,8 +31,10 @@ export function EventList({ criteria, children }: EventListProps): JSX.Element {
   const { events } = feed
   const chosen = parsePosition(usePlace().parameters.get('event'))
   const selected = chosen === undefined ? -1 : events.indexOf(chosen)
-  const event = useEventAt(chosen, events.at(selected))
+  const found = useEventAt(chosen, events.at(selected))
   const isInStream = criteria.stream !== undefined
+  // The position comes from the URL, so it may belong to an event of another stream.
+  const event = isInStream && found?.stream !== criteria.stream ? undefined : found
   const isNarrow = useIsNarrow()
   /** Whether the user has paused the list explicitly, as opposed to just scrolling it. */
   const isPaused = useRef(false)

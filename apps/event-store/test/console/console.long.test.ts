@@ -186,6 +186,24 @@ test('a copy of an event keeps the line breaks in its names', async () => {
   await page.close()
 })
 
+test('the page of a stream shows no event of another stream', async () => {
+  const own = await client.append('shelf-1', { type: 'Stocked', data: {} })
+  await client.append('shelf-1', { type: 'Counted', data: {} })
+  const other = await client.append('shelf-2', { type: 'Emptied', data: {} })
+  const page = await open(`events?event=${other.position}`)
+  const detail = page.getByRole('region', { name: 'Event' })
+  await detail.getByText('Emptied').first().waitFor()
+  await page.goto(`${cluster.url('n1')}/#/streams/shelf-1?event=${other.position}`)
+  await page.getByRole('row', { name: 'Counted' }).waitFor()
+  await page.getByText('live', { exact: true }).waitFor()
+  expect(await detail.count()).toBe(0)
+
+  // An event of this stream is shown even if it is not in the list.
+  await page.goto(`${cluster.url('n1')}/#/streams/shelf-1?text=nothing&event=${own.position}`)
+  await detail.getByRole('heading', { name: 'Stocked' }).waitFor()
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
