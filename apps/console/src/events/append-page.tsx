@@ -5,6 +5,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { formatCount } from '../parts/count.ts'
 import { formText } from '../parts/form-text.ts'
+import { findRepeatedKey } from '../parts/json-text.ts'
 import type { Place } from '../place.ts'
 import { client, explain } from '../store.ts'
 import { linkToEvents, parseList } from './event-criteria.ts'
@@ -120,11 +121,17 @@ function OutcomeText({ outcome }: { readonly outcome: Outcome }): JSX.Element {
 
 /** @throws SyntaxError that names the field */
 function parseField(field: string, text: string): unknown {
+  let value: unknown
   try {
-    return parseJsonExactly(text)
+    value = parseJsonExactly(text)
   } catch (cause) {
     throw new SyntaxError(`${field} is not valid JSON: ${explain(cause)}`, { cause })
   }
+  // Parsing keeps only the last value of a repeated key, so the other values would be lost without a word.
+  const repeated = findRepeatedKey(text)
+  if (repeated !== undefined)
+    throw new SyntaxError(`${field} has the key ${JSON.stringify(repeated)} twice in one object: remove or rename one`)
+  return value
 }
 
 function parseExpected(text: string): Expected {

@@ -35,6 +35,22 @@ export function jsonIncludes(text: string, wanted: string): boolean {
   return text.replace(/(?:\\u[\dA-Fa-f]{4}|\\["\\/bfnrt]){1,256}/g, (escapes) => JSON.parse(`"${escapes}"`) as string).includes(wanted)
 }
 
+/** Returns the first key that occurs twice in the same object. `text` must be valid JSON. */
+export function findRepeatedKey(text: string): string | undefined {
+  const found = text.match(tokens) ?? []
+  const openObjects: Set<string>[] = []
+  for (const [index, token] of found.entries()) {
+    if (token === '{') openObjects.push(new Set())
+    else if (token === '}') openObjects.pop()
+    else if (found[index + 1] === ':') {
+      const key = JSON.parse(token) as string
+      if (openObjects.at(-1)?.has(key)) return key
+      openObjects.at(-1)?.add(key)
+    }
+  }
+  return undefined
+}
+
 function kindOf(token: string, next: string | undefined): Token['kind'] {
   if (token.startsWith('"')) return next === ':' ? 'key' : 'string'
   return /^[-\d]/.test(token) ? 'number' : 'word'

@@ -204,6 +204,29 @@ test('the page of a stream shows no event of another stream', async () => {
   await page.close()
 })
 
+test('the append form refuses a repeated key, and changes no number', async () => {
+  const page = await open('append?stream=ledger-1&type=Booked')
+  const append = async (data: string, metadata: string): Promise<void> => {
+    await page.getByLabel('Data (JSON)').fill(data)
+    await page.getByLabel('Metadata').fill(metadata)
+    await page.getByRole('button', { name: 'Append', exact: true }).click()
+  }
+  const numbers = '[{"a":-12345678901234567890123},{"a":0.10000000000000000001},1e400,1e-400,-0,1.0,1E2]'
+  await append(numbers, '9007199254740993')
+  await page.getByRole('link', { name: 'ledger-1 @ 0' }).waitFor()
+  const stored = await (await fetch(`${cluster.url('n1')}/streams/ledger-1`)).text()
+  expect(stored).toContain(`"data":${numbers}`)
+  expect(stored).toContain('"metadata":9007199254740993')
+
+  const outcome = (): Promise<string> => page.locator('form [role=status]').innerText()
+  await append('{"amount": 1, "amount": 2}', '')
+  await expect.poll(outcome).toContain('Data has the key "amount" twice')
+  await append('{}', String.raw`[{"a": {"b": 1}, "b": [{"c": "c"}], "\u0061": 2}]`)
+  await expect.poll(outcome).toContain('Metadata has the key "a" twice')
+  expect((await client.streamInfo('ledger-1')).lastRevision).toBe(0n)
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
