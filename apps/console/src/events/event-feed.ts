@@ -3,7 +3,7 @@
  * has paused the list or scrolled down, the list does not move, and new events are only counted until the user resumes
  * it.
  */
-import { StreamNotFoundError } from '@synod/client'
+import { StreamNotFoundError, StreamTombstonedError } from '@synod/client'
 import { jsonIncludes } from '../parts/json-text.ts'
 import { pause } from '../parts/pause.ts'
 import { client, explain, type StoredEvent } from '../store.ts'
@@ -40,6 +40,8 @@ export class EventFeed {
   /** The number of events that are not in the list because they arrived faster than the page could read them. */
   skipped = 0n
   isFollowing = false
+  /** Whether the stream was deleted for good. It cannot be read again, so the feed has ended. */
+  isTombstoned = false
   /** Whether the first page has been read. */
   isLoaded = false
   problem: string | undefined
@@ -119,7 +121,7 @@ export class EventFeed {
 
   async #run(): Promise<void> {
     const { signal } = this.#stopping
-    while (!signal.aborted) {
+    while (!signal.aborted && !this.isTombstoned) {
       await this.#attempt(() => this.#loadAndFollow(signal))
       this.isFollowing = false
       if (this.#criteria.before !== undefined && this.isLoaded) return
@@ -134,6 +136,7 @@ export class EventFeed {
       await step()
       this.problem = undefined
     } catch (error) {
+      if (error instanceof StreamTombstonedError) this.isTombstoned = true
       if (!this.#stopping.signal.aborted) this.problem = explain(error)
     }
   }

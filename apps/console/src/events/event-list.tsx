@@ -70,7 +70,7 @@ export function EventList({ criteria, children }: EventListProps): JSX.Element {
     <div class="page events">
       <div class="toolbar">
         {children}
-        <FeedState feed={feed} criteria={criteria} onToggle={toggle} />
+        {!feed.isTombstoned && <FeedState feed={feed} criteria={criteria} onToggle={toggle} />}
       </div>
       {feed.problem !== undefined && <p class="problem">{feed.problem}</p>}
       <div class={`row row-head ${isInStream ? 'row-stream' : 'row-all'}`} aria-hidden="true">

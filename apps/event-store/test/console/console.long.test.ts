@@ -227,6 +227,22 @@ test('the append form refuses a repeated key, and changes no number', async () =
   await page.close()
 })
 
+test('the page of a tombstoned stream says so, and does not try to connect', async () => {
+  await client.append('gone-1', { type: 'Added', data: {} })
+  const page = await open('streams/gone-1')
+  await page.getByText('live', { exact: true }).waitFor()
+  const expectEnded = async (): Promise<void> => {
+    await page.getByText('tombstoned', { exact: true }).waitFor()
+    await page.locator('.problem').waitFor()
+    expect(await page.locator('.toolbar').innerText()).not.toMatch(/connecting|Pause/)
+  }
+  await client.deleteStream('gone-1', { isHard: true })
+  await expectEnded()
+  await page.reload()
+  await expectEnded()
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
