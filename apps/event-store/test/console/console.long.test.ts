@@ -243,6 +243,16 @@ test('the page of a tombstoned stream says so, and does not try to connect', asy
   await page.close()
 })
 
+test('the page of a stream links to its category, unless the name begins with a dash', async () => {
+  const page = await open('streams/crate-1-a')
+  const link = page.getByRole('link', { name: /^category/ })
+  expect(await link.getAttribute('href')).toBe('#/events?category=crate')
+  await page.goto(`${cluster.url('n1')}/#/streams/-1`)
+  await page.getByRole('heading', { name: '-1', exact: true }).waitFor()
+  expect(await link.count()).toBe(0)
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
