@@ -1,5 +1,6 @@
 /** Tests that the files in `deploy` match the code: every node that they describe must accept its configuration. */
 import { spawn } from 'node:child_process'
+import { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
@@ -20,6 +21,7 @@ import { configVariables } from '../../src/config/read-node-config.ts'
 import { AccessFile } from '../../src/node/access/access-file.ts'
 import { hashOfToken } from '../../src/node/access/token.ts'
 import type { HttpListener } from '../../src/node/http/http-listener.ts'
+import { runSynodHere } from '../command-line/run-synod-here.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { root } from './three-machines.ts'
 
@@ -120,6 +122,16 @@ describe('a node accepts its configuration', () => {
       expect(Object.keys(peers)).toEqual(pods)
     }
   })
+})
+
+test('the certificate of a pod is valid for the name of the service through which clients connect', async () => {
+  const file = join(folder, 'pods.json')
+  writeFileSync(file, JSON.stringify({ ...(JSON.parse(manifest('ConfigMap').data['node.json']!) as object), cluster }))
+  for (const what of ['authority', 'node'])
+    expect(await runSynodHere(['certificates', what, '--config', file], [])).toMatchObject({ code: 0 })
+  const certificate = new X509Certificate(readFileSync(join(folder, 'certificates', 'node-synod-0.pem')))
+  const hosts = ['synod', 'synod-0.synod-nodes', 'synod-1.synod-nodes']
+  expect(hosts.filter((host) => certificate.checkHost(host, { subject: 'never' }))).toEqual(['synod', 'synod-0.synod-nodes'])
 })
 
 describe('a node with HTTPS and an access file', () => {

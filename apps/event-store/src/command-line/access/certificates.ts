@@ -36,7 +36,7 @@ export function issueToNodes(nodes: readonly string[], { config: configFile, day
         `${unknown} is not in "peers" of ${configFile}: add it there first, because its certificate names the host of its URL`,
       )
     for (const node of nodes.length > 0 ? nodes : Object.keys(config.peers)) {
-      await certificates.issue(node, days, hostsOf(config.peers[node]?.url))
+      await certificates.issue(node, days, hostsOf(config.peers[node]?.url, config.http.hosts))
       yield `created ${certificates.pathOf(node)}, which ${node} needs together with ${certificates.authority}`
     }
     warnIfShortened(certificates, days)
@@ -64,10 +64,13 @@ function warnIfShortened({ authorityExpiresAt }: CertificateFolder, days: number
   )
 }
 
-/** Returns the hosts at which clients reach a node over HTTPS, including clients on the node's own machine. */
-function hostsOf(url: string | undefined): readonly string[] {
+/**
+ * Returns the hosts at which clients reach a node over HTTPS, including clients on the node's own machine. `shared` are
+ * the names that lead to any node, such as that of a load balancer.
+ */
+function hostsOf(url: string | undefined, shared: readonly string[] = []): readonly string[] {
   const host = URL.parse(url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
-  return [...new Set([...(host === undefined ? [] : [host]), 'localhost', '127.0.0.1'])]
+  return [...new Set([...(host === undefined ? [] : [host]), ...shared, 'localhost', '127.0.0.1'])]
 }
 
 function printLines(work: () => AsyncIterable<string>): Promise<number> {
