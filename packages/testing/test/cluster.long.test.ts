@@ -29,6 +29,12 @@ describe('on a cluster,', () => {
   })
 })
 
+test('a cluster starts in a test that runs with node --watch', { timeout: 180_000 }, async () => {
+  vi.stubEnv('WATCH_REPORT_DEPENDENCIES', '1')
+  await using cluster = await startCluster({ nodes: 1 }).finally(() => vi.unstubAllEnvs())
+  expect(cluster.urls).toHaveLength(1)
+})
+
 test('a cluster ends with the process that started it, even if that is killed', { timeout: 180_000 }, async () => {
   const temporary = mkdtempSync(join(tmpdir(), 'synod-killed-'))
   chmodSync(temporary, 0o711) // if this is root, Postgres runs as another user

@@ -33,7 +33,9 @@ const program = join(import.meta.dirname, `cluster-process${extname(import.meta.
  * data is deleted all the same.
  */
 export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Promise<RunningCluster> {
-  const child = fork(program, [String(nodes)], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], execArgv: [] })
+  // `node --watch` sets this variable. It would make the child report every module that it loads through our channel.
+  const env = { ...process.env, WATCH_REPORT_DEPENDENCIES: undefined }
+  const child = fork(program, [String(nodes)], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], execArgv: [], env })
   const ended = once(child, 'exit')
   const stop = async (): Promise<void> => {
     child.ref()
