@@ -1,9 +1,10 @@
 /** Runs the client's tests on real nodes too, and checks that a test cluster leaves nothing behind. */
-import { execFile } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { chmodSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
+import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { connect } from '@synod/client'
 import { clientConformance } from '@synod/client/conformance'
@@ -35,19 +36,21 @@ test('a cluster starts in a test that runs with node --watch', { timeout: 180_00
   expect(cluster.urls).toHaveLength(1)
 })
 
-test('a cluster ends with the process that started it, even if that is killed', { timeout: 180_000 }, async () => {
+test('a cluster ends with the process that started it, even if its whole process group is killed', { timeout: 180_000 }, async () => {
   const temporary = mkdtempSync(join(tmpdir(), 'synod-killed-'))
   chmodSync(temporary, 0o711) // if this is root, Postgres runs as another user
   const code = `
     import { startCluster } from '@synod/testing'
     console.log((await startCluster({ nodes: 1 })).urls[0])
-    process.kill(process.pid, 'SIGKILL')`
-  const running = promisify(execFile)(process.execPath, ['--input-type=module', '--eval', code], {
+    process.kill(-process.pid, 'SIGKILL')`
+  const child = spawn(process.execPath, ['--input-type=module', '--eval', code], {
     cwd: import.meta.dirname,
     env: { ...process.env, TMPDIR: temporary },
+    detached: true,
+    stdio: ['ignore', 'pipe', 'inherit'],
   })
-  const { stdout, signal } = (await running.catch((error: unknown) => error)) as { stdout: string; signal: string }
-  expect(signal).toBe('SIGKILL')
+  const [stdout] = await Promise.all([text(child.stdout), once(child, 'exit')])
+  expect(child.signalCode).toBe('SIGKILL')
   await vi.waitFor(() => expect(readdirSync(temporary).filter((name) => name.startsWith('synod-'))).toEqual([]), {
     timeout: 60_000,
     interval: 100,

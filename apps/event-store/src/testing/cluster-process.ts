@@ -20,9 +20,7 @@ const remove = (): void => {
   removing ??= cluster.remove().finally(() => process.exit())
 }
 process.once('disconnect', remove)
-// Ignore SIGINT, which the terminal sends to this process as well as to the test's process. The test's process decides
-// how to react, and closes the channel to stop this one.
-for (const signal of stopSignals) process.on(signal, signal === 'SIGINT' ? () => {} : remove)
+for (const signal of stopSignals) process.on(signal, remove)
 try {
   await cluster.start()
   notifyParent({ urls: cluster.urls })

@@ -35,7 +35,8 @@ const program = join(import.meta.dirname, `cluster-process${extname(import.meta.
 export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Promise<RunningCluster> {
   // `node --watch` sets this variable. It would make the child report every module that it loads through our channel.
   const env = { ...process.env, WATCH_REPORT_DEPENDENCIES: undefined }
-  const child = fork(program, [String(nodes)], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], execArgv: [], env })
+  // The child gets its own process group, so that it can still clean up if the test's whole group is killed.
+  const child = fork(program, [String(nodes)], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], execArgv: [], env, detached: true })
   const ended = once(child, 'exit')
   const stop = async (): Promise<void> => {
     child.ref()
