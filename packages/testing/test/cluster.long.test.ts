@@ -58,3 +58,15 @@ test('a cluster ends with the process that started it, even if its whole process
   await expect(fetch(stdout.trim())).rejects.toThrow()
   rmSync(temporary, { recursive: true })
 })
+
+test('a cluster ends if the test has ended while the modules of the cluster were still loading', { timeout: 60_000 }, async () => {
+  // A loader in NODE_OPTIONS, such as tsx, lets events arrive before the cluster's own code runs. So does this pause.
+  const code = `
+    import { startCluster } from '@synod/testing'
+    process.env.NODE_OPTIONS += ' "--import=data:text/javascript,await new Promise((resolve) => setTimeout(resolve, 200))"'
+    startCluster({ nodes: 1 })
+    process.exit()`
+  const child = spawn(process.execPath, ['--input-type=module', '--eval', code], { cwd: import.meta.dirname })
+  // The cluster's process inherits this stream, so the stream ends only when that process has ended.
+  expect(await text(child.stderr)).toBe('')
+})

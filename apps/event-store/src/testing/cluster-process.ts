@@ -21,6 +21,8 @@ const remove = (): void => {
 }
 process.once('disconnect', remove)
 for (const signal of stopSignals) process.on(signal, remove)
+// The channel may have closed before the listener was added.
+if (!process.connected) await cluster.remove().finally(() => process.exit())
 try {
   await cluster.start()
   notifyParent({ urls: cluster.urls })
