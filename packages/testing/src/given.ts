@@ -3,7 +3,8 @@
  * made, then these events follow". The events pass through the client's own encoding. So the functions under test get
  * the events exactly as a read would return them, and events that the client would refuse are refused here too.
  */
-import { deepStrictEqual, throws } from 'node:assert/strict'
+import { deepStrictEqual, fail, throws } from 'node:assert/strict'
+import { inspect } from 'node:util'
 import type { EventType, Fold, NewEvent, RecordedEvent, StreamWrite } from '@synod/client'
 import { checkDecider, EventCodec, toUnencodedAppend } from '@synod/client/internal'
 import {
@@ -79,7 +80,7 @@ export function given<E extends EventType = EventType>(...events: readonly Given
           const state = fold()
           let decided: ReturnType<typeof decider.decide>
           try {
-            throws(() => (decided = decider.decide(state)), expected as RegExp)
+            throws(() => (decided = decider.decide(state)), toErrorCheck(expected))
           } finally {
             toList(decided)
           }
@@ -89,6 +90,16 @@ export function given<E extends EventType = EventType>(...events: readonly Given
     project: (projection, db) => projectEvents(recorded(events) as readonly RecordedEvent<E>[], projection, db),
     react: (reactor) => reactToEvents(recorded(events) as readonly RecordedEvent<E>[], reactor),
   }
+}
+
+/**
+ * Turns an error class into a function that checks an error. `throws` only recognises error classes of its own realm. It
+ * would call any other class, such as one in a Jest test, without `new`.
+ */
+function toErrorCheck(expected: object): object {
+  // Every error class inherits `captureStackTrace`, in any realm.
+  if (typeof expected !== 'function' || !('captureStackTrace' in expected)) return expected
+  return (error: unknown) => error instanceof expected || fail(`decide should throw ${expected.name}, but threw ${inspect(error)}`)
 }
 
 /** Returns the result of `decide` as a list. Throws if it is a promise. */

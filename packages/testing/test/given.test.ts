@@ -1,4 +1,5 @@
 import { AssertionError } from 'node:assert'
+import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
 import { InvalidArgumentError, type QueryDecider, type RecordedEvent, type StreamDecider } from '@synod/client'
 import { given } from '@synod/testing'
@@ -72,6 +73,19 @@ describe('given events,', () => {
         .when({ ...decider, decide: async () => undefined })
         .thenThrows(Error),
     ).toThrow(/memoryClient/)
+  })
+
+  test('thenThrows shows the error that was thrown instead, also for a class of another realm, as in Jest', () => {
+    const Closed = runInNewContext('(class Closed extends Error {})') as new () => Error
+    const check = (): void => given<CourseEvent>().when(enrolling('ada')).thenThrows(Closed)
+    expect(check).toThrow(AssertionError)
+    expect(check).toThrow(/Closed.*there is no seat for ada/s)
+    const decide = (): never => {
+      throw new Closed()
+    }
+    given()
+      .when({ initialState: () => 0, evolve: () => 0, decide })
+      .thenThrows(Closed)
   })
 
   test('the subject of an event is compared, because data without it cannot be forgotten', () => {
