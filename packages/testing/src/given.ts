@@ -124,7 +124,7 @@ function recorded(events: readonly GivenEvent[]): readonly RecordedEvent[] {
 function comparable(decision: Decision): object {
   if ('events' in decision) {
     const { events } = toUnencodedAppend({ writes: [decision] }).writes[0]!
-    return { ...decision, events: events.map(comparable) }
+    return { ...decision, events: Array.from(events, comparable) }
   }
   const [event] = recorded([decision])
   const { type, data, metadata, tags, subject, contentType, metadataContentType } = event!

@@ -106,6 +106,13 @@ describe('given events,', () => {
       .thenAppends({ stream: 'notes', events: [{ type: 'Noted', data: ' a@0/1 b@0/2 a@1/3', tags: ['note'] }], expected: 'any' })
   })
 
+  test('the events of a write may be an array of another realm, as structuredClone returns in Jest', () => {
+    const events = runInNewContext('[opened]', { opened }) as (typeof opened)[]
+    given()
+      .when({ initialState: () => 0, evolve: () => 0, decide: () => ({ stream: 'a', events }) })
+      .thenAppends({ stream: 'a', events: [opened] })
+  })
+
   test.for([{ expectedRevision: 1n }, { expected: 1 }, { stream: '' }, { events: [] }])(
     'a write with %o is refused, as by the client',
     (wrong) => {
