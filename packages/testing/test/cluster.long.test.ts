@@ -30,6 +30,10 @@ describe('on a cluster,', () => {
   })
 })
 
+test.for([0, 1.5, 16])('a cluster of %s nodes is refused before anything is started', async (nodes) => {
+  await expect(startCluster({ nodes })).rejects.toThrow(`nodes must be a whole number from 1 to 15, not ${nodes}`)
+})
+
 test('a cluster starts in a test that runs with node --watch', { timeout: 180_000 }, async () => {
   vi.stubEnv('WATCH_REPORT_DEPENDENCIES', '1')
   await using cluster = await startCluster({ nodes: 1 }).finally(() => vi.unstubAllEnvs())

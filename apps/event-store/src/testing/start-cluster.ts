@@ -2,6 +2,8 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { extname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { inspect } from 'node:util'
+import { votersMax } from '@synod/log'
 import type { ClusterAnswer } from '../node/http/json/cluster-json.ts'
 
 export interface StartClusterOptions {
@@ -33,6 +35,8 @@ const program = join(import.meta.dirname, `cluster-process${extname(import.meta.
  * data is deleted all the same.
  */
 export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Promise<RunningCluster> {
+  if (!Number.isInteger(nodes) || nodes < 1 || nodes > votersMax)
+    throw new RangeError(`nodes must be a whole number from 1 to ${votersMax}, not ${inspect(nodes)}`)
   // `node --watch` sets this variable. It would make the child report every module that it loads through our channel.
   const env = { ...process.env, WATCH_REPORT_DEPENDENCIES: undefined }
   // The child gets its own process group, so that it can still clean up if the test's whole group is killed.
