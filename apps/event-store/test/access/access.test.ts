@@ -58,6 +58,12 @@ test.skipIf(process.platform !== 'linux')('the advice for an access file that ca
   expect(() => checkAccessFile(join(folder, 'absent.json'))).toThrow(/\(ENOENT\): create it with "synod access"$/)
 })
 
+test('an access file is refused if a prefix is not well-formed Unicode', () => {
+  const path = join(folder, 'surrogate.json')
+  writeFileSync(path, JSON.stringify({ names: { orders: { read: ['order-', '\ud83d'] } } }))
+  expect(() => checkAccessFile(path)).toThrow(/must be well-formed Unicode\s+→ at names.orders.read\[1]/)
+})
+
 test('a request without a credential is refused, except for what a load balancer asks', async () => {
   expect(await ask(`${node.url}/events`)).toMatchObject({ status: 401, body: { code: 'unauthenticated' } })
   expect(await append('order-1')).toMatchObject({ status: 401 })
