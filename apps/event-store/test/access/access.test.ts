@@ -61,7 +61,12 @@ test.skipIf(process.platform !== 'linux')('the advice for an access file that ca
 test('an access file is refused if a prefix is not well-formed Unicode', () => {
   const path = join(folder, 'surrogate.json')
   writeFileSync(path, JSON.stringify({ names: { orders: { read: ['order-', '\ud83d'] } } }))
-  expect(() => checkAccessFile(path)).toThrow(/must be well-formed Unicode\s+→ at names.orders.read\[1]/)
+  expect(() => checkAccessFile(path)).toThrow(/unpaired UTF-16 surrogate\s+→ at names.orders.read\[1]/)
+})
+
+test('a caller without any right to read is told so, if its request names no stream', async () => {
+  const store = permittedStore(new ScriptedStore(), new Caller({ name: 'writer', rights: { ...everything, read: [] } }))
+  await expect(store.listStreams({ limit: 1 })).rejects.toThrow('writer may not read any stream')
 })
 
 test('a request without a credential is refused, except for what a load balancer asks', async () => {

@@ -77,7 +77,8 @@ export class Caller {
   requireName(right: NamedRight, name: string): void {
     if (this.rights === undefined || covers(this.rights[right], name)) return
     const what = right === 'groups' ? 'consumer group' : 'stream'
-    throw this.#forbidden(`${actions[right]} ${what} ${JSON.stringify(name.slice(0, 256))}`, `a matching prefix in "${right}"`)
+    const target = name === '' && this.rights[right].length === 0 ? `any ${what}` : `${what} ${JSON.stringify(name.slice(0, 256))}`
+    throw this.#forbidden(`${actions[right]} ${target}`, `a matching prefix in "${right}"`)
   }
 
   /** Requires a right to all streams. @throws HttpError 403 `forbidden` */

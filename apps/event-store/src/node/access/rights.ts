@@ -4,13 +4,10 @@
  */
 import type { EventFilter } from '@synod/event-record'
 import { z } from 'zod'
+import { wellFormed } from '../../well-formed.ts'
 
 /** A prefix with a lone surrogate would match half of a character, and the store would refuse it in a filter. */
-const prefixShape = z
-  .string()
-  .max(2048)
-  .refine((text) => text.isWellFormed(), 'must be well-formed Unicode')
-const prefixes = z.array(prefixShape).max(100).default([])
+const prefixes = z.array(z.string().max(2048).check(wellFormed)).max(100).default([])
 
 export const rightsShape = z.strictObject({
   /** The streams whose events, properties and metadata can be read. */
