@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { clusterShape, type ClusterAnswer, type ClusterNode } from '../node/http/json/cluster-json.ts'
 import { CommandError, NoNodeError, UsageError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
+import { tlsProblem } from './describe-error.ts'
 
 /**
  * The timeout for one request to one node. It has to allow for two delays: on a busy machine, a process's first request
@@ -85,11 +86,15 @@ export async function findNode(
   // case, the refusal is more informative.
   if (best !== undefined && (refused === undefined || rank(best) >= 0)) return { best, found }
   if (refused !== undefined) throw refused
+  const cause = new AggregateError(errors)
+  // No node has answered, so there is one error for each URL.
+  for (const [index, url] of urls.entries()) {
+    const problem = tlsProblem(url, errors[index]?.cause)
+    if (problem !== undefined) throw new NoNodeError(`no node answers at ${urls.join(', ')} (${url}: ${problem})`, { cause })
+  }
   const [first] = errors
   const why = (first?.cause as Error | undefined)?.message ?? first?.message
-  throw new NoNodeError(`no node answers at ${urls.join(', ')} (${why}): start a node there, or name other nodes with --nodes`, {
-    cause: new AggregateError(errors),
-  })
+  throw new NoNodeError(`no node answers at ${urls.join(', ')} (${why}): start a node there, or name other nodes with --nodes`, { cause })
 }
 
 /**

@@ -11,7 +11,7 @@ import { isSystemError } from '../is-system-error.ts'
 import { stopSignals } from '../stop-signals.ts'
 import { CommandError, InputError, InterruptedError, OutputClosedError } from './command-errors.ts'
 import { Credentials, type Ask, type CredentialOptions } from './credentials.ts'
-import { describeError, exitCodeOf, messageFor } from './describe-error.ts'
+import { describeError, exitCodeOf, messageFor, watchRequestErrors, withTlsProblem } from './describe-error.ts'
 import type { TextEventType } from './terminal/event-lines.ts'
 import { toJsonText } from './terminal/json-text.ts'
 import { Output } from './terminal/output.ts'
@@ -60,6 +60,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     if (!isJson) process.stderr.write(`${styleText('dim', text, { stream: process.stderr })}\n`)
   }
   const credentials = new Credentials(options)
+  const stopWatching = watchRequestErrors()
   let exitCode: number
   try {
     await credentials.token?.() // fails now if the token file cannot be read
@@ -90,6 +91,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     reportError(error, isJson)
   }
   await output.flush()
+  stopWatching()
   for (const name of stopSignals) process.off(name, onSignal)
   return exitCode
 }
@@ -138,7 +140,7 @@ function reportSilence(client: Pick<Client, 'status'>, nodes: readonly string[],
     const { connections, lastProblem } = client.status()
     const isAsked = connections.length > 0 || lastProblem !== undefined
     if (!isAsked || connections.some(({ state }) => state === 'open')) return
-    note(`no answer yet from ${nodes.join(', ')}${lastProblem === undefined ? '' : ` (${lastProblem})`}; still trying`)
+    note(`no answer yet from ${nodes.join(', ')}${lastProblem === undefined ? '' : ` (${withTlsProblem(lastProblem)})`}; still trying`)
   }, silenceMilliseconds)
 }
 

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { TestCertificates } from '@synod/certificates/testing'
 import { connect } from '@synod/client'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { runSynodHere } from '../command-line/run-synod-here.ts'
 import { openSoloNode, type SoloNode } from './solo-node.ts'
 
 const trusted = getCACertificates('default')
@@ -41,6 +42,25 @@ test('a client that trusts the authority appends, reads and asks over HTTPS, and
   await client.close()
   await expect(fetch(`${node.url.replace('https', 'http')}/node`)).rejects.toThrow()
 })
+
+test.each([['read', 'a'], ['status'], ['compare']])(
+  'the command %s says what is wrong with TLS',
+  { timeout: 30_000 },
+  async (...command) => {
+    const errorAt = async (url: string): Promise<string> =>
+      (await runSynodHere([...command, ...(command[0] === 'compare' ? [url, url] : []), '--timeout', '0.5'], [url])).err
+    // The test needs its own node, because this process may still have a connection to the shared one.
+    await using secure = await openSoloNode({ certificates: certificates.of('n1') })
+    setDefaultCACertificates(trusted)
+    expect(await errorAt(secure.url)).toMatch(/its certificate is not trusted .*--config/)
+    setDefaultCACertificates([...trusted, certificates.of('n1').current().ca])
+    // This address leads to 127.0.0.1, but the certificate does not name it.
+    expect(await errorAt(`https://[::ffff:7f00:1]:${secure.port}`)).toMatch(/its certificate is for another host .*127\.0\.0\.1/)
+    expect(await errorAt(`http://127.0.0.1:${secure.port}`)).toContain('begin its URL with https://')
+    await using plain = await openSoloNode()
+    expect(await errorAt(`https://127.0.0.1:${plain.port}`)).toContain('it does not use HTTPS')
+  },
+)
 
 test('a renewed certificate is used for new connections, without a restart', async () => {
   const former = await serialNumber()

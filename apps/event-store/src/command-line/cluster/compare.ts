@@ -3,6 +3,7 @@ import type { Direction } from '@synod/event-record'
 import { exitCodes } from '../../exit-codes.ts'
 import type { EventJson } from '../../node/http/json/event-shapes.ts'
 import { CommandError, InputError, NoNodeError } from '../command-errors.ts'
+import { tlsProblem } from '../describe-error.ts'
 import { keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
@@ -87,7 +88,7 @@ async function askForPage(
   const noAnswer = (error: unknown): never => {
     signal.throwIfAborted()
     if (error instanceof CommandError) throw error
-    throw new NoNodeError(`${url} does not answer: ${(error as Error).message}`)
+    throw new NoNodeError(`${url} does not answer: ${tlsProblem(url, (error as Error).cause) ?? (error as Error).message}`)
   }
   const response = await ask(address, { signal }).catch(noAnswer)
   const body = await response.text().catch(noAnswer)
