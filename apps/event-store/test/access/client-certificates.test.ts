@@ -57,16 +57,19 @@ test('a client has the rights of the name in its certificate', async () => {
 })
 
 test('a client without one is refused, and so is an unknown name, another authority, and the certificate of a node', async () => {
-  expect(await asked('/events')).toMatchObject({ status: 401 })
+  expect(await asked('/events')).toMatchObject({ status: 401, message: expect.stringContaining('requires authentication') })
   expect(await asked('/events', await shown('stranger'))).toMatchObject({
     status: 401,
     message: expect.stringContaining('is for stranger'),
   })
   const strangers = await TestCertificates.create()
-  expect(await asked('/events', await shown('order service', strangers))).toMatchObject({ status: 401 })
+  expect(await asked('/events', await shown('order service', strangers))).toMatchObject({
+    status: 401,
+    message: expect.stringContaining("not from the cluster's authority"),
+  })
   strangers.remove()
   const { cert, key } = certificates.of('n2').current()
-  expect(await asked('/events', { cert, key })).toMatchObject({ status: 401 })
+  expect(await asked('/events', { cert, key })).toMatchObject({ status: 401, message: expect.stringContaining('names no client') })
 })
 
 test('a node does not ask for certificates unless its config says so', async () => {

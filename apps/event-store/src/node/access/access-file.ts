@@ -13,7 +13,7 @@ import { unauthenticated } from '../http/http-error.ts'
 import { membersOfObject, type JsonMember } from '../http/json/json-members.ts'
 import type { Access } from './access.ts'
 import { Caller } from './caller.ts'
-import { clientOf, tokenOf } from './credential.ts'
+import { certificateProblem, clientOf, tokenOf } from './credential.ts'
 import { ExpiringCallers } from './expiring-callers.ts'
 import { IdentityProvider, providerShape, type ProviderSettings } from './identity-provider.ts'
 import type { NodePasses } from './node-passes.ts'
@@ -119,7 +119,8 @@ export class AccessFile implements Access {
     const name = clientOf(socket, this.#with.cluster)
     if (name === undefined)
       throw unauthenticated(
-        'this node requires authentication: send a token as Authorization: Bearer, or set SYNOD_TOKEN for synod and its client',
+        certificateProblem(socket) ??
+          'this node requires authentication: send a token as Authorization: Bearer, or set SYNOD_TOKEN for synod and its client',
       )
     const known = this.#names.get(name)
     if (known === undefined) throw unauthenticated(`the certificate of this client is for ${name}, but that name is not in the access file`)

@@ -21,3 +21,11 @@ export function tokenOf({ headers }: Pick<IncomingMessage, 'headers'>): string |
 export function clientOf(socket: Socket, cluster: string): string | undefined {
   return socket instanceof TLSSocket && socket.authorized ? clientNameIn(socket.getPeerCertificate().subjectaltname, cluster) : undefined
 }
+
+/** Says why the certificate that a client has presented names no client. Returns undefined if it has presented none. */
+export function certificateProblem(socket: Socket): string | undefined {
+  if (!(socket instanceof TLSSocket) || socket.getPeerX509Certificate() === undefined) return undefined
+  return socket.authorized
+    ? 'the certificate of this client names no client of this cluster: create one with "synod certificates client"'
+    : `this client's certificate has expired, or is not from the cluster's authority (${String(socket.authorizationError)})`
+}
