@@ -78,11 +78,11 @@ const requestNumberMax = 0xffff_ffff
  */
 export const messageBytesMax = frameBytesMax - 64 * 1024
 
-/** Explains why a connection did not open. The platform gives no reason, so the message suggests the usual cause. */
+/** Explains why a connection did not open. The platform gives no reason, so the message suggests the usual causes. */
 function unreachable(url: string): string {
   const { location } = globalThis as { readonly location?: { readonly origin: string } }
-  if (location === undefined || location.origin === new URL(url).origin) return 'it cannot be reached: is it running?'
-  return `it cannot be reached, or refuses pages of ${location.origin}: see http.origins in its configuration`
+  if (location === undefined || location.origin === new URL(url).origin) return 'it cannot be reached: is it running, or does TLS fail?'
+  return `it cannot be reached, or refuses pages of ${location.origin}: see its http.origins`
 }
 
 export class NodeConnection {
@@ -234,7 +234,7 @@ export class NodeConnection {
     socket.onerror = () => this.#end(this.#topology === undefined ? unreachable(this.url) : 'the connection is broken')
     socket.onclose = ({ code, reason }) => {
       this.#wasUnauthenticated = code === unauthenticatedCode
-      this.#end(this.#wasUnauthenticated ? reason : `it closed the connection (${code}${reason === '' ? '' : `: ${reason}`})`)
+      this.#end(this.#wasUnauthenticated ? reason : `it closed the connection (${code}${reason && `: ${reason}`})`)
     }
     this.#socket = socket
   }

@@ -17,7 +17,7 @@ it('warns when requests wait because no node can be reached, and names the cause
   const warnings: string[] = []
   const client = world.client([node], { appendTimeout: 3500, warn: (message) => warnings.push(message) })
   const error = await rejection(client.append('a', { type: 'T', data: 1 }))
-  expect((error as Error).message).toMatch(/cannot be reached: is it running/)
+  expect((error as Error).message).toMatch(/cannot be reached: is it running, or does TLS fail/)
   expect(warnings).toEqual([expect.stringContaining(`no Synod node can be reached at ${node.url}, so requests are waiting (last problem`)])
 })
 
