@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { clusterShape, type ClusterAnswer, type ClusterNode } from '../node/http/json/cluster-json.ts'
 import { CommandError, NoNodeError, UsageError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
-import { tlsProblem } from './describe-error.ts'
+import { tlsProblem } from './tls-problem.ts'
 
 /**
  * The timeout for one request to one node. It has to allow for two delays: on a busy machine, a process's first request

@@ -11,11 +11,12 @@ import { isSystemError } from '../is-system-error.ts'
 import { stopSignals } from '../stop-signals.ts'
 import { CommandError, InputError, InterruptedError, OutputClosedError } from './command-errors.ts'
 import { Credentials, type Ask, type CredentialOptions } from './credentials.ts'
-import { describeError, exitCodeOf, messageFor, watchRequestErrors, withTlsProblem } from './describe-error.ts'
+import { describeError, exitCodeOf, messageFor } from './describe-error.ts'
 import type { TextEventType } from './terminal/event-lines.ts'
 import { toJsonText } from './terminal/json-text.ts'
 import { Output } from './terminal/output.ts'
 import { printable, printableJson } from './terminal/printable.ts'
+import { watchRequestErrors, withTlsProblem } from './tls-problem.ts'
 
 export interface ClusterOptions extends CredentialOptions {
   readonly nodes: readonly string[]
@@ -140,7 +141,8 @@ function reportSilence(client: Pick<Client, 'status'>, nodes: readonly string[],
     const { connections, lastProblem } = client.status()
     const isAsked = connections.length > 0 || lastProblem !== undefined
     if (!isAsked || connections.some(({ state }) => state === 'open')) return
-    note(`no answer yet from ${nodes.join(', ')}${lastProblem === undefined ? '' : ` (${withTlsProblem(lastProblem)})`}; still trying`)
+    const why = lastProblem === undefined ? '' : ` (${printable(withTlsProblem(lastProblem))})`
+    note(`no answer yet from ${nodes.join(', ')}${why}; still trying`)
   }, silenceMilliseconds)
 }
 

@@ -3,9 +3,9 @@ import type { Direction } from '@synod/event-record'
 import { exitCodes } from '../../exit-codes.ts'
 import type { EventJson } from '../../node/http/json/event-shapes.ts'
 import { CommandError, InputError, NoNodeError } from '../command-errors.ts'
-import { tlsProblem } from '../describe-error.ts'
 import { keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
+import { tlsProblem } from '../tls-problem.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
 
 interface Page {
