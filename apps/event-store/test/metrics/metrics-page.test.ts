@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { inMemory, openNode } from './one-node.ts'
+import { valueOf } from './prometheus-text.ts'
 import { queriedMetrics } from './queried-metrics.ts'
 
 const root = join(import.meta.dirname, '../../../..')
@@ -62,6 +63,16 @@ describe('the page of metrics', async () => {
   test.for(['synod_missing_keys', 'synod_split'])('%s is 0 on a healthy node, and has an alert', (name) => {
     expect(families.get(name)?.samples.get(name)).toBe(0)
     expect(queriedMetrics().map((queried) => queried.name)).toContain(name)
+  })
+
+  test.for([
+    'synod_append_seconds_count{outcome="appended"}',
+    'synod_append_seconds_count{outcome="busy"}',
+    'synod_append_seconds_count{outcome="unavailable"}',
+    'synod_refused_total{code="busy"}',
+    'synod_refused_total{code="unavailable"}',
+  ])('%s begins at 0, because Prometheus does not count the first value of a series as an increase', (sample) => {
+    expect(valueOf(families, sample)).toBe(0)
   })
 
   test('the rules and the dashboard query exported metrics, by labels that the page names', () => {

@@ -92,6 +92,10 @@ export class NodeMetrics {
     this.#source = source
     this.contentType = this.#registry.contentType
     for (const metric of sampledMetrics) this.#register(metric)
+    // Prometheus does not count the first value of a series as an increase. If these series did not begin at 0, the
+    // alert SynodAppendsRefused and the dashboard would miss the first burst of failures after each start.
+    for (const outcome of ['appended', 'busy', 'unavailable']) this.#appends.zero({ outcome })
+    for (const code of ['busy', 'unavailable']) this.#refused.inc({ code }, 0)
     if (process) collectDefaultMetrics({ register: this.#registry })
   }
 
