@@ -24,7 +24,8 @@ export function checkOptions<D extends { readonly schema: string }>(
   if (/^[^?]*password=|\?.*[?;,\s]password=/is.test(connectionString.replace(/^\w+:\/\/[^/?]*@/, '')))
     throw invalid('connectionString', 'a URL with the password before the host, as in postgres://user:password@host:port/database')
   // The host may be empty if a parameter names a socket. pg accepts that, although it is not a valid URL.
-  if (!URL.canParse(connectionString.replace('@/', '@socket/')))
+  const url = URL.parse(connectionString.replace('@/', '@socket/'))
+  if (url === null || url.searchParams.getAll('port').some((port) => !/^\d*$/.test(port) || Number(port) > 65_535))
     throw invalid('connectionString', 'a URL with one host and a valid port, as in postgres://user:password@host:port/database')
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {

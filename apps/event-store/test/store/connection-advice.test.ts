@@ -94,6 +94,12 @@ describe.for(
     expect(String(error)).toContain(advice)
   })
 
+  test.for(['abc', '65536', '-1'])('refuses the parameter port=%s, instead of reporting an outage', async (port) => {
+    await expect(open(`postgres://u:p@127.0.0.1/d?port=${port}`)).rejects.toThrow('a valid port')
+  })
+
+  test('accepts a port as a parameter', () => open(`${plain.connectionString.replace(`:${plain.port}/`, '/')}?port=${plain.port}`))
+
   test('accepts a password as a parameter, and other parameters whose names end in password', async () => {
     const withoutPassword = plain.connectionString.replace(`:${plain.password}`, '')
     await open(`${withoutPassword}?password=${plain.password}`)
