@@ -39,10 +39,11 @@ export const memberAddress = z
   .max(256)
   .check(wellFormed)
   .refine((address) => !address.includes('@'), 'must have no user name or password: put them into transport.options')
-const pemFile = z
+const filePath = z
   .string()
   .min(1)
-  .refine((path) => !path.includes('-----BEGIN'), 'must be the path of a file, not its content')
+  .refine((path) => !path.includes('\0'), 'must not contain a NUL character')
+const pemFile = filePath.refine((path) => !path.includes('-----BEGIN'), 'must be the path of a file, not its content')
 const port = z.int().min(1).max(65_535)
 const timerMilliseconds = z.int().min(10).max(timerMsMax)
 const hostName = z.string().regex(/^[a-z0-9_.-]{1,253}$/, 'must be a host name in lower case, without a port')
@@ -155,7 +156,7 @@ export const nodeConfigSchema = z.strictObject({
    * The path of the file that says who may do what, relative to the config file. Without it, everybody who reaches the
    * node may do everything.
    */
-  access: z.string().min(1).optional(),
+  access: filePath.optional(),
   /**
    * Whether the node may start even if it accepts unauthenticated connections from other machines. If this is enabled,
    * the node has to be protected in some other way.
@@ -167,14 +168,14 @@ export const nodeConfigSchema = z.strictObject({
    * The folder of the journal, in which writes become durable first. It should be on a local disk. Its path is relative
    * to the config file. With "none", the node writes directly to the store.
    */
-  journal: z.union([z.literal('none'), z.strictObject({ folder: z.string().min(1) })]).optional(),
+  journal: z.union([z.literal('none'), z.strictObject({ folder: filePath })]).optional(),
   /** How fast the log is reread in the background to find damage on the disk. 0 turns this off. */
   scrub: z.strictObject({ bytesPerSecond: z.int().min(0).default(1_048_576) }).prefault({}),
   /** Backups that the node takes on its own. Without this setting, it takes none. */
   backup: z
     .strictObject({
       /** Relative to the config file. Each node needs a folder of its own. */
-      folder: z.string().min(1),
+      folder: filePath,
       everyMinutes: z.int().min(1).default(1440),
       /** How many backups to keep. */
       keep: z.int().min(1).default(14),

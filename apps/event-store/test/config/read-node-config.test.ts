@@ -90,6 +90,8 @@ describe('a node’s configuration', () => {
     [{ ...good, peers: { n1: { address: 'a', url: 'http://ada:hunter2@n1' } } }, /: peers\.n1\.url: must have no user name or password/],
     [{ ...good, peers: { n1: { address: 'nats://ada:hunter2@a:1/n1', url: 'http://n1' } } }, /: peers\.n1\.address: .*transport\.options/],
     [{ ...good, tls: { key: '-----BEGIN PRIVATE KEY-----hunter2' } }, /: tls\.key: must be the path of a file/],
+    [{ ...good, journal: { folder: 'a\0' } }, /: journal\.folder: must not contain a NUL/],
+    [{ ...good, backup: { folder: 'a\0' } }, /: backup\.folder: must not contain a NUL/],
     ['[]', /must contain one JSON object/],
     [{ ...good, transprot: {} }, /: transprot: no such key; did you mean transport\?/],
     [{ ...good, http: { prot: 1, port: 2 } }, /: http\.prot: no such key; did you mean http\.port\?/],
