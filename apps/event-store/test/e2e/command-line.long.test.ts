@@ -73,20 +73,22 @@ describe('the command line', { timeout: 60_000 }, () => {
     { host: '192.0.2.77', message: /EADDRNOTAVAIL.*set http.host/ },
     { host: '[::1]', message: /\[::1\] \(E.*set http.host/ },
     { host: '127.0.0.1', message: /cannot listen on 127.0.0.1:\d+: another process/ },
-  ])('a node that cannot listen exits with 1 and says why: $message', async ({ host, message }) => {
+    { host: '127.0.0.1', isOperatingShared: true, message: /is set for both http.port and operating.port/ },
+    { host: '127.0.0.1', isAddressShared: true, message: /is set for both http.port and peers.n1.address/ },
+  ])('a node that cannot listen exits with 1 and says why: $message', async ({ host, isOperatingShared, isAddressShared, message }) => {
     using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-listen-'))
     await using taken = createServer().listen({ port: 0, host: '127.0.0.1' })
     await once(taken, 'listening')
-    const address = `127.0.0.1:${(taken.address() as { port: number }).port}`
     const block = await reservePortBlock()
     onTestFinished(() => block.release())
+    const address = `127.0.0.1:${isAddressShared ? block.port : (taken.address() as { port: number }).port}`
     const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
     const config = {
       id: 'n1',
       cluster: '7c1e94b0d25f4a6f8e03b9a17d64c258',
       peers: { n1: { address, url: 'http://127.0.0.1:1', incarnation: 'e86a30d7195b4c0fa2f8c35b6e9d1740' } },
       http: { host, port: block.port },
-      operating: { port: block.port + 1 },
+      operating: { port: isOperatingShared ? block.port : block.port + 1 },
       insecure: true,
       journal: 'none',
       consensus: { package: '@synod/consensus-paxos', options: {} },
