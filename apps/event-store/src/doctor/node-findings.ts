@@ -87,8 +87,8 @@ function keys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   })
 }
 
-function unchecked({ id, url, state, checkup, stranger }: ObservedNode): readonly Finding[] {
-  if (state !== 'serving' || checkup !== undefined || stranger !== undefined) return []
+function unchecked({ id, url, state, checkup, stranger, isCertificateExpired }: ObservedNode): readonly Finding[] {
+  if (state !== 'serving' || checkup !== undefined || stranger !== undefined || isCertificateExpired) return []
   return [
     {
       name: 'notChecked',
@@ -185,10 +185,9 @@ function backups(node: ObservedNode, site: Site): readonly Finding[] {
   ]
 }
 
-function certificate({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
-  const { certificateExpiresAt, time = 0 } = checkup ?? {}
-  if (certificateExpiresAt === undefined) return []
-  const seconds = (certificateExpiresAt - time) / 1000
+function certificate({ id, checkup, isCertificateExpired }: ObservedNode, site: Site): readonly Finding[] {
+  const { certificateExpiresAt = Infinity, time = 0 } = checkup ?? {}
+  const seconds = isCertificateExpired ? 0 : (certificateExpiresAt - time) / 1000
   if (seconds > certificateSecondsMin) return []
   return [
     {

@@ -15,6 +15,8 @@ export interface ObservedNode extends ClusterNode {
   readonly clock?: { readonly ahead: number; readonly uncertainty: number }
   /** The node that actually answered at this node's URL. Set only if it is not the expected node. */
   readonly stranger?: { readonly id: string; readonly cluster: string }
+  /** Set if the node is running, but cannot be asked, because the certificate that it presents has expired. */
+  readonly isCertificateExpired?: true
 }
 
 export type ObservedGroup = z.infer<typeof groupsShape>['groups'][number]
@@ -32,7 +34,13 @@ const answerMilliseconds = 4_000
  * outdated.
  */
 export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, send: Ask = fetch): Promise<ObservedCluster> {
-  const ask: FetchJson = (url, shape) => fetchJson(url, shape, signal, send)
+  const expiredAt = new Set<string>()
+  const sendAndNote: Ask = (url, options) =>
+    send(url, options).catch((error: Error) => {
+      if ((error.cause as NodeJS.ErrnoException | undefined)?.code === 'CERT_HAS_EXPIRED') expiredAt.add(new URL(url).origin)
+      throw error
+    })
+  const ask: FetchJson = (url, shape) => fetchJson(url, shape, signal, sendAndNote)
   const views = await Promise.all(first.nodes.map(({ url }) => ask(`${url}/cluster`, clusterShape)))
   const known = [first, ...views.filter((view) => view?.cluster === first.cluster)].filter((view) => view !== undefined)
   // Prefer the answer of a serving node, and then the latest epoch. A node that was removed, or that was cut off during
@@ -46,7 +54,9 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
     Promise.all(best.nodes.map(async (node) => (silent.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
     serving && ask(`${serving.url}/groups`, groupsShape),
   ])
-  return { ...best, nodes, groups: groups?.groups }
+  const withExpiry = (node: ObservedNode): ObservedNode =>
+    expiredAt.has(URL.parse(node.url)?.origin ?? '') ? { ...node, isCertificateExpired: true } : node
+  return { ...best, nodes: nodes.map(withExpiry), groups: groups?.groups }
 }
 
 async function observeNode(node: ClusterNode, cluster: string, ask: FetchJson): Promise<ObservedNode> {

@@ -94,6 +94,18 @@ test('the doctor says so if it does not get the consumer groups', async () => {
   expect(found({ ...cluster({ n2: down('n2'), n3: down('n3') }), groups })).toEqual(['noQuorum all'])
 })
 
+// The other nodes see the node as serving for as long as their connections to it stay open.
+test.each([node('n3'), down('n3')])('the doctor finds that HTTPS fails because a certificate has expired: $state', async (n3) => {
+  const { checkup: _checkup, ...seen } = n3
+  const view = cluster({ n3: seen })
+  const observed = await observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
+    if (url.startsWith(n3.url)) throw new TypeError('fetch failed', { cause: { code: 'CERT_HAS_EXPIRED' } })
+    return Response.json(view)
+  })
+  expect(found(observed)).toEqual(['certificateExpires n3'])
+  expect(diagnose(observed)[0]?.what).toBe('The certificate of n3 has expired.')
+})
+
 describe('the doctor finds', () => {
   test('nothing in a healthy cluster, also while a group works', () => {
     expect(found(cluster({}, [group('mail', { why: 'waiting for the answer to position 5' })]))).toEqual([])
