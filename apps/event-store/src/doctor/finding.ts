@@ -13,6 +13,7 @@ export const findingSeverities = {
   backupFailed: 'error',
   backupOld: 'error',
   nodeDown: 'warning',
+  storeDown: 'warning',
   setBack: 'warning',
   noVote: 'warning',
   notServing: 'warning',

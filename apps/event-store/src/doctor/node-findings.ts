@@ -1,5 +1,5 @@
 /**
- * Looks for signs of trouble on nodes that still work. Checks their disks, clocks, versions, backups, certificates,
+ * Looks for signs of trouble on nodes that still work. Checks their stores, disks, clocks, versions, backups, certificates,
  * keys and progress.
  */
 import { counted } from '../counted.ts'
@@ -21,6 +21,7 @@ export function nodeFindings(cluster: ObservedCluster, site: Site): readonly Fin
   return [
     ...behind(cluster, site),
     ...keys(cluster, site),
+    ...cluster.nodes.flatMap((node) => store(node, site)),
     ...cluster.nodes.flatMap((node) => [...damage(node, site), ...disks(node, site), ...backups(node, site), ...certificate(node, site)]),
     ...cluster.nodes.flatMap(unchecked),
     ...clocks(cluster, site),
@@ -101,6 +102,19 @@ function unchecked({ id, url, state, checkup, stranger, isCertificateExpired }: 
           commands: [`curl -sS --max-time 5 ${quoteForShell(`${url}/node/checkup`)}`],
         },
       ],
+    },
+  ]
+}
+
+function store({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
+  if (checkup?.storeProblem === undefined) return []
+  return [
+    {
+      name: 'storeDown',
+      about: id,
+      what: `${id} cannot read from its store: ${checkup.storeProblem}.`,
+      meaning: 'The node keeps running while it is idle. If it needs the store before the store is back, it exits. No event is lost.',
+      steps: [site.on(id, 'make sure that the database is running, and that it accepts the connection string of the node.')],
     },
   ]
 }

@@ -1,3 +1,4 @@
+import { atMost, systemScheduler } from '@synod/scheduler'
 import type { NodeConfig } from '../config/node-config.ts'
 import type { ComposedNode } from './compose-node.ts'
 import type { Checkup } from './http/json/checkup-json.ts'
@@ -5,12 +6,16 @@ import type { Checkup } from './http/json/checkup-json.ts'
 export interface CheckedNode {
   readonly config: NodeConfig
   /** Undefined until the node's components have been opened. */
-  readonly node: Pick<ComposedNode, 'log' | 'counters' | 'refusals' | 'formats' | 'journalFolder' | 'certificateExpiresAt'> | undefined
+  readonly node: Omit<ComposedNode, 'onStatus' | 'stepDown' | 'close'> | undefined
   readonly backup: Checkup['backup'] | undefined
 }
 
+/** How long the store may take to answer. The doctor waits twice as long for the whole checkup. */
+const probeMilliseconds = 2_000
+
 /** Collects what `synod doctor` wants to know about a node, in addition to its state and its progress. */
-export function checkUp({ config, node, backup }: CheckedNode): Checkup {
+export async function checkUp({ config, node, backup }: CheckedNode): Promise<Checkup> {
+  const storeProblem = node?.events && (await findStoreProblem(node))
   const { store = {}, machine = {}, peers = new Map<string, Readonly<Record<string, number>>>() } = node?.counters() ?? {}
   const voters = node?.log.configuration()?.voters ?? []
   const refusals = node?.refusals() ?? new Map<string, string>()
@@ -32,6 +37,7 @@ export function checkUp({ config, node, backup }: CheckedNode): Checkup {
     ...(node !== undefined && { formats: node.formats }),
     ...(damage !== undefined && { damage }),
     ...(split !== undefined && { split }),
+    ...(storeProblem !== undefined && { storeProblem }),
     ...(machine['missingKeys'] === 1 && { isMissingKeys: true }),
     address: config.peers[config.id]?.address ?? '',
     links: links.filter(({ peer }) => voters.some((voter) => voter.node === peer)),
@@ -42,6 +48,14 @@ export function checkUp({ config, node, backup }: CheckedNode): Checkup {
     ...(node?.certificateExpiresAt !== undefined && { certificateExpiresAt: node.certificateExpiresAt().getTime() }),
     ...(backup !== undefined && { backup }),
   }
+}
+
+/** Reads from the store, because an idle node would otherwise not notice that its database is down. */
+function findStoreProblem(node: Pick<ComposedNode, 'probeStore'>): Promise<string | undefined> {
+  return atMost(systemScheduler, probeMilliseconds, node.probeStore()).then(
+    (answer) => (answer === undefined ? `it has not answered within ${probeMilliseconds / 1000} s` : undefined),
+    (error: Error) => error.message,
+  )
 }
 
 function diskOf(of: string, bytes: number | undefined, freeBytes: number | undefined, folder?: string): Checkup['disks'] {

@@ -124,7 +124,7 @@ export class NodeFacade implements NodeView {
     return askNode(member, this.cluster, { token: await this.passes?.issue(member.id) })
   }
 
-  checkUp(): Checkup {
+  checkUp(): Promise<Checkup> {
     return checkUp({ config: this.#config, node: this.#node, backup: this.backup() })
   }
 

@@ -30,7 +30,7 @@ export interface NodeView {
    */
   ask(member: Member): Promise<NodeAnswer | undefined>
   /** Returns what `synod doctor` wants to know about this node. */
-  checkUp(): Checkup
+  checkUp(): Promise<Checkup>
   /**
    * The peers that are reachable but not connected to this node, each with the reason. For example, a peer may belong
    * to another cluster.

@@ -66,7 +66,7 @@ test('an access file is refused if a prefix is not well-formed Unicode', () => {
 
 test('a caller without any right to read is told so, if its request names no stream', async () => {
   const store = permittedStore(new ScriptedStore(), new Caller({ name: 'writer', rights: { ...everything, read: [] } }))
-  await expect(store.listStreams({ limit: 1 })).rejects.toThrow('writer may not read any stream')
+  await expect(store.listStreams({ limit: 1, consistency: 'local' })).rejects.toThrow('writer may not read any stream')
 })
 
 test('a request without a credential is refused, except for what a load balancer asks', async () => {

@@ -432,12 +432,12 @@ describe('for a cluster of `synod start`, the doctor', () => {
   })
 })
 
-test('a node does not mistake another parent with an IPC channel, such as pm2, for `synod start`', ({ onTestFinished }) => {
+test('a node does not mistake another parent with an IPC channel, such as pm2, for `synod start`', async ({ onTestFinished }) => {
   const { send } = process as { readonly send?: unknown }
   onTestFinished(() => void Object.assign(process, { send }))
   Object.assign(process, { send: send ?? (() => true) })
   const config = { id: 'n1', peers: {} } as NodeConfig
-  expect(checkUp({ config, node: undefined, backup: undefined }).isSupervised).toBe(false)
+  expect((await checkUp({ config, node: undefined, backup: undefined })).isSupervised).toBe(false)
 })
 
 describe('docs/troubleshooting.md explains', () => {

@@ -218,7 +218,7 @@ export async function serve(
         position: 42,
       }),
       ask: (member) => askNode(member, '0'.repeat(32)),
-      checkUp: () => checkup,
+      checkUp: async () => checkup,
       store: () => store,
       audit: async () => {
         if (served.state !== 'serving') throw unavailable('n1 is starting')

@@ -3,6 +3,8 @@
  * and the commands that it prints have to fix the problem.
  */
 import { connect } from '@synod/client'
+import { testDatabase, type TestDatabase } from '@synod/local-servers'
+import { Client } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { runSynod } from '../command-line/run-synod.ts'
 import { describeCluster } from '../../src/command-line/describe-cluster.ts'
@@ -17,8 +19,13 @@ const nextBuild = `${root}/apps/event-store/test/fixtures/next-build.ts`
 
 let machines: ThreeMachines
 let urls: readonly string[]
+const databases: TestDatabase[] = []
 beforeAll(async () => {
-  machines = await ThreeMachines.prepare()
+  machines = await ThreeMachines.prepare(async () => {
+    const database = await testDatabase()
+    databases.push(database)
+    return database
+  })
   machines.drawIds()
   urls = machines.ids.map((id) => machines.url(id))
   await Promise.all(machines.ids.map((id) => machines.init(id)))
@@ -49,6 +56,20 @@ async function mend(name: Finding['name']): Promise<void> {
   expect(own).not.toEqual([])
   for (const command of own) expect(await runSynod(command.split(' ').slice(1), urls)).toMatchObject({ code: 0 })
 }
+
+test('the database of an idle node refuses connections', { timeout: 120_000 }, async ({ onTestFinished }) => {
+  const { database, host, port, user, password } = databases[2]!
+  const admin = new Client({ host, port, user, password, database: 'postgres' })
+  await admin.connect()
+  onTestFinished(() => admin.end())
+  await admin.query(`alter database ${database} allow_connections false`)
+  await admin.query('select pg_terminate_backend(pid) from pg_stat_activity where datname = $1', [database])
+  await expect
+    .poll(findings)
+    .toMatchObject([{ name: 'storeDown', about: 'n3', what: expect.stringContaining('not currently accepting connections') as string }])
+  await admin.query(`alter database ${database} allow_connections true`)
+  await expect.poll(names).toEqual([])
+})
 
 test('a node is down, has lost its store, or has moved, and then two are down', { timeout: 180_000 }, async () => {
   // On a busy machine, the nodes may be electing another leader.

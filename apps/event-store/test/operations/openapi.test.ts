@@ -396,7 +396,7 @@ function viewOf({ store }: Served): Parameters<typeof openHttpServer>[0]['node']
     transport: '',
     store: () => store,
     ask: () => Promise.resolve(undefined),
-    checkUp: () => checkup,
+    checkUp: async () => checkup,
     refusals: () => new Map(),
     audit: () => Promise.resolve({ changes: [], from: 1, isReclaimed: false }),
     answerSnapshot: () => Promise.resolve(undefined),

@@ -13,6 +13,7 @@ export const checkupShape = z
       .describe('The newest formats that this version of Synod knows. Absent until the store is open.'),
     damage: z.string().exactOptional().describe("How many slots of this node's log were found damaged, and how many were repaired."),
     split: z.string().exactOptional().describe('Set if an epoch that was ended by force continues elsewhere.'),
+    storeProblem: z.string().exactOptional().describe('Why the node cannot read from its store at the moment.'),
     isMissingKeys: z.literal(true).exactOptional().describe('Set while this node lacks the keys for personal data.'),
     address: z.string().describe('The address of this node, as its own config has it.'),
     links: z

@@ -30,7 +30,7 @@ export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): v
       schema: {
         operationId: 'checkUpNode',
         right: 'monitor',
-        summary: 'Describes the clock, disks, connections and backups of this node, for `synod doctor`',
+        summary: 'Describes the clock, store, disks, connections and backups of this node, for `synod doctor`',
         answers: { 200: { description: 'The checkup.', json: checkupShape } },
         refusals: [400],
       },
