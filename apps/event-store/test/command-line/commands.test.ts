@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempDisposableSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -129,9 +129,9 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
   })
 
   test.each(['', '--json'])('verify %s escapes the name of a backup for a terminal', (option) => {
-    const backups = mkdtempSync(join(folder, 'backups-'))
-    writeFileSync(join(backups, `2026-12-24T03-05-00.000Z_n\u009b2J_${'0'.repeat(64)}.backup`), '')
-    const command = `${process.execPath} ${main} verify ${backups} ${option}`
+    using backups = mkdtempDisposableSync(join(tmpdir(), 'synod-backups-'))
+    writeFileSync(join(backups.path, `2026-12-24T03-05-00.000Z_n\u009b2J_${'0'.repeat(64)}.backup`), '')
+    const command = `${process.execPath} ${main} verify ${backups.path} ${option}`
     const { stdout } = spawnSync('script', ['-qec', command, '/dev/null'], { encoding: 'utf8', timeout: 20_000 })
     expect(stdout).toContain('n\\u009b2J')
     expect(stdout).not.toContain('\u009b')
