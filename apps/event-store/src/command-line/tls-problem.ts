@@ -7,7 +7,7 @@ export function tlsProblem(url: string, error: unknown): string | undefined {
   if (typeof code !== 'string') return undefined
   if (!url.startsWith('https:'))
     return code === 'UND_ERR_SOCKET'
-      ? 'it closed the connection without an answer: if it uses HTTPS, begin its URL with https://'
+      ? 'it closed the connection without an answer: make sure that a node is running there, and if it uses HTTPS, begin its URL with https://'
       : undefined
   if (code === 'ERR_SSL_WRONG_VERSION_NUMBER' || code === 'ERR_SSL_PACKET_LENGTH_TOO_LONG')
     return 'it does not use HTTPS: begin its URL with http://'
@@ -21,7 +21,7 @@ export function tlsProblem(url: string, error: unknown): string | undefined {
 }
 
 /** The error of the last failed request to each origin. */
-const requestErrors = new Map<string, unknown>()
+const requestErrors = new Map<string, NodeJS.ErrnoException>()
 
 /**
  * Records why requests fail, until the returned function is called. A WebSocket does not say why it could not connect,
@@ -29,17 +29,18 @@ const requestErrors = new Map<string, unknown>()
  */
 export function watchRequestErrors(): () => void {
   const record = (message: unknown): void => {
-    const { request, error } = message as { readonly request: { readonly origin: string | URL }; readonly error: unknown }
+    const { request, error } = message as { readonly request: { readonly origin: string | URL }; readonly error: Error }
     requestErrors.set(new URL(request.origin).origin, error)
   }
   subscribe('undici:request:error', record)
   return () => void unsubscribe('undici:request:error', record)
 }
 
-/** Replaces the client's guess about why a node cannot be reached with the real reason, if TLS is the cause. */
+/** Replaces the client's guess about why a node cannot be reached with the real reason, if that is known. */
 export function withTlsProblem(text: string): string {
   return text.replace(/(https?:\S+): it cannot be reached: [^?]*\?/, (guess, url: string) => {
-    const problem = tlsProblem(url, requestErrors.get(URL.parse(url)?.origin ?? url))
-    return problem === undefined ? guess : `${url}: ${problem}`
+    const error = requestErrors.get(URL.parse(url)?.origin ?? url)
+    if (error?.code === undefined) return guess
+    return `${url}: ${tlsProblem(url, error) ?? `it cannot be reached (${error.code}): is it running?`}`
   })
 }

@@ -54,7 +54,8 @@ export async function checkUp({ config, node, backup }: CheckedNode): Promise<Ch
 function findStoreProblem(node: Pick<ComposedNode, 'probeStore'>): Promise<string | undefined> {
   return atMost(systemScheduler, probeMilliseconds, node.probeStore()).then(
     (answer) => (answer === undefined ? `it has not answered within ${probeMilliseconds / 1000} s` : undefined),
-    (error: Error) => error.message,
+    // Prefer the cause, because the store's own message advises a restart, which an idle node does not need.
+    (error: Error) => (error.cause instanceof Error && error.cause.message) || error.message,
   )
 }
 

@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TestCertificates } from '@synod/certificates/testing'
 import { connect } from '@synod/client'
+import { freePort } from '@synod/local-servers'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { runSynodHere } from '../command-line/run-synod-here.ts'
 import { openSoloNode, type SoloNode } from './solo-node.ts'
@@ -61,6 +62,11 @@ test.each([['read', 'a'], ['status'], ['compare']])(
     expect(await errorAt(`https://127.0.0.1:${plain.port}`)).toContain('it does not use HTTPS')
   },
 )
+
+test('a command does not suggest TLS if the connection is refused', async () => {
+  const { err } = await runSynodHere(['read', 'a', '--timeout', '0.5'], [`http://127.0.0.1:${await freePort()}`])
+  expect(err).toMatch(/it cannot be reached \(ECONNREFUSED\): is it running\?/)
+})
 
 test('a renewed certificate is used for new connections, without a restart', async () => {
   const former = await serialNumber()

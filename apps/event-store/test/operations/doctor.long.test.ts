@@ -66,7 +66,9 @@ test('the database of an idle node refuses connections', { timeout: 120_000 }, a
   await admin.query('select pg_terminate_backend(pid) from pg_stat_activity where datname = $1', [database])
   await expect
     .poll(findings)
-    .toMatchObject([{ name: 'storeDown', about: 'n3', what: expect.stringContaining('not currently accepting connections') as string }])
+    .toMatchObject([
+      { name: 'storeDown', about: 'n3', what: expect.stringMatching(/its store: database .* is not currently accepting/) as string },
+    ])
   await admin.query(`alter database ${database} allow_connections true`)
   await expect.poll(names).toEqual([])
 })

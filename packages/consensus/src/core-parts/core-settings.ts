@@ -61,7 +61,7 @@ export const coreDefaults: CoreSettings = {
  * The upper limit for every timer. If a cluster were switched to a timeout of days, for example because of a wrong
  * unit, it would not replace a dead leader, and without a leader it could not be switched back.
  */
-const timerMsMax = 120_000
+const timerOptionMsMax = 120_000
 
 /**
  * Reads the options of a core. Each option is a whole number of at least 1, and has a default. An option whose name ends
@@ -83,8 +83,8 @@ export function numericOptions<O extends CoreSettings & { readonly [name in keyo
     if (isTimer && value === Infinity) continue
     if (!Number.isSafeInteger(value) || Number(value) < 1)
       throw new RangeError(`${core} option ${name} must be a whole number of at least 1, not ${JSON.stringify(value)}`)
-    if (isTimer && Number(value) > timerMsMax)
-      throw new RangeError(`${core} option ${name} (${Number(value)}) must be at most ${timerMsMax} (the unit is milliseconds)`)
+    if (isTimer && Number(value) > timerOptionMsMax)
+      throw new RangeError(`${core} option ${name} (${Number(value)}) must be at most ${timerOptionMsMax} (the unit is milliseconds)`)
   }
   const settings: O = { ...defaults, ...Object.fromEntries(given) }
   const { electionTimeoutMs, heartbeatMs } = settings
