@@ -1,4 +1,7 @@
 /** Checks the warnings of a node that cannot send its spans. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { diag } from '@opentelemetry/api'
 import { encodeRecord } from '@synod/event-record'
 import type { EventStore } from '@synod/events'
@@ -35,4 +38,23 @@ test.for([
   await expect.poll(() => warnings).not.toEqual([])
   expect(warnings.join()).not.toContain('hunter2')
   expect(warnings.join()).toContain('OTEL_EXPORTER_OTLP_HEADERS')
+})
+
+test('the answer of a collector is not repeated, because it may quote the token that it refuses', async () => {
+  await using collector = createServer(({ headers }, response) => {
+    response.writeHead(401, { connection: 'close' }).end(`the token does not match: ${headers.authorization}`)
+  })
+  await once(collector.listen(0, '127.0.0.1'), 'listening')
+  vi.stubEnv('OTEL_EXPORTER_OTLP_HEADERS', 'authorization=Bearer hunter2')
+  const warnings: string[] = []
+  const tracing = openTracing(`http://127.0.0.1:${(collector.address() as AddressInfo).port}`, node, (message) => warnings.push(message))
+  onTestFinished(() => {
+    diag.disable()
+    vi.unstubAllEnvs()
+  })
+  const traced = tracing.trace(store)
+  await Promise.all(Array.from({ length: 512 }, () => traced.append({ writes: [{ stream: 's', records: [record] }] })))
+  await expect.poll(() => warnings).not.toEqual([])
+  await tracing.close()
+  expect(warnings).toEqual(['spans cannot be sent: 401 Unauthorized'])
 })

@@ -20,7 +20,7 @@ const closeMillisecondsMax = 1_000
 /** Sets up tracing for a node. `url` is the address of a collector that accepts OTLP over HTTP. */
 export function openTracing(url: string, node: Pick<NodeFacade, 'id' | 'status'>, warn: (message: string) => void): Tracing {
   const ignore = (): void => {}
-  const report = (message: string): void => warn(withoutHeader(message))
+  const report = (message: string): void => warn(withoutHeader(withoutAnswer(message)))
   diag.setLogger({ error: report, warn: report, info: ignore, debug: ignore, verbose: ignore }, DiagLogLevel.WARN)
   const resource = defaultResource().merge(
     resourceFromAttributes({ 'service.name': 'synod', 'service.version': version, 'service.instance.id': node.id }),
@@ -32,6 +32,19 @@ export function openTracing(url: string, node: Pick<NodeFacade, 'id' | 'status'>
   return {
     trace: (store) => tracedStore(store, tracer, node),
     close: () => atMost(systemScheduler, closeMillisecondsMax, provider.shutdown().catch(onUnsent)),
+  }
+}
+
+/**
+ * Shortens the report of a failed export. The SDK reports all fields of the error as JSON. One of them is the
+ * collector's answer, which may quote the token that the collector has refused.
+ */
+function withoutAnswer(report: string): string {
+  try {
+    const { code = '', message = '' } = JSON.parse(report) as { readonly code?: string; readonly message?: string }
+    return `spans cannot be sent: ${`${code} ${message}`.trim()}`
+  } catch {
+    return report // the other reports are plain text
   }
 }
 
