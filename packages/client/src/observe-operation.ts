@@ -17,7 +17,8 @@ import {
   type SpanKind,
   type SpanStatusCode,
 } from '@opentelemetry/api'
-import { ClientError } from './client-error.ts'
+import { messageOf } from '@synod/codec'
+import { ClientError, SchemaError } from './client-error.ts'
 
 // These are plain numbers, because importing the enums would add all their members to a browser bundle. The type
 // annotations check that the numbers are correct.
@@ -63,9 +64,11 @@ export async function observeOperation<T>(operation: Operation, run: (span: Span
   try {
     return await context.with(trace.setSpan(parent, span), () => run(span))
   } catch (error) {
-    const { name: type = '_OTHER', message = String(error) } = (error ?? {}) as Partial<Error>
+    const { name: type = '_OTHER', message = messageOf(error) } = (error ?? {}) as Partial<Error>
     attributes['error.type'] = error instanceof ClientError ? error.code : type
-    span.setAttribute('error.type', attributes['error.type']).setStatus({ code: errorStatus, message })
+    span.setAttribute('error.type', attributes['error.type'])
+    // The error of a schema or an upcaster may quote personal data, which `forgetSubject` cannot erase from a span.
+    span.setStatus({ code: errorStatus, message: error instanceof SchemaError ? type : message })
     throw error
   } finally {
     span.end()

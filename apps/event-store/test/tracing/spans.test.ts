@@ -1,7 +1,7 @@
 /** Checks individual spans of the client, in the same process that records them. */
 import { SpanKind, SpanStatusCode, trace } from '@opentelemetry/api'
 import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
-import { connect, handleEvent, WrongExpectedRevisionError, type RecordedEvent } from '@synod/client'
+import { connect, handleEvent, SchemaError, WrongExpectedRevisionError, type RecordedEvent } from '@synod/client'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { openSoloNode } from '../connection/solo-node.ts'
 
@@ -50,6 +50,23 @@ test('a handler that fails says why, and gets its own error', async () => {
       attributes: { 'error.type': 'TypeError', 'messaging.synod.attempt': 3 },
     },
   ])
+})
+
+test('a handler gets its own error, even if that cannot be turned into text', async () => {
+  const error = Object.create(null) as Error
+  await expect(handleEvent('letters', eventOf(0), () => Promise.reject(error))).rejects.toBe(error)
+})
+
+test('a span does not have the message of a SchemaError, which may quote personal data', async () => {
+  await using node = await openSoloNode()
+  const validate = (value: unknown) => ({ issues: [{ message: `Invalid email: Received ${JSON.stringify(value)}` }] })
+  await using client = connect({ nodes: [node.url], events: { T: { '~standard': { version: 1, vendor: 'test', validate } } } })
+  const append = () => client.append('customer-7', { type: 'T', data: 'ada at example.org', subject: 'customer-7' })
+  const handled = handleEvent('letters', eventOf(0), append)
+  await expect(handled).rejects.toBeInstanceOf(SchemaError)
+  await expect(handled).rejects.toThrow('ada at example.org')
+  const recorded = [{ code: SpanStatusCode.ERROR, message: 'SchemaError' }, 'schema_mismatch']
+  expect(exporter.getFinishedSpans().map(({ status, attributes }) => [status, attributes['error.type']])).toEqual([recorded, recorded])
 })
 
 test('an old event is handled in a new trace, which has a link to the old one', async () => {
