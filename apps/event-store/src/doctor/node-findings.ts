@@ -23,6 +23,7 @@ export function nodeFindings(cluster: ObservedCluster, site: Site): readonly Fin
     ...keys(cluster, site),
     ...cluster.nodes.flatMap((node) => store(node, site)),
     ...cluster.nodes.flatMap((node) => [...damage(node, site), ...disks(node, site), ...backups(node, site), ...certificate(node, site)]),
+    ...cluster.nodes.flatMap((node) => wrongUrls(node, site)),
     ...cluster.nodes.flatMap(unchecked),
     ...clocks(cluster, site),
     ...versions(cluster, site),
@@ -86,6 +87,16 @@ function keys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
       ],
     }
   })
+}
+
+function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readonly Finding[] {
+  return missedBy.map((other) => ({
+    name: 'wrongAddress',
+    about: other.id,
+    what: `${other.id} does not reach ${id} at ${other.url}, but ${id} answers at ${url}.`,
+    meaning: `The URL of ${id} is wrong in the config of ${other.id}. Consensus does not use it, but ${other.id} passes it on to clients, and reports ${id} as unreachable.`,
+    steps: [site.correct(other.id, `correct peers.${id}.url, and restart the node:`)],
+  }))
 }
 
 function unchecked({ id, url, state, checkup, stranger, isCertificateExpired }: ObservedNode): readonly Finding[] {

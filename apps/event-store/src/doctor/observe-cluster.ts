@@ -15,6 +15,8 @@ export interface ObservedNode extends ClusterNode {
   readonly clock?: { readonly ahead: number; readonly uncertainty: number }
   /** The node that actually answered at this node's URL. Set only if it is not the expected node. */
   readonly stranger?: { readonly id: string; readonly cluster: string }
+  /** The members that have a different URL for this node, and do not reach it there. */
+  readonly missedBy?: readonly { readonly id: string; readonly url: string }[]
   /** Set if the node is running, but cannot be asked, because the certificate that it presents has expired. */
   readonly isCertificateExpired?: true
 }
@@ -46,17 +48,41 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
   // Prefer the answer of a serving node, and then the latest epoch. A node that was removed, or that was cut off during
   // a change, still reports the previous members.
   const best = known.toSorted((a, b) => Number(isServing(b)) - Number(isServing(a)) || b.epoch - a.epoch)[0] ?? first
+  // In an earlier epoch, a member may rightly have had another URL.
+  const current = [...new Map(known.filter(({ epoch }) => epoch === best.epoch).map((view) => [view.id, view])).values()]
+  const members = best.nodes.map((node) => withLikeliestUrl(node, current))
   // Skip the nodes that did not answer the first time. Each request to a node that is cut off or hangs would take the
   // whole timeout.
   const silent = new Set(first.nodes.filter((_node, index) => views[index] === undefined).map(({ url }) => url))
-  const serving = best.nodes.find(({ state, url }) => state === 'serving' && !silent.has(url))
+  const serving = members.find(({ state, url }) => state === 'serving' && !silent.has(url))
   const [nodes, groups] = await Promise.all([
-    Promise.all(best.nodes.map(async (node) => (silent.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
+    Promise.all(members.map(async (node) => (silent.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
     serving && ask(`${serving.url}/groups`, groupsShape),
   ])
   const withExpiry = (node: ObservedNode): ObservedNode =>
     expiredAt.has(URL.parse(node.url)?.origin ?? '') ? { ...node, isCertificateExpired: true } : node
-  return { ...best, nodes: nodes.map(withExpiry), groups: groups?.groups }
+  return { ...best, nodes: nodes.map((node) => withExpiry(withMisses(node, current))), groups: groups?.groups }
+}
+
+/** Returns what the other members report about a node, if their URL for it differs from `node.url`. */
+function atOtherUrls({ id, url }: ClusterNode, views: readonly ClusterAnswer[]): readonly { by: string; seen: ClusterNode }[] {
+  return views.flatMap((view) => {
+    const seen = view.nodes.find((other) => other.id === id)
+    return view.id === id || seen === undefined || seen.url === url ? [] : [{ by: view.id, seen }]
+  })
+}
+
+/** Each member takes the URLs from its own config. If one member does not reach a node, prefer a URL at which another does. */
+function withLikeliestUrl(node: ClusterNode, views: readonly ClusterAnswer[]): ClusterNode {
+  if (node.state !== 'unreachable') return node
+  return atOtherUrls(node, views).find(({ seen }) => seen.state !== 'unreachable')?.seen ?? node
+}
+
+function withMisses(node: ObservedNode, views: readonly ClusterAnswer[]): ObservedNode {
+  // Only a checkup proves that the doctor's own URL for the node is right.
+  if (node.checkup === undefined) return node
+  const missed = atOtherUrls(node, views).filter(({ seen }) => seen.state === 'unreachable')
+  return { ...node, missedBy: missed.map(({ by, seen }) => ({ id: by, url: seen.url })) }
 }
 
 async function observeNode(node: ClusterNode, cluster: string, ask: FetchJson): Promise<ObservedNode> {

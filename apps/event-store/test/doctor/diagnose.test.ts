@@ -106,6 +106,42 @@ test.each([node('n3'), down('n3')])('the doctor finds that HTTPS fails because a
   expect(diagnose(observed)[0]?.what).toBe('The certificate of n3 has expired.')
 })
 
+describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked) => {
+  /** Observes three healthy nodes. The config of n3 has these URLs, and n3 reports the nodes with such a URL in this state. */
+  function observeWith(urls: Readonly<Record<string, string>>, state = 'unreachable'): Promise<ObservedCluster> {
+    const viewOf = (id: string) => {
+      const nodes = ids.map((peer) => (id === 'n3' && peer in urls ? node(peer, { url: urls[peer]!, state }) : node(peer)))
+      return { ...cluster({}), id, nodes: nodes.map(({ checkup: _checkup, clock: _clock, ...seen }) => seen) }
+    }
+    return observeCluster(viewOf(asked), new AbortController().signal, async (url) => {
+      const { origin, pathname } = new URL(url)
+      const id = ids.find((one) => node(one).url === origin)
+      if (id === undefined) throw new TypeError('fetch failed')
+      const answers = { '/cluster': viewOf(id), '/node': { ...node(id), cluster: 'c1' }, '/groups': { groups: [] } }
+      return Response.json(answers[pathname as keyof typeof answers] ?? checkup(id, { time: Date.now() }))
+    })
+  }
+
+  test('if its config has a wrong URL for n2', async () => {
+    expect(diagnose(await observeWith({ n2: 'http://10.0.0.9:2113' }))).toMatchObject([
+      {
+        name: 'wrongAddress',
+        about: 'n3',
+        what: 'n3 does not reach n2 at http://10.0.0.9:2113, but n2 answers at http://10.0.0.2:2113.',
+        steps: [{ what: 'On the machine of n3, correct peers.n2.url, and restart the node:' }],
+      },
+    ])
+  })
+
+  test('if two URLs are swapped in its config', async () => {
+    expect(found(await observeWith({ n1: node('n2').url, n2: node('n1').url }))).toEqual(['wrongAddress n3', 'wrongAddress n3'])
+  })
+
+  test('but not if it reaches a node at another URL than the others do', async () => {
+    expect(found(await observeWith({ n2: 'http://n2.internal:2113' }, 'serving'))).not.toContain('wrongAddress n3')
+  })
+})
+
 describe('the doctor finds', () => {
   test('nothing in a healthy cluster, also while a group works', () => {
     expect(found(cluster({}, [group('mail', { why: 'waiting for the answer to position 5' })]))).toEqual([])
