@@ -14,6 +14,7 @@ const slotsBehindMax = 1_000
 const freePartMin = 0.1
 const clockMillisecondsMax = 1_000
 const certificateSecondsMin = 30 * 86_400
+const expiredCode = 'CERT_HAS_EXPIRED'
 /** The newest backup counts as too old when its age exceeds this many backup intervals. */
 const backupsDueMax = 2
 
@@ -99,14 +100,32 @@ function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readon
   }))
 }
 
-function unchecked({ id, url, state, checkup, stranger, isCertificateExpired }: ObservedNode): readonly Finding[] {
-  if (state !== 'serving' || checkup !== undefined || stranger !== undefined || isCertificateExpired) return []
+function unchecked({ id, url, state, checkup, stranger, tlsFailure }: ObservedNode): readonly Finding[] {
+  // An expired certificate has a finding of its own.
+  if (checkup !== undefined || stranger !== undefined || tlsFailure?.code === expiredCode) return []
+  const common = {
+    name: 'notChecked',
+    about: id,
+    meaning: 'Its disks, clock, certificate, backups and connections were not checked.',
+  } as const
+  if (tlsFailure !== undefined)
+    return [
+      {
+        ...common,
+        what: `The doctor cannot ask ${id} at ${url}, because ${tlsFailure.why}.`,
+        steps: [
+          {
+            what: `Clients probably have the same problem. If only ${id} has it, check its URL, and that it has a certificate for that host from the same authority as the other nodes (docs/security.md).`,
+            commands: [],
+          },
+        ],
+      },
+    ]
+  if (state !== 'serving') return []
   return [
     {
-      name: 'notChecked',
-      about: id,
+      ...common,
       what: `${id} is serving, but the doctor did not get its checkup from ${url}.`,
-      meaning: 'Its disks, clock, certificate, backups and connections were not checked.',
       steps: [
         {
           what: 'Run the doctor on a machine that can reach all nodes. This command checks whether a machine can reach the node:',
@@ -210,9 +229,9 @@ function backups(node: ObservedNode, site: Site): readonly Finding[] {
   ]
 }
 
-function certificate({ id, checkup, isCertificateExpired }: ObservedNode, site: Site): readonly Finding[] {
+function certificate({ id, checkup, tlsFailure }: ObservedNode, site: Site): readonly Finding[] {
   const { certificateExpiresAt = Infinity, time = 0 } = checkup ?? {}
-  const seconds = isCertificateExpired ? 0 : (certificateExpiresAt - time) / 1000
+  const seconds = tlsFailure?.code === expiredCode ? 0 : (certificateExpiresAt - time) / 1000
   if (seconds > certificateSecondsMin) return []
   return [
     {

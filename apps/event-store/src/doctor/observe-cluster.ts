@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import { CommandError } from '../command-line/command-errors.ts'
 import type { Ask } from '../command-line/credentials.ts'
 import { isServing } from '../command-line/describe-cluster.ts'
+import { tlsProblem } from '../command-line/tls-problem.ts'
 import { checkupShape, type Checkup } from '../node/http/json/checkup-json.ts'
 import { clusterShape, nodeShape, type ClusterAnswer, type ClusterNode } from '../node/http/json/cluster-json.ts'
 import { groupsShape } from '../node/http/json/group-json.ts'
@@ -17,8 +18,8 @@ export interface ObservedNode extends ClusterNode {
   readonly stranger?: { readonly id: string; readonly cluster: string }
   /** The members that have a different URL for this node, and do not reach it there. */
   readonly missedBy?: readonly { readonly id: string; readonly url: string }[]
-  /** Set if the node is running, but cannot be asked, because the certificate that it presents has expired. */
-  readonly isCertificateExpired?: true
+  /** Set if something answers at the node's URL, but the TLS handshake fails. `code` is the code of the error. */
+  readonly tlsFailure?: { readonly code: string | undefined; readonly why: string }
 }
 
 export type ObservedGroup = z.infer<typeof groupsShape>['groups'][number]
@@ -36,10 +37,10 @@ const answerMilliseconds = 4_000
  * outdated.
  */
 export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, send: Ask = fetch): Promise<ObservedCluster> {
-  const expiredAt = new Set<string>()
+  const errorAt = new Map<string, unknown>()
   const sendAndNote: Ask = (url, options) =>
     send(url, options).catch((error: Error) => {
-      if ((error.cause as NodeJS.ErrnoException | undefined)?.code === 'CERT_HAS_EXPIRED') expiredAt.add(new URL(url).origin)
+      errorAt.set(originOf(url), error.cause)
       throw error
     })
   const ask: FetchJson = (url, shape) => fetchJson(url, shape, signal, sendAndNote)
@@ -59,9 +60,18 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
     Promise.all(members.map(async (node) => (silent.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
     serving && ask(`${serving.url}/groups`, groupsShape),
   ])
-  const withExpiry = (node: ObservedNode): ObservedNode =>
-    expiredAt.has(URL.parse(node.url)?.origin ?? '') ? { ...node, isCertificateExpired: true } : node
-  return { ...best, nodes: nodes.map((node) => withExpiry(withMisses(node, current))), groups: groups?.groups }
+  const explained = nodes.map((node) => withTlsFailure(withMisses(node, current), errorAt.get(originOf(node.url))))
+  return { ...best, nodes: explained, groups: groups?.groups }
+}
+
+function originOf(url: string): string {
+  return URL.parse(url)?.origin ?? url
+}
+
+function withTlsFailure(node: ObservedNode, error: unknown): ObservedNode {
+  // Without HTTPS, `tlsProblem` can only guess: a proxy in front of a node that is down also closes the connection.
+  const why = node.url.startsWith('https:') ? tlsProblem(node.url, error) : undefined
+  return why === undefined ? node : { ...node, tlsFailure: { code: (error as NodeJS.ErrnoException).code, why } }
 }
 
 /** Returns what the other members report about a node, if their URL for it differs from `node.url`. */

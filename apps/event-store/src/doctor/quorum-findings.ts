@@ -35,8 +35,8 @@ function hasExternalDurability({ mode }: ObservedCluster): boolean {
   return mode.endsWith('durability external')
 }
 
-function isDown({ state, checkup, stranger, isCertificateExpired }: ObservedNode): boolean {
-  return state === 'unreachable' && checkup === undefined && stranger === undefined && !isCertificateExpired
+function isDown({ state, checkup, stranger, tlsFailure }: ObservedNode): boolean {
+  return state === 'unreachable' && checkup === undefined && stranger === undefined && tlsFailure === undefined
 }
 
 function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quorumSize: number, site: Site): Finding {

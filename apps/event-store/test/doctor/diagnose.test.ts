@@ -94,16 +94,36 @@ test('the doctor says so if it does not get the consumer groups', async () => {
   expect(found({ ...cluster({ n2: down('n2'), n3: down('n3') }), groups })).toEqual(['noQuorum all'])
 })
 
+/** Observes a cluster in which every request to n3 fails with this code. */
+function observeFailing(n3: ObservedNode, code: string): Promise<ObservedCluster> {
+  const view = cluster({ n3 })
+  return observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
+    if (url.startsWith(n3.url)) throw new TypeError('fetch failed', { cause: { code, message: code } })
+    return Response.json(view)
+  })
+}
+
 // The other nodes see the node as serving for as long as their connections to it stay open.
 test.each([node('n3'), down('n3')])('the doctor finds that HTTPS fails because a certificate has expired: $state', async (n3) => {
   const { checkup: _checkup, ...seen } = n3
-  const view = cluster({ n3: seen })
-  const observed = await observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
-    if (url.startsWith(n3.url)) throw new TypeError('fetch failed', { cause: { code: 'CERT_HAS_EXPIRED' } })
-    return Response.json(view)
-  })
+  const observed = await observeFailing({ ...seen, url: 'https://10.0.0.3:2113' }, 'CERT_HAS_EXPIRED')
   expect(found(observed)).toEqual(['certificateExpires n3'])
   expect(diagnose(observed)[0]?.what).toBe('The certificate of n3 has expired.')
+})
+
+test.each([
+  ['ERR_TLS_CERT_ALTNAME_INVALID', 'serving', 'is for another host'],
+  ['ERR_TLS_CERT_ALTNAME_INVALID', 'unreachable', 'is for another host'],
+  ['UNABLE_TO_VERIFY_LEAF_SIGNATURE', 'serving', 'is not trusted'],
+  ['UNABLE_TO_VERIFY_LEAF_SIGNATURE', 'unreachable', 'is not trusted'],
+])('the doctor says why HTTPS fails with %s at a node that is %s', async (code, state, why) => {
+  const findings = diagnose(await observeFailing({ ...down('n3'), url: 'https://10.0.0.3:2113', state }, code))
+  expect(findings).toMatchObject([{ name: 'notChecked', about: 'n3', what: expect.stringContaining(`its certificate ${why}`) as string }])
+})
+
+// A proxy in front of a node that is down, such as that of Docker, accepts connections and closes them.
+test('the doctor does not blame TLS if a plain connection is closed', async () => {
+  expect(found(await observeFailing(down('n3'), 'UND_ERR_SOCKET'))).toEqual(['nodeDown n3'])
 })
 
 describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked) => {
