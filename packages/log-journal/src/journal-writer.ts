@@ -2,6 +2,7 @@
  * Appends records to the journal, one at a time: each is durable before the next one is written. The next segment is
  * prepared in advance, so that a write rarely has to wait for it.
  */
+import { existsSync } from 'node:fs'
 import { StoreError } from '@synod/log'
 import { journalError } from './journal-error.ts'
 import { encodeEnd, encodeRecord, endBytes, type JournalOperation } from './journal-record.ts'
@@ -44,6 +45,11 @@ export class JournalWriter {
     return this.#sequence
   }
 
+  /** Whether the current segment was deleted or moved. Writes to its open file still succeed, but the next boot would not find them. */
+  get isGone(): boolean {
+    return !existsSync(this.#segment.path)
+  }
+
   /**
    * Resolves with the record's size once the record is durable. Rejects only with a StoreError, after which the journal
    * must not be used any more.
@@ -63,6 +69,8 @@ export class JournalWriter {
           'fenced',
           'another process has taken over the journal of this node: only one process may own it, so stop this one',
         )
+      if (this.isGone)
+        throw new StoreError('unavailable', `the journal in ${folder.path} is gone: put it back if it was moved, then restart this node`)
     } catch (error) {
       throw journalError(error, folder.path)
     }

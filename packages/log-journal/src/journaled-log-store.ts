@@ -259,7 +259,11 @@ class JournaledLogStore implements LogStore {
     while (this.#unsaved.bytes > unsavedBytesMax) await this.#copyAll()
     const toSave = operations.filter((operation) => operation.op !== 'kept')
     if (this.#isLinked) {
-      const bytes = await writer.append(operations)
+      const bytes = await writer.append(operations).catch(async (error: unknown) => {
+        // The latest acknowledged writes may now exist only in memory, so save them before the store fails.
+        if (writer.isGone) await this.#copyAll()
+        throw error
+      })
       this.#unsaved.add(writer.sequence, toSave, bytes)
       this.#copyTimer ??= setTimeout(() => void this.#copyAll().catch(() => {}), copyPauseMs)
     } else {

@@ -58,6 +58,17 @@ it.each([
   await expect(store.write([slot(5)])).rejects.toThrow(message)
 })
 
+it('acknowledges nothing once its folder is deleted, and saves in the database what it has acknowledged before', async () => {
+  const store = await open(undefined)
+  for (const index of [1, 2]) await store.write([slot(index)])
+  await rm(folder, { recursive: true, maxRetries: 5 })
+  await expect(store.write([slot(3)])).rejects.toMatchObject({ code: 'unavailable', message: expect.stringMatching(/is gone/) as string })
+  await store.close()
+  const found: number[] = []
+  for await (const slots of (await open(undefined)).read(1, 1, 9)) found.push(...slots.map(({ index }) => index))
+  expect(found).toEqual([1, 2])
+})
+
 it('a disk that hangs makes the store fail before the pending writes use up all memory', async () => {
   const hanging = Promise.withResolvers<void>()
   const store = await open(recordsAfterTheFirst(() => hanging.promise))

@@ -144,7 +144,12 @@ function store({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
       about: id,
       what: `${id} cannot read from its store: ${checkup.storeProblem}.`,
       meaning: 'The node keeps running while it is idle. If it needs the store before the store is back, it exits. No event is lost.',
-      steps: [site.on(id, 'make sure that the database is running, and that it accepts the connection string of the node.')],
+      steps: [
+        site.on(
+          id,
+          'make sure that the database is running, and that it accepts the connection string of the node. If the journal folder is gone, see storeDown in docs/troubleshooting.md instead.',
+        ),
+      ],
     },
   ]
 }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { atMost, systemScheduler } from '@synod/scheduler'
 import type { NodeConfig } from '../config/node-config.ts'
 import type { ComposedNode } from './compose-node.ts'
@@ -50,8 +51,10 @@ export async function checkUp({ config, node, backup }: CheckedNode): Promise<Ch
   }
 }
 
-/** Reads from the store, because an idle node would otherwise not notice that its database is down. */
-function findStoreProblem(node: Pick<ComposedNode, 'probeStore'>): Promise<string | undefined> {
+/** Reads from the store, because an idle node would otherwise not notice that its database is down or its journal is gone. */
+async function findStoreProblem(node: Pick<ComposedNode, 'probeStore' | 'journalFolder'>): Promise<string | undefined> {
+  const { journalFolder } = node
+  if (journalFolder !== undefined && !existsSync(journalFolder)) return `its journal folder ${journalFolder} is gone`
   return atMost(systemScheduler, probeMilliseconds, node.probeStore()).then(
     (answer) => (answer === undefined ? `it has not answered within ${probeMilliseconds / 1000} s` : undefined),
     // Prefer the cause, because the store's own message advises a restart, which an idle node does not need.
