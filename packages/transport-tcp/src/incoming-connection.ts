@@ -35,6 +35,8 @@ export interface IncomingConnectionOptions {
   readonly isOwnLinkId: (peer: NodeId, linkId: number) => boolean
   /** Asks the peer whether it really sent a greeting with this link id. */
   readonly callBack: (greeted: Hello) => Promise<Verdict>
+  /** Notes that the peer did not answer the question about this link id. Returns true if that also happened last time. */
+  readonly noteUnanswered: (peer: NodeId, linkId: number) => boolean
   readonly options: TcpOptions
   readonly counters: Counters
   readonly countersOf: (peer: NodeId) => PeerCounters | undefined
@@ -129,7 +131,7 @@ export class IncomingConnection {
       if (this.#socket.destroyed) return
       // @fault greeting-unconfirmed
       if (confirmed === 'welcome') this.#welcome(hello, bytes.subarray(greeted.bytes))
-      else this.#refuseImpostor(hello.from, confirmed)
+      else this.#refuseImpostor(hello, confirmed)
     })
   }
 
@@ -174,12 +176,13 @@ export class IncomingConnection {
     return kind === 'hello' || isOwnLinkId(from, linkId) ? 'welcome' : 'notYou'
   }
 
-  #refuseImpostor(from: NodeId, verdict: Verdict): void {
+  #refuseImpostor({ from, linkId }: Hello, verdict: Verdict): void {
     if (verdict === 'notYou')
       this.#warn(
         `by a process that claims to be ${from}, but the real ${from} denies it: stop that process, which may be running on a copy of ${from}'s database`,
       )
-    else
+    // A node that closes its transport just after its greeting does not answer either. So warn only if it tries again.
+    else if (this.#with.noteUnanswered(from, linkId))
       this.#warn(
         `by ${from}, which does not answer at its known address: correct the address of ${from} in the config of ${this.#with.self}`,
       )

@@ -16,7 +16,10 @@ import { IncomingConnection, type IncomingConnectionOptions } from './incoming-c
 
 const linksPerPeerMax = 4
 
-export interface IncomingOptions extends Omit<IncomingConnectionOptions, 'checkIdentity' | 'onGreeted' | 'onWelcome' | 'onClose'> {
+export interface IncomingOptions extends Omit<
+  IncomingConnectionOptions,
+  'checkIdentity' | 'noteUnanswered' | 'onGreeted' | 'onWelcome' | 'onClose'
+> {
   readonly address: Address
   readonly credentials: Credentials | undefined
   readonly onLink: (from: NodeId) => void
@@ -37,6 +40,8 @@ export class Incoming {
   /** Connections whose greeting has not been confirmed yet, by the node named in the greeting. */
   readonly #greeted = new Map<NodeId, Set<IncomingConnection>>()
   readonly #links = new Map<NodeId, Set<IncomingConnection>>()
+  /** For each peer, the link id of the last greeting about which the peer could not be asked. */
+  readonly #unanswered = new Map<NodeId, number>()
 
   private constructor(options: IncomingOptions) {
     this.#with = options
@@ -129,6 +134,11 @@ export class Incoming {
     const connection = new IncomingConnection(socket, {
       ...this.#with,
       checkIdentity,
+      noteUnanswered: (peer, linkId) => {
+        const isRepeated = this.#unanswered.get(peer) === linkId
+        this.#unanswered.set(peer, linkId)
+        return isRepeated
+      },
       onGreeted: (from, greeted) => {
         this.#forgetStranger(origin)
         this.#admit(this.#greeted, from, greeted)

@@ -76,6 +76,22 @@ test('a copy at another address is refused and told why, and the original stays 
   expect(heard).not.toContain('copy')
 })
 
+// The nodes that found a cluster together close their transports, and open them again.
+test('a node that closes just after its greeting is not said to have a wrong address, but one that stays is', async () => {
+  nodes = await Nodes.create('n1', 'n2', 'spare')
+  const warned: string[] = []
+  await nodes.open('n1', { warn: (message) => void warned.push(message) })
+  for (let turns = 0; turns < 8; turns++) {
+    const n2 = await nodes.open('n2')
+    for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate)
+    await n2.close()
+    await new Promise((resolve) => setTimeout(resolve, 10))
+  }
+  expect(warned).toEqual([])
+  await nodes.open('n2', { addresses: new Map([...nodes.addresses, ['n2', at('spare')]]) })
+  await expect.poll(() => warned).toContainEqual(expect.stringContaining('correct the address of n2 in the config of n1'))
+})
+
 test('a greeting is confirmed even if half of greetingMsMax is not a whole number', async () => {
   nodes = await Nodes.create('n1', 'n2')
   const n2 = await nodes.open('n2', { options: { greetingMsMax: 2001 } })
