@@ -25,7 +25,7 @@ export function nodeFindings(cluster: ObservedCluster, site: Site): readonly Fin
     ...cluster.nodes.flatMap((node) => store(node, site)),
     ...cluster.nodes.flatMap((node) => [...damage(node, site), ...disks(node, site), ...backups(node, site), ...certificate(node, site)]),
     ...cluster.nodes.flatMap((node) => wrongUrls(node, site)),
-    ...cluster.nodes.flatMap(unchecked),
+    ...cluster.nodes.flatMap((node) => unchecked(node, site)),
     ...clocks(cluster, site),
     ...versions(cluster, site),
   ]
@@ -100,7 +100,8 @@ function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readon
   }))
 }
 
-function unchecked({ id, url, state, checkup, stranger, tlsFailure }: ObservedNode): readonly Finding[] {
+function unchecked(node: ObservedNode, site: Site): readonly Finding[] {
+  const { id, url, state, checkup, stranger, tlsFailure } = node
   // An expired certificate has a finding of its own.
   if (checkup !== undefined || stranger !== undefined || tlsFailure?.code === expiredCode) return []
   const common = {
@@ -129,7 +130,7 @@ function unchecked({ id, url, state, checkup, stranger, tlsFailure }: ObservedNo
       steps: [
         {
           what: 'Run the doctor on a machine that can reach all nodes. This command checks whether a machine can reach the node:',
-          commands: [`curl -sS --max-time 5 ${quoteForShell(`${url}/node/checkup`)}`],
+          commands: [site.synod('status --once', node)],
         },
       ],
     },

@@ -162,6 +162,13 @@ describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked
   })
 })
 
+test('the doctor checks an unchecked node with a command that trusts the authority and sends the token', () => {
+  const n3 = { ...down('n3'), state: 'serving', url: 'https://10.0.0.3:2113' }
+  expect(diagnose(cluster({ n3 }), '/etc/synod/node.json').flatMap(commands)).toEqual([
+    'synod status --once --nodes https://10.0.0.3:2113 --config /etc/synod/node.json',
+  ])
+})
+
 describe('the doctor finds', () => {
   test('nothing in a healthy cluster, also while a group works', () => {
     expect(found(cluster({}, [group('mail', { why: 'waiting for the answer to position 5' })]))).toEqual([])
@@ -223,7 +230,7 @@ describe('the doctor finds', () => {
       'a serving node that it could not check',
       cluster({ n3: { ...down('n3'), state: 'serving' } }),
       ['notChecked n3'],
-      'curl -sS --max-time 5 http://10.0.0.3:2113/node/checkup',
+      'synod status --once --nodes http://10.0.0.3:2113',
     ],
     ['a node that lags', cluster({ n3: node('n3', { appliedSlot: 3999 }) }), ['behind n3'], 'synod status --nodes http://10.0.0.1:2113'],
     [
