@@ -53,7 +53,13 @@ const explained: Readonly<Record<string, Explained>> = {
     name: 'noVote',
     what: 'has no vote, and only follows the others.',
     meaning: 'Its store is new, or it cannot load the consensus package.',
-    steps: ({ id }, site) => [site.change('give the node its vote back:', `members replace ${id}`)],
+    steps: ({ id }, site) => [
+      {
+        what: `If ${id} cannot load the consensus package, install or allow the package, and restart the node. It then votes again.`,
+        commands: [],
+      },
+      site.change('give the node its vote back if its store is new:', `members replace ${id}`),
+    ],
   },
   unavailable: {
     name: 'notServing',

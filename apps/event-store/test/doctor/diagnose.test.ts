@@ -169,6 +169,21 @@ test('the doctor checks an unchecked node with a command that trusts the authori
   ])
 })
 
+test.each([[['n3']], [['n2', 'n3']]])('the doctor does not take %j for down if their certificates are for other hosts', async (moved) => {
+  const view = cluster(Object.fromEntries(moved.map((id) => [id, { ...down(id), url: `https://${id}.moved:2113` }])))
+  const observed = await observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
+    if (url.includes('moved')) throw new TypeError('fetch failed', { cause: { code: 'ERR_TLS_CERT_ALTNAME_INVALID', reason: 'no match' } })
+    return Response.json(view)
+  })
+  expect(found(observed)).toEqual(moved.map((id) => `notChecked ${id}`))
+  expect(diagnose(observed)[0]?.what).toContain('its certificate is for another host (no match)')
+})
+
+test('the doctor says that a node without a vote may need the consensus package, which replacing it cannot give it', () => {
+  const [finding] = diagnose(cluster({ n3: node('n3', { state: 'learning', why: 'the consensus package of epoch 5 cannot be loaded' }) }))
+  expect(finding?.steps[0]?.what).toMatch(/install or allow the package, and restart the node/)
+})
+
 describe('the doctor finds', () => {
   test('nothing in a healthy cluster, also while a group works', () => {
     expect(found(cluster({}, [group('mail', { why: 'waiting for the answer to position 5' })]))).toEqual([])
