@@ -15,8 +15,6 @@ export interface Address {
   /** The id of the node at this address, as last reported by that node itself or by another node. */
   node: string | undefined
   failures: number
-  /** Why the node at this address last refused the client's token. */
-  denial: string | undefined
   /** The address is not dialled again before this tick of the client's clock (ticker.ts). */
   dueTick: number
   connection: NodeConnection | undefined
@@ -82,7 +80,7 @@ export class AddressBook {
   }
 
   #add(url: string, isSeed: boolean): Address {
-    const address: Address = { url, isSeed, node: undefined, failures: 0, denial: undefined, dueTick: 0, connection: undefined }
+    const address: Address = { url, isSeed, node: undefined, failures: 0, dueTick: 0, connection: undefined }
     this.#addresses.set(url, address)
     return address
   }

@@ -183,7 +183,6 @@ export class ClusterConnections implements ConnectionOwner {
       .find((other) => other !== connection && other.isOpen && other.topology?.node === topology.node)
     address.node = topology.node
     address.failures = 0
-    for (const other of this.#addresses.all()) other.denial = undefined
     this.#deniedSince = undefined
     if (twin !== undefined) return this.#drop(address, undefined)
     connection.topologyNumber = ++this.#topologies
@@ -201,11 +200,10 @@ export class ClusterConnections implements ConnectionOwner {
       address.connection = undefined
       if (!this.#isClosed) this.#onLost(address, problem, connection.topology !== undefined)
       if (requests.length > 0 && !connection.wasUnauthenticated) this.#avoid(connection)
-      address.denial = connection.wasUnauthenticated ? problem : undefined
     }
     this.#refresh()
     for (const request of requests) request.onLost()
-    this.#checkDenied()
+    if (connection.wasUnauthenticated) this.#checkDenied(problem)
     this.#changed(false)
   }
 
@@ -229,13 +227,16 @@ export class ClusterConnections implements ConnectionOwner {
     this.#lastProblem = problem
   }
 
-  /** Fails all requests if every address has been tried and no node accepts the token. */
-  #checkDenied(): void {
+  /**
+   * Called when a node has refused the token. Fails all requests if every address has been tried and no node accepts
+   * the token. It does not wait for further attempts at addresses that have already failed. If a firewall keeps several
+   * addresses silent, such an attempt is always in progress.
+   */
+  #checkDenied(denial: string): void {
     const addresses = this.#addresses.all()
-    const denial = addresses.find((address) => address.denial !== undefined)?.denial
-    if (denial === undefined || addresses.some(({ connection }) => connection?.isOpen)) return
+    if (addresses.some(({ connection }) => connection?.isOpen)) return
     this.#deniedSince ??= this.#ticker.now
-    if (addresses.some(({ connection, failures }) => connection !== undefined || failures === 0)) return
+    if (addresses.some(({ failures }) => failures === 0)) return
     const hasToken = this.#options.token !== undefined
     if (hasToken && this.#ticker.now - this.#deniedSince < denialTicks) return
     this.#deniedSince = undefined

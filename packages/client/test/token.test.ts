@@ -41,6 +41,14 @@ describe('a token', { concurrent: true }, () => {
     }
   })
 
+  it('that is refused makes requests fail even if a firewall keeps all other addresses silent', async ({ world }) => {
+    const nodes = await world.nodes(5)
+    nodes[0].tokens = ['good']
+    for (const node of nodes.slice(1)) node.greets = false
+    const client = world.client(nodes, { token: 'bad', appendTimeout: 10_000 })
+    expect(await rejection(client.append('a', event))).toBeInstanceOf(UnauthenticatedError)
+  })
+
   it('that only some nodes accept is enough', async ({ world }) => {
     const nodes = await world.nodes(3)
     nodes[0].tokens = nodes[1]!.tokens = ['other']
