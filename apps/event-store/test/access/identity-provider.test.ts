@@ -12,7 +12,7 @@ import { unauthenticatedCode } from '@synod/client-protocol'
 import { exportJWK, generateKeyPair, SignJWT, type CryptoKey, type JWK, type JWTPayload } from 'jose'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { AccessFile } from '../../src/node/access/access-file.ts'
-import { providerShape } from '../../src/node/access/identity-provider.ts'
+import { IdentityProvider, providerShape } from '../../src/node/access/identity-provider.ts'
 import { FrameClient } from '../connection/frame-client.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { ask, post, type Answer } from '../http/served.ts'
@@ -126,6 +126,34 @@ test('people have the rights of their group, by keys that the node fetches', asy
   ).toContain('developers/alice may not append')
   provider.close()
   provider.closeAllConnections()
+})
+
+/** Returns a provider whose keys are fetched from a server that answers in this way. */
+async function providerThat(answer: (response: ServerResponse) => void): Promise<IdentityProvider> {
+  const server = createServer((_request, response) => answer(response.setHeader('connection', 'close')))
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  onTestFinished(() => void server.close().closeAllConnections())
+  return new IdentityProvider({ ...jwt, keys: `http://127.0.0.1:${(server.address() as AddressInfo).port}/certs`, claim: 'sub' }, folder)
+}
+
+test('keys that are due to be fetched again stay in use for ten minutes, but only if the provider is down', async () => {
+  let keys: JWK[] | undefined = [publicJwk]
+  const provider = await providerThat((response) => response.writeHead(keys ? 200 : 500).end(JSON.stringify({ keys })))
+  vi.useFakeTimers({ toFake: ['Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const verifiedAfter = async (minutes: number): Promise<unknown> => {
+    vi.setSystemTime(Date.now() + minutes * 60_000)
+    return provider.verify(await token())
+  }
+  await verifiedAfter(0)
+  keys = undefined
+  await verifiedAfter(10)
+  await verifiedAfter(9)
+  await expect(verifiedAfter(1)).rejects.toMatchObject({ status: 503 })
+  keys = [publicJwk]
+  await verifiedAfter(0)
+  keys = [{ ...publicJwk, kid: 'k2' }]
+  await expect(verifiedAfter(10)).rejects.toMatchObject({ status: 401 })
 })
 
 test.each([

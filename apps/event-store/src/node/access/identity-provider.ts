@@ -1,7 +1,7 @@
 /** Recognises people and services by the JSON web tokens of an identity provider, such as Keycloak, Auth0 or Kubernetes. */
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import type { JWTPayload, JWTVerifyGetKey } from 'jose'
+import type { ExportedJWKSCache, JWTPayload, JWTVerifyGetKey } from 'jose'
 import { z } from 'zod'
 import { isLoopback } from '../../config/is-loopback.ts'
 import { parseJson } from '../../config/parse-json.ts'
@@ -64,6 +64,8 @@ const algorithms = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256
  * token that has already been verified may be accepted until it expires (expiring-callers.ts).
  */
 const keysMillisecondsMax = 600_000
+/** For how much longer the cached keys are used if they cannot be fetched again. */
+const outageMillisecondsMax = 600_000
 const clockSecondsMax = 30
 
 export class IdentityProvider {
@@ -114,11 +116,14 @@ export class IdentityProvider {
   }
 
   async #openKeys(): Promise<JWTVerifyGetKey> {
-    const { createLocalJWKSet, createRemoteJWKSet, errors } = await import('jose')
+    const { createLocalJWKSet, createRemoteJWKSet, errors, jwksCache } = await import('jose')
     if (this.#given !== undefined) return createLocalJWKSet(this.#given)
     const url = new URL(this.#settings.keys)
-    const fetched = createRemoteJWKSet(url, { cacheMaxAge: keysMillisecondsMax })
+    // After each successful fetch, jose stores the keys in this object, and the time in `uat`.
+    const cache: ExportedJWKSCache = { jwks: { keys: [] }, uat: 0 }
+    const fetched = createRemoteJWKSet(url, { cacheMaxAge: keysMillisecondsMax + outageMillisecondsMax, [jwksCache]: cache })
     return async (header, token) => {
+      if (fetched.fresh && Date.now() - cache.uat >= keysMillisecondsMax) await fetched.reload().catch(() => undefined)
       try {
         return await fetched(header, token)
       } catch (error) {
