@@ -156,6 +156,13 @@ test('keys that are due to be fetched again stay in use for ten minutes, but onl
   await expect(verifiedAfter(10)).rejects.toMatchObject({ status: 401 })
 })
 
+test('a node says so if the provider does not answer in time', async () => {
+  const provider = await providerThat(() => undefined)
+  const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.timeout(50))
+  onTestFinished(() => timeout.mockRestore())
+  await expect(provider.verify(await token())).rejects.toThrow('(request timed out)')
+})
+
 test.each([
   ['has too many bytes', '山'.repeat(100), '山'.repeat(81)],
   ['has a character that lies across the limit', `${'a'.repeat(127)}${'😀'.repeat(40)}`, `${'a'.repeat(127)}${'😀'.repeat(29)}`],

@@ -130,7 +130,9 @@ export class IdentityProvider {
         if (error instanceof errors.JWKSNoMatchingKey || error instanceof errors.JWKSMultipleMatchingKeys) throw error
         // The message of `fetch` is always "fetch failed". Only the code of its cause says what went wrong.
         const { message, cause } = error as Error
-        const why = (cause as NodeJS.ErrnoException | undefined)?.code ?? message
+        const code = (cause as NodeJS.ErrnoException | undefined)?.code
+        // After a timeout, the code is a number that tells the reader nothing.
+        const why = typeof code === 'string' ? code : message
         // Show only the URL's origin. The rest of the URL may contain a secret, and the caller is not authenticated.
         throw unavailable(`this node cannot fetch the keys of the identity provider from ${url.origin} (${why}): try again`)
       }
