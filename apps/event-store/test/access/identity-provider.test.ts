@@ -2,6 +2,7 @@
  * Tests how people and services authenticate with JSON web tokens, such as those issued by Keycloak, Auth0 and
  * Kubernetes.
  */
+import { generateKeyPairSync } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type ServerResponse } from 'node:http'
 import { Socket, type AddressInfo } from 'node:net'
@@ -161,6 +162,12 @@ test('a node says so if the provider does not answer in time', async () => {
   const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.timeout(50))
   onTestFinished(() => timeout.mockRestore())
   await expect(provider.verify(await token())).rejects.toThrow('(request timed out)')
+})
+
+test('a token that names a key which is too short is refused with the reason', async () => {
+  const short = { ...(await exportJWK(generateKeyPairSync('rsa', { modulusLength: 1024 }).publicKey)), kid: 'k1' }
+  const provider = await providerThat((response) => response.end(JSON.stringify({ keys: [short] })))
+  await expect(provider.verify(await token())).rejects.toMatchObject({ status: 401, message: expect.stringContaining('2048 bits') })
 })
 
 test.each([

@@ -110,7 +110,8 @@ export class IdentityProvider {
       }
     } catch (error) {
       if (error instanceof errors.JWTExpired) throw unauthenticated('the token has expired: get a new one')
-      if (error instanceof errors.JOSEError) throw unauthenticated(`the token was refused: ${error.message}`)
+      // A TypeError means that the token names a key that jose refuses to use, such as a short RSA key.
+      if (error instanceof errors.JOSEError || error instanceof TypeError) throw unauthenticated(`the token was refused: ${error.message}`)
       throw error
     }
   }
