@@ -81,8 +81,9 @@ export const messageBytesMax = frameBytesMax - 64 * 1024
 /** Explains why a connection did not open. The platform gives no reason, so the message suggests the usual causes. */
 function unreachable(url: string): string {
   const { location } = globalThis as { readonly location?: { readonly origin: string } }
-  if (location === undefined || location.origin === new URL(url).origin) return 'it cannot be reached: is it running, or does TLS fail?'
-  return `it cannot be reached, or refuses pages of ${location.origin}: see its http.origins`
+  const { origin, protocol } = new URL(url)
+  if (location && location.origin !== origin) return `it cannot be reached, or refuses pages of ${location.origin}: see its http.origins`
+  return `it cannot be reached: is it running${protocol === 'https:' ? ', with a valid certificate' : ''}?`
 }
 
 export class NodeConnection {

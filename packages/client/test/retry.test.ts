@@ -17,8 +17,15 @@ it('warns when requests wait because no node can be reached, and names the cause
   const warnings: string[] = []
   const client = world.client([node], { appendTimeout: 3500, warn: (message) => warnings.push(message) })
   const error = await rejection(client.append('a', { type: 'T', data: 1 }))
-  expect((error as Error).message).toMatch(/cannot be reached: is it running, or does TLS fail/)
+  expect((error as Error).message).toMatch(/cannot be reached: is it running\?/)
   expect(warnings).toEqual([expect.stringContaining(`no Synod node can be reached at ${node.url}, so requests are waiting (last problem`)])
+})
+
+it('names the certificate as a possible cause if an https address cannot be reached', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  node.kill()
+  const client = world.client([node], { nodes: [node.url.replace('http:', 'https:')], appendTimeout: 500 })
+  await expect(client.append('a', event)).rejects.toThrow('is it running, with a valid certificate?')
 })
 
 it('carries on if the function that logs the warning fails', async ({ world }) => {

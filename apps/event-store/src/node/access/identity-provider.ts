@@ -60,8 +60,8 @@ const keySetShape = z.looseObject({ keys: z.array(z.looseObject({ kty: z.string(
  */
 const algorithms = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256', 'ES384', 'ES512', 'EdDSA', 'Ed25519']
 /**
- * How long fetched keys are cached. A key that the provider no longer lists is still accepted for up to this long. A
- * token that has already been verified may be accepted until it expires (expiring-callers.ts).
+ * How long fetched keys are cached while the provider answers. A key that it no longer lists is still accepted for up
+ * to this long. A token that has already been verified may be accepted until it expires (expiring-callers.ts).
  */
 const keysMillisecondsMax = 600_000
 /** For how much longer the cached keys are used if they cannot be fetched again. */
