@@ -133,7 +133,7 @@ test('people have the rights of their group, by keys that the node fetches', asy
 async function providerThat(answer: (response: ServerResponse) => void): Promise<IdentityProvider> {
   const server = createServer((_request, response) => answer(response.setHeader('connection', 'close')))
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  onTestFinished(() => void server.close().closeAllConnections())
+  onTestFinished(() => server.close().closeAllConnections())
   return new IdentityProvider({ ...jwt, keys: `http://127.0.0.1:${(server.address() as AddressInfo).port}/certs`, claim: 'sub' }, folder)
 }
 
