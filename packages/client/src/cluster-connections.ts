@@ -229,8 +229,8 @@ export class ClusterConnections implements ConnectionOwner {
 
   /**
    * Called when a node has refused the token. Fails all requests if every address has been tried and no node accepts
-   * the token. It does not wait for further attempts at addresses that have already failed. If a firewall keeps several
-   * addresses silent, such an attempt is always in progress.
+   * the token. It waits longer if an attempt at another address is in progress, but not forever: if a firewall keeps
+   * several addresses silent, there is always such an attempt.
    */
   #checkDenied(denial: string): void {
     const addresses = this.#addresses.all()
@@ -238,7 +238,8 @@ export class ClusterConnections implements ConnectionOwner {
     this.#deniedSince ??= this.#ticker.now
     if (addresses.some(({ failures }) => failures === 0)) return
     const hasToken = this.#options.token !== undefined
-    if (hasToken && this.#ticker.now - this.#deniedSince < denialTicks) return
+    const waitTicks = addresses.some(({ connection }) => connection) ? 3 * denialTicks : hasToken ? denialTicks : 0
+    if (this.#ticker.now - this.#deniedSince < waitTicks) return
     this.#deniedSince = undefined
     this.#options.onDenied(
       hasToken

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, vi } from 'vitest'
 import { connect, InvalidArgumentError, UnauthenticatedError, UnavailableError } from '@synod/client'
 import { AddressBook } from '../src/address-book.ts'
@@ -45,8 +46,23 @@ describe('a token', { concurrent: true }, () => {
     const nodes = await world.nodes(5)
     nodes[0].tokens = ['good']
     for (const node of nodes.slice(1)) node.greets = false
-    const client = world.client(nodes, { token: 'bad', appendTimeout: 10_000 })
+    const client = world.client(nodes, { token: 'bad', appendTimeout: 25_000 })
     expect(await rejection(client.append('a', event))).toBeInstanceOf(UnauthenticatedError)
+  })
+
+  it('that one node refuses is enough if another node, which has failed before, is slow to accept it', async ({ world }) => {
+    const [refusing, slow] = await world.nodes(2)
+    refusing.tokens = ['other']
+    slow!.greets = false
+    const appended = world.client([refusing, slow!], { token: 'good' }).append('a', event)
+    await vi.waitFor(() => expect(slow!.connections.size).toBe(1), 10_000)
+    slow!.kill()
+    await slow!.start()
+    // This is longer than the client retries a refused token if it has nothing else to wait for.
+    await Promise.race([appended, sleep(3500)])
+    slow!.greets = true
+    slow!.announce()
+    await appended
   })
 
   it('that only some nodes accept is enough', async ({ world }) => {

@@ -19,6 +19,8 @@ import { encodeHeader, headerBytes, openSegment, saltOf, type SegmentFile, type 
 export interface OpenSegment {
   readonly path: string
   readonly file: SegmentFile
+  /** Tells the open file apart from a copy at the same path. */
+  readonly inode: number
   readonly salt: number
   readonly bytes: number
 }
@@ -106,13 +108,14 @@ export class JournalFolder {
       file = this.#open(ready)
       await file.write(encodeHeader({ ...header, bytes }), 0)
       renameSync(ready, path)
+      const inode = statSync(path).ino
       await syncFolder(this.path)
+      return { path, file, inode, salt: saltOf(header), bytes }
     } catch (error) {
       file?.close()
       rmSync(ready, { force: true })
       throw error
     }
-    return { path, file, salt: saltOf(header), bytes }
   }
 
   /** Deletes a segment that is no longer needed, or keeps its file as a spare. The file may already be gone. */

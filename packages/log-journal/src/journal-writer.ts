@@ -2,7 +2,7 @@
  * Appends records to the journal, one at a time: each is durable before the next one is written. The next segment is
  * prepared in advance, so that a write rarely has to wait for it.
  */
-import { existsSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { StoreError } from '@synod/log'
 import { journalError } from './journal-error.ts'
 import { encodeEnd, encodeRecord, endBytes, type JournalOperation } from './journal-record.ts'
@@ -45,9 +45,16 @@ export class JournalWriter {
     return this.#sequence
   }
 
-  /** Whether the current segment was deleted or moved. Writes to its open file still succeed, but the next boot would not find them. */
+  /**
+   * Whether the current segment was deleted, moved or replaced by a copy. Writes to its open file still succeed, but
+   * the next boot would not find them.
+   */
   get isGone(): boolean {
-    return !existsSync(this.#segment.path)
+    try {
+      return statSync(this.#segment.path).ino !== this.#segment.inode
+    } catch {
+      return true // the next boot could not open the file either
+    }
   }
 
   /**

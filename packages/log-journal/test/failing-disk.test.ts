@@ -1,5 +1,5 @@
 import fs from 'node:fs'
-import { mkdtemp, open as openFile, readdir, rm, writeFile, stat, type FileHandle } from 'node:fs/promises'
+import { cp, mkdtemp, open as openFile, readdir, rm, writeFile, stat, type FileHandle } from 'node:fs/promises'
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -67,6 +67,18 @@ it('acknowledges nothing once its folder is deleted, and saves in the database w
   const found: number[] = []
   for await (const slots of (await open(undefined)).read(1, 1, 9)) found.push(...slots.map(({ index }) => index))
   expect(found).toEqual([1, 2])
+})
+
+it('acknowledges nothing once its folder is replaced by a copy, as after a move to another disk and back', async () => {
+  const store = await open(undefined)
+  await store.write([slot(1)])
+  const away = await mkdtemp(join(tmpdir(), 'synod-journal-'))
+  onTestFinished(() => rm(away, { recursive: true }))
+  // Leave out the next segment while it is being prepared, because it may be renamed during the copy.
+  await cp(folder, away, { recursive: true, filter: (path) => !path.endsWith('.new') })
+  await rm(folder, { recursive: true, maxRetries: 5 })
+  await cp(away, folder, { recursive: true })
+  await expect(store.write([slot(2)])).rejects.toThrow('is gone')
 })
 
 it('a disk that hangs makes the store fail before the pending writes use up all memory', async () => {

@@ -93,8 +93,8 @@ export function given<E extends EventType = EventType>(...events: readonly Given
 }
 
 /**
- * Turns an error class into a function that checks an error. `throws` only recognises error classes of its own realm. It
- * would call any other class, such as one in a Jest test, without `new`.
+ * Turns an error class into a function that checks an error. `throws` only recognises error classes of its own realm.
+ * It would call any other class, such as one in a Jest test, without `new`.
  */
 function toErrorCheck(expected: object): object {
   // Every error class inherits `captureStackTrace`, in any realm.

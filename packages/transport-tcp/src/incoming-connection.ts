@@ -35,7 +35,7 @@ export interface IncomingConnectionOptions {
   readonly isOwnLinkId: (peer: NodeId, linkId: number) => boolean
   /** Asks the peer whether it really sent a greeting with this link id. */
   readonly callBack: (greeted: Hello) => Promise<Verdict>
-  /** Notes that the peer did not answer the question about this link id. Returns true if that also happened last time. */
+  /** Notes that the peer did not answer when it was asked about this link id. Returns true if this is a repeat. */
   readonly noteUnanswered: (peer: NodeId, linkId: number) => boolean
   readonly options: TcpOptions
   readonly counters: Counters

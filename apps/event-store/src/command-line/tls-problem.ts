@@ -1,7 +1,7 @@
 /** Explains the failures of TLS between a command and a node. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 
-/** Explains why a request to `url` has failed, and says what to do. Returns undefined if TLS is not the likely cause. */
+/** Says why a request to `url` has failed, and what to do. Returns undefined if TLS is not the likely cause. */
 export function tlsProblem(url: string, error: unknown): string | undefined {
   const { code, message, reason = message } = (error ?? {}) as NodeJS.ErrnoException & { readonly reason?: string }
   if (typeof code !== 'string') return undefined

@@ -1,6 +1,6 @@
 /**
- * Looks for signs of trouble on nodes that still work. Checks their stores, disks, clocks, versions, backups, certificates,
- * keys and progress.
+ * Looks for signs of trouble on nodes that still work. Checks their stores, disks, clocks, versions, backups,
+ * certificates, keys and progress.
  */
 import { counted } from '../counted.ts'
 import { quoteForShell } from '../quote-for-shell.ts'
@@ -95,7 +95,7 @@ function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readon
     name: 'wrongAddress',
     about: other.id,
     what: `${other.id} does not reach ${id} at ${other.url}, but ${id} answers at ${url}.`,
-    meaning: `The URL of ${id} is wrong in the config of ${other.id}. Consensus does not use it, but ${other.id} passes it on to clients, and reports ${id} as unreachable.`,
+    meaning: `The URL that ${other.id} has for ${id} is wrong or blocked. Consensus does not use it, but ${other.id} passes it on to clients, and reports ${id} as unreachable.`,
     steps: [site.correct(other.id, `correct peers.${id}.url, and restart the node:`)],
   }))
 }

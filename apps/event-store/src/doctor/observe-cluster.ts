@@ -82,7 +82,7 @@ function atOtherUrls({ id, url }: ClusterNode, views: readonly ClusterAnswer[]):
   })
 }
 
-/** Each member takes the URLs from its own config. If one member does not reach a node, prefer a URL at which another does. */
+/** Members may have different URLs for a node. If one member does not reach it, use a URL at which another does. */
 function withLikeliestUrl(node: ClusterNode, views: readonly ClusterAnswer[]): ClusterNode {
   if (node.state !== 'unreachable') return node
   return atOtherUrls(node, views).find(({ seen }) => seen.state !== 'unreachable')?.seen ?? node

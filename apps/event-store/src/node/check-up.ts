@@ -51,7 +51,7 @@ export async function checkUp({ config, node, backup }: CheckedNode): Promise<Ch
   }
 }
 
-/** Reads from the store, because an idle node would otherwise not notice that its database is down or its journal is gone. */
+/** An idle node does not notice by itself that its database is down, or that its journal is gone. */
 async function findStoreProblem(node: Pick<ComposedNode, 'probeStore' | 'journalFolder'>): Promise<string | undefined> {
   const { journalFolder } = node
   if (journalFolder !== undefined && !existsSync(journalFolder)) return `its journal folder ${journalFolder} is gone`

@@ -157,6 +157,22 @@ test('keys that are due to be fetched again stay in use for ten minutes, but onl
   await expect(verifiedAfter(10)).rejects.toMatchObject({ status: 401 })
 })
 
+test('once a fetch has failed, new tokens do not wait for the provider while the old keys are in use', async () => {
+  let fetches = 0
+  const provider = await providerThat((response) => {
+    if (++fetches < 3) response.writeHead(fetches === 1 ? 200 : 500).end(JSON.stringify({ keys: [publicJwk] }))
+  })
+  vi.useFakeTimers({ toFake: ['Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  await provider.verify(await token())
+  vi.setSystemTime(Date.now() + 11 * 60_000)
+  await provider.verify(await token())
+  // The third fetch hangs, and never times out.
+  using _timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal)
+  await provider.verify(await token())
+  await vi.waitFor(() => expect(fetches).toBe(3), 10_000)
+})
+
 test('a node says so if the provider does not answer in time', async () => {
   const provider = await providerThat(() => undefined)
   const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.timeout(50))

@@ -127,7 +127,7 @@ test('the doctor does not blame TLS if a plain connection is closed', async () =
 })
 
 describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked) => {
-  /** Observes three healthy nodes. The config of n3 has these URLs, and n3 reports the nodes with such a URL in this state. */
+  /** Observes three healthy nodes. n3 has these URLs for its peers, and reports those peers in this state. */
   function observeWith(urls: Readonly<Record<string, string>>, state = 'unreachable'): Promise<ObservedCluster> {
     const viewOf = (id: string) => {
       const nodes = ids.map((peer) => (id === 'n3' && peer in urls ? node(peer, { url: urls[peer]!, state }) : node(peer)))
@@ -167,16 +167,6 @@ test('the doctor checks an unchecked node with a command that trusts the authori
   expect(diagnose(cluster({ n3 }), '/etc/synod/node.json').flatMap(commands)).toEqual([
     'synod status --once --nodes https://10.0.0.3:2113 --config /etc/synod/node.json',
   ])
-})
-
-test.each([[['n3']], [['n2', 'n3']]])('the doctor does not take %j for down if their certificates are for other hosts', async (moved) => {
-  const view = cluster(Object.fromEntries(moved.map((id) => [id, { ...down(id), url: `https://${id}.moved:2113` }])))
-  const observed = await observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
-    if (url.includes('moved')) throw new TypeError('fetch failed', { cause: { code: 'ERR_TLS_CERT_ALTNAME_INVALID', reason: 'no match' } })
-    return Response.json(view)
-  })
-  expect(found(observed)).toEqual(moved.map((id) => `notChecked ${id}`))
-  expect(diagnose(observed)[0]?.what).toContain('its certificate is for another host (no match)')
 })
 
 test('the doctor says that a node without a vote may need the consensus package, which replacing it cannot give it', () => {

@@ -64,9 +64,9 @@ export const coreDefaults: CoreSettings = {
 const timerOptionMsMax = 120_000
 
 /**
- * Reads the options of a core. Each option is a whole number of at least 1, and has a default. An option whose name ends
- * in `Ms` is a timer. Test tools can turn a timer off with `Infinity`. Operators cannot, because their options are JSON.
- * If an option is invalid, throws a RangeError that names the core and the option.
+ * Reads the options of a core. Each option is a whole number of at least 1, and has a default. An option whose name
+ * ends in `Ms` is a timer. Test tools can turn a timer off with `Infinity`. Operators cannot, because their options are
+ * JSON. If an option is invalid, throws a RangeError that names the core and the option.
  */
 export function numericOptions<O extends CoreSettings & { readonly [name in keyof O]: number }>(
   core: string,

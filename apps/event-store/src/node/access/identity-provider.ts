@@ -123,8 +123,14 @@ export class IdentityProvider {
     // After each successful fetch, jose stores the keys in this object, and the time in `uat`.
     const cache: ExportedJWKSCache = { jwks: { keys: [] }, uat: 0 }
     const fetched = createRemoteJWKSet(url, { cacheMaxAge: keysMillisecondsMax + outageMillisecondsMax, [jwksCache]: cache })
+    // The `uat` of the keys that could not be replaced with newer ones.
+    let staleUat: number | undefined
     return async (header, token) => {
-      if (fetched.fresh && Date.now() - cache.uat >= keysMillisecondsMax) await fetched.reload().catch(() => undefined)
+      if (fetched.fresh && Date.now() - cache.uat >= keysMillisecondsMax) {
+        const reloading = fetched.reload().catch(() => (staleUat = cache.uat))
+        // During an outage, do not wait for the provider. If it hangs, every new token would be delayed by seconds.
+        if (staleUat !== cache.uat) await reloading
+      }
       try {
         return await fetched(header, token)
       } catch (error) {
