@@ -144,7 +144,7 @@ function store({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
       name: 'storeDown',
       about: id,
       what: `${id} cannot read from its store: ${checkup.storeProblem}.`,
-      meaning: 'The node keeps running while it is idle. If it needs the store before the store is back, it exits. No event is lost.',
+      meaning: 'The node keeps running while it is idle. If it needs the store before the store is back, it exits.',
       steps: [
         site.on(
           id,
