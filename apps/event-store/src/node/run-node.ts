@@ -19,7 +19,7 @@ import { isLoopback } from '../config/is-loopback.ts'
 import { explainUnprotected, unprotectedListeners } from '../config/unprotected-listeners.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { openCertificates } from '../config/open-certificates.ts'
-import { hostForUrl, operatingPort } from '../config/operating-address.ts'
+import { hostForUrl, operatingPortOf } from '../config/operating-address.ts'
 import { readNodeConfig } from '../config/read-node-config.ts'
 import { trustAuthority } from '../config/trust-authority.ts'
 import { exitCodes } from '../exit-codes.ts'
@@ -116,7 +116,7 @@ async function open(
 ): Promise<void> {
   let keepsHistory = keepHistory
   const { id, cluster, http, limits } = config
-  const operating = { host: config.operating.host, port: config.operating.port ?? operatingPort(http.port) }
+  const operating = { host: config.operating.host, port: operatingPortOf(config) }
   const nodes = Object.keys(config.peers).length
   log.event(
     'starting',
@@ -300,7 +300,7 @@ function sharedPort(error: Error, { id, peers, http, operating }: NodeConfig): s
   if (code !== 'EADDRINUSE') return undefined
   const [first, second] = [
     ...(http.port === port ? ['http.port'] : []),
-    ...((operating.port ?? operatingPort(http.port)) === port ? ['operating.port'] : []),
+    ...(operatingPortOf({ operating, http }) === port ? ['operating.port'] : []),
     ...(peers[id]?.address.endsWith(`:${port}`) ? [`peers.${id}.address`] : []),
   ]
   return second && `port ${port} is set for both ${first} and ${second}: give each of them a port of its own`

@@ -7,7 +7,7 @@
  * missed in only one case: retention hides the event that was the stream's last event when the first page was read.
  */
 import { unlessMalformed } from '@synod/codec'
-import { recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'
+import { prefixMatcher, recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
 import { invalid } from '../event-store-error.ts'
 import type { ListStreamsOptions, StreamPage } from '../event-store.ts'
@@ -83,11 +83,12 @@ export class StreamList {
 
   async #changed({ head, through, left }: ChangeCursor, { prefixes, limit, signal }: Page): Promise<ListedEvents> {
     const found: LocatedEvent[] = []
+    const passes = prefixMatcher(prefixes)
     let next = through
     for await (const changes of lastChanges(this.#index, { head, through, stepsMax: walkStepsMax })) {
       checkAborted({ signal })
       const { events } = changes
-      found.push(...(await this.#visible(events.filter(({ stream }) => prefixes.some((prefix) => stream.startsWith(prefix))))))
+      found.push(...(await this.#visible(events.filter(({ stream }) => passes(stream)))))
       const last = found[limit - 1]
       next = last === undefined ? changes.next : last.position - 1
       left -= last === undefined ? events.length : events.filter(({ position }) => position > next).length
