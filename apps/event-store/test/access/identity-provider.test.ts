@@ -76,6 +76,7 @@ test('a token is refused with the reason', async () => {
     return body.message
   }
   expect(await refused({ seconds: -60 })).toContain('expired')
+  expect(await refused({ nbf: Math.floor(Date.now() / 1000) + 600 })).toMatch(/not valid yet.*clocks/)
   expect(await refused({ iss: 'https://other.example' })).toContain('"iss"')
   expect(await refused({ aud: 'account' })).toContain('"aud"')
   expect(await refused({ sub: 'stranger' })).toContain('none of its names: stranger')

@@ -110,6 +110,8 @@ export class IdentityProvider {
       }
     } catch (error) {
       if (error instanceof errors.JWTExpired) throw unauthenticated('the token has expired: get a new one')
+      if (error instanceof errors.JWTClaimValidationFailed && error.claim === 'nbf' && error.reason === 'check_failed')
+        throw unauthenticated('the token is not valid yet: compare the clocks of this node and the identity provider')
       // A TypeError means that the token names a key that jose refuses to use, such as a short RSA key.
       if (error instanceof errors.JOSEError || error instanceof TypeError) throw unauthenticated(`the token was refused: ${error.message}`)
       throw error
