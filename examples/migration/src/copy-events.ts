@@ -97,11 +97,13 @@ function explain(refusal: Error, { place, stream }: OldEvent): string {
 }
 
 /** Saves the event's original time as `recordedAt` in the metadata, because Synod gives each event a new time. */
-export function metadataWith(time: Date, metadata: unknown): object {
-  if (metadata instanceof Uint8Array) return metadataWith(time, Buffer.from(metadata).toString('base64'))
+export function metadataWith(time: Date, metadata: unknown, place: string): object {
+  if (Number.isNaN(time.getTime()))
+    throw new Error(`the event at position ${place} has no valid time: give it one in the code that reads the store`)
+  if (metadata instanceof Uint8Array) return metadataWith(time, Buffer.from(metadata).toString('base64'), place)
   const isRecord = metadata === undefined || (typeof metadata === 'object' && !Array.isArray(metadata))
   const fields = { ...(isRecord ? metadata : { metadata }) }
   if ('recordedAt' in fields)
-    throw new Error('the metadata of an event already has recordedAt: choose another name for the time in metadataWith')
+    throw new Error(`the metadata at position ${place} already has recordedAt: choose another name for the time in metadataWith`)
   return { ...fields, recordedAt: time.toISOString() }
 }

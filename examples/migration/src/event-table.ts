@@ -45,8 +45,8 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
         WHERE position > $1 AND position <= $2 ORDER BY position LIMIT ${pageRows}`
       const { rows } = await database.query<Row>(page, [from, end])
       for (const { position, id, stream, type, data, metadata, milliseconds } of rows) {
-        if (milliseconds === null) throw new Error(`the event at position ${position} has no time: give it one in the query`)
-        const event = { type, data, metadata: metadataWith(new Date(milliseconds), metadata), ...(id !== null && { id }) }
+        const time = new Date(milliseconds ?? NaN)
+        const event = { type, data, metadata: metadataWith(time, metadata, position), ...(id !== null && { id }) }
         yield { place: position, stream, event }
         from = position
       }

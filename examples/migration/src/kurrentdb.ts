@@ -32,7 +32,7 @@ export function kurrentStore(client: KurrentClient): OldStore {
       const { id, streamId, type, data, metadata, created } = event
       if (hasUnsafeInteger([data, metadata]))
         throw new Error(`event ${id} of stream ${streamId} has a number that may have been rounded: see docs/migrating-from-kurrentdb.md`)
-      yield { place, stream: streamId, event: { id, type, data, metadata: metadataWith(created, metadata) } }
+      yield { place, stream: streamId, event: { id, type, data, metadata: metadataWith(created, metadata, place) } }
     }
   }
 }

@@ -13,8 +13,8 @@ test('an old stream with the name of the progress stream is refused, because tha
 })
 
 test('the original time does not overwrite a field of the metadata', () => {
-  expect(() => metadataWith(new Date(), { recordedAt: 'the till' })).toThrow(/already has recordedAt/)
-  expect(metadataWith(new Date(0), null)).toEqual({ recordedAt: '1970-01-01T00:00:00.000Z' })
+  expect(() => metadataWith(new Date(), { recordedAt: 'the till' }, '7')).toThrow(/position 7 already has recordedAt/)
+  expect(metadataWith(new Date(0), null, '7')).toEqual({ recordedAt: '1970-01-01T00:00:00.000Z' })
 })
 
 test.each([

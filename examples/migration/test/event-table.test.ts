@@ -12,10 +12,10 @@ test('the table is not searched while it is locked, because the old service cann
   expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'LOCK', 'COMMIT', 'SELECT', 'SELECT'])
 })
 
-test('an event without a time stops the copy, instead of being dated 1970', async () => {
-  const query = (text: string): object => ({ rows: text.includes('HAVING') ? [] : [{ position: '7', metadata: {}, milliseconds: null }] })
+test.each([null, Infinity])('an event whose time is %s stops the copy with its position', async (milliseconds) => {
+  const query = (text: string): object => ({ rows: text.includes('HAVING') ? [] : [{ position: '7', metadata: {}, milliseconds }] })
   const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
-  await expect(reading).rejects.toThrow('the event at position 7 has no time')
+  await expect(reading).rejects.toThrow('the event at position 7 has no valid time')
 })
 
 test('events that share a position stop the copy before the first event, because a page could end between them', async () => {
