@@ -151,7 +151,9 @@ async function spawnPostgres(
     child.kill('SIGQUIT')
     await waitUntil(isOver, 5_000)
   }
-  return { log: `${failure.error?.message ?? ''}${readFileSync(logFile).subarray(logFrom).toString('utf8')}` }
+  // A server that is killed, for example because memory has run out, cannot write the reason to its log.
+  const killed = child.signalCode === null ? '' : `the server was ended by ${child.signalCode}`
+  return { log: `${readFileSync(logFile).subarray(logFrom).toString('utf8')}${failure.error?.message ?? killed}` }
 }
 
 function handle(

@@ -22,6 +22,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { findPostgres } from '../src/find-postgres.ts'
 import { openForServer, serverEnvironment } from '../src/postgres-cluster.ts'
 import { readPostmasterFile } from '../src/postmaster-file.ts'
+import { postgresProcessesIn } from '../src/process-table.ts'
 import { unprivilegedUser } from '../src/unprivileged-user.ts'
 import { isRunning, killHard, runAsChild } from './processes.ts'
 
@@ -257,6 +258,14 @@ describe('a slow recovery', () => {
     writeFileSync(join(dataDir, 'continue'), '')
     await (await starting).stop('immediate')
     expect(reports).toEqual([expect.stringMatching(/is still starting.*postgres\.log/)])
+  })
+
+  it('names the signal if the server is killed, because its log does not', async () => {
+    const { starting } = await startSlowly({})
+    process.kill(readPostmasterFile(dataDir)!.pid, 'SIGKILL')
+    await expect(starting).rejects.toThrow('ended by SIGKILL')
+    writeFileSync(join(dataDir, 'continue'), '')
+    await expect.poll(() => postgresProcessesIn(dataDir)).toEqual([])
   })
 
   it('does not delay an owner that is stopping', async () => {
