@@ -154,6 +154,11 @@ export class NodeFacade implements NodeView {
   }
 
   async reconfigure(change: Change, signal: AbortSignal): Promise<ClusterConfiguration> {
+    if (change.kind === 'add' && this.#config.http.tls === true && /^http:/i.test(change.url))
+      throw new LogError(
+        'refused',
+        `${this.id} uses HTTPS, but tokens would be sent to ${change.url} unencrypted: turn on http.tls for ${change.node}, and begin its URL with https://`,
+      )
     if (change.kind === 'force' && this.#node !== undefined) {
       const { log } = this.#node
       return this.#described(await log.reconfigure(await completeChange(change, log.configuration()), { signal }))

@@ -129,3 +129,14 @@ test('a package that the config names is allowed, however its path is written', 
   await expect(life.reconfigure(wanted, new AbortController().signal)).rejects.not.toThrow(notAllowed)
   expect(existsSync(marker)).toBe(true)
 })
+
+test('a node that serves HTTPS adds no member with an http:// URL, because tokens would be sent there', async () => {
+  const config = await founded()
+  const life = await open({ ...config, http: { ...config.http, tls: true } })
+  await waitUntilServing(life)
+  const add = (url: string) => life.reconfigure({ kind: 'add', node: 'n2', address: `${folder}/n2`, url }, AbortSignal.timeout(200))
+  for (const url of ['http://n2:2113', 'HTTP://n2:2113'])
+    await expect(add(url)).rejects.toMatchObject({ code: 'refused', message: expect.stringContaining('https://') as string })
+  // This request is not refused. It times out, because n2 does not run.
+  await expect(add('https://n2:2113')).rejects.not.toMatchObject({ code: 'refused' })
+})
