@@ -33,6 +33,8 @@ interface ValidCertificates extends Certificates {
 
 /** The minimum time between two reads of the files. */
 const readMilliseconds = 1_000
+/** The extended key usages `serverAuth` and `clientAuth`. A node needs both, as it accepts and opens connections. */
+const neededUsages = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']
 const renewalAdvice = 'make a new one with "synod certificates node"'
 /**
  * Maps a system error code to advice for the operator. Codes that are not listed get no advice, because they may have
@@ -119,6 +121,11 @@ export class CertificateFiles implements Credentials {
     if (path === undefined)
       throw new CertificateError(
         `${certificate} was not issued by the authority in ${authority}: copy both from the same folder. If that is an intermediate authority, add its issuers to the file, up to the root`,
+      )
+    // Node.js calls the extended key usages `keyUsage`. A certificate without them may be used for anything.
+    if (path.some(({ keyUsage = neededUsages }) => neededUsages.some((usage) => !keyUsage.includes(usage))))
+      throw new CertificateError(
+        `${certificate}, or its authority, is not for both servers and clients: get a certificate with the extended key usages serverAuth and clientAuth`,
       )
     const expiresAt = new Date(Math.min(...path.map(({ validTo }) => Date.parse(validTo))))
     if (expiresAt.getTime() < Date.now())

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect, createServer } from 'node:tls'
 import { CertificateError, CertificateFiles, CertificateFolder, clientNameIn } from '@synod/certificates'
-import { Certificate, RelativeDistinguishedNames } from 'pkijs'
+import { Certificate, Extension, ExtKeyUsage, RelativeDistinguishedNames } from 'pkijs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { issueCertificate } from '../src/issue-certificate.ts'
 
@@ -40,6 +40,15 @@ async function handshake(files: CertificateFiles): Promise<void> {
   const { port } = server.address() as AddressInfo
   const socket = connect({ ...files.current(), host: '127.0.0.1', port, checkServerIdentity: () => undefined })
   await once(socket, 'secureConnect').finally(() => socket.destroy())
+}
+
+/** Returns a changed copy of a certificate. The authority signs the copy. */
+async function changed(pem: string, change: (copy: Certificate) => void): Promise<string> {
+  const copy = Certificate.fromBER(new X509Certificate(pem).raw)
+  change(copy)
+  const key = createPrivateKey(readFileSync(certificates.authorityKey)).export({ type: 'pkcs8', format: 'der' })
+  await copy.sign(await webcrypto.subtle.importKey('pkcs8', key, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign']), 'SHA-256')
+  return new X509Certificate(Buffer.from(copy.toSchema(true).toBER())).toString()
 }
 
 test('a node has a certificate with its name, and only the owner can read the keys', () => {
@@ -185,11 +194,7 @@ test.each<[string, (copy: Certificate) => void]>([
   ['was issued by an unknown authority', (copy) => (copy.issuer = new RelativeDistinguishedNames())],
 ])('an authority counts although the file begins with another certificate for its key that %s', async (_, change) => {
   const root = readFileSync(certificates.authority, 'utf8')
-  const copy = Certificate.fromBER(new X509Certificate(root).raw)
-  change(copy)
-  const key = createPrivateKey(readFileSync(certificates.authorityKey)).export({ type: 'pkcs8', format: 'der' })
-  await copy.sign(await webcrypto.subtle.importKey('pkcs8', key, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign']), 'SHA-256')
-  writeFileSync(certificates.authority, new X509Certificate(Buffer.from(copy.toSchema(true).toBER())).toString() + root)
+  writeFileSync(certificates.authority, (await changed(root, change)) + root)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
   await expect(handshake(open())).resolves.toBeUndefined()
 })
@@ -221,4 +226,17 @@ test('a renewed certificate is not used before its issuer is valid', async () =>
     expect(files.current()).toBe(former)
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('is not valid before'))
   }, 10_000)
+})
+
+test('a certificate with extended key usages must be for both servers and clients, because peers would refuse it', async () => {
+  const own = readFileSync(certificates.pathOf('n1'), 'utf8')
+  const key = createPrivateKey(own).export({ type: 'pkcs8', format: 'pem' }).toString()
+  const openWith = async (...keyPurposes: string[]): Promise<CertificateFiles> => {
+    const usages = new Extension({ extnID: '2.5.29.37', extnValue: new ExtKeyUsage({ keyPurposes }).toSchema().toBER() })
+    writeFileSync(certificates.pathOf('n1'), (await changed(own, (copy) => copy.extensions?.push(usages))) + key)
+    return open()
+  }
+  const [server, client] = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']
+  for (const usage of [server, client]) await expect(openWith(usage)).rejects.toThrow(/node-n1.pem.*serverAuth and clientAuth/)
+  await expect(handshake(await openWith(server, client))).resolves.toBeUndefined()
 })
