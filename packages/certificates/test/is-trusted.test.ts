@@ -44,3 +44,10 @@ test('untrusted keys are never used, because whoever sends a chain can choose ke
   for (const [key] of used.mock.calls) expect(key.equals(trusted.publicKey)).toBe(true)
   used.mockRestore()
 })
+
+test('the intermediate authorities may come in any order, as in TLS', async () => {
+  const [upper, lower] = [between, own].map((one) => Object.defineProperty(read(one), 'ca', { value: true }))
+  const leaf = read(await issue(own, 'n2'))
+  expect(isTrusted([leaf, lower!, upper!], [read(root)])).toBe(true)
+  expect(isTrusted([leaf, upper!, lower!], [read(root)])).toBe(true)
+})
