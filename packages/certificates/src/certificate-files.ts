@@ -112,15 +112,19 @@ export class CertificateFiles implements Credentials {
     const validUntil = ({ validFrom, validTo }: X509Certificate): number => (Date.parse(validFrom) > Date.now() ? 0 : Date.parse(validTo))
     const authorities = usable.toSorted((left, right) => validUntil(right) - validUntil(left))
     const [own, ...chain] = parse(certificate, cert)
+    if (/^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(key))
+      throw new CertificateError(`${keyFile} has an encrypted key, and a node takes no passphrase: decrypt the key with "openssl pkey"`)
     if (!own!.checkPrivateKey(orExplain(keyFile, () => createPrivateKey(key))))
-      throw new CertificateError(`${keyFile} is not the key of ${certificate}: copy both again`)
+      throw new CertificateError(
+        `${keyFile} is not the key of the first certificate in ${certificate}: copy both again, or put the node's certificate first`,
+      )
     const doubt = nameProblem(own!.subjectAltName, this.nameOf(node))
     if (doubt !== undefined)
       throw new CertificateError(`${certificate} does not belong to ${node}: ${doubt}. To correct it, ${renewalAdvice}`)
     const path = pathToAuthority(own!, chain, authorities)
     if (path === undefined)
       throw new CertificateError(
-        `${certificate} was not issued by the authority in ${authority}: copy both from the same folder. If that is an intermediate authority, add its issuers to the file, up to the root`,
+        `${certificate} was not issued by the authority in ${authority}: copy both from the same folder. With your own authority, ${authority} must contain the root, and the intermediate authorities must follow the certificate in ${certificate}`,
       )
     // Node.js calls the extended key usages `keyUsage`. A certificate without them may be used for anything.
     if (path.some(({ keyUsage = neededUsages }) => neededUsages.some((usage) => !keyUsage.includes(usage))))

@@ -102,7 +102,7 @@ test('files that cannot be used are refused, and the error names them and a reme
   expect(() => open({ authority: other.authority })).toThrow(/node-n1.pem was not issued by the authority in .*other/)
   expect(() => open({ authority: certificates.authorityKey })).toThrow(/authority-key.pem has no certificate/)
   writeFileSync(certificates.pathOf('n1'), readFileSync(certificates.authority, 'utf8') + readFileSync(certificates.pathOf('n2'), 'utf8'))
-  expect(() => open()).toThrow(/is not the key of/)
+  expect(() => open()).toThrow(/is not the key of the first certificate in .*put the node's certificate first/)
   vi.useFakeTimers({ now: Date.now() + 41 * dayMilliseconds, toFake: ['Date'] })
   expect(() => open({ node: 'n2', of: 'n2' })).toThrow(CertificateError)
   expect(() => open({ node: 'n2', of: 'n2' })).toThrow(/expired on 20/)
@@ -184,7 +184,9 @@ test('an intermediate authority is refused without its root, because TLS would a
   const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
   writeFileSync(certificates.pathOf('n1'), own.certificate + own.key)
   writeFileSync(certificates.authority, between.certificate)
-  expect(() => open()).toThrow(/authority.pem.*add its issuers/)
+  expect(() => open()).toThrow(/authority.pem must contain the root/)
+  writeFileSync(certificates.authority, authority.certificate)
+  expect(() => open()).toThrow(/intermediate authorities must follow the certificate in .*node-n1.pem/)
   writeFileSync(certificates.authority, between.certificate + authority.certificate)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
 })
@@ -239,4 +241,13 @@ test('a certificate with extended key usages must be for both servers and client
   const [server, client] = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']
   for (const usage of [server, client]) await expect(openWith(usage)).rejects.toThrow(/node-n1.pem.*serverAuth and clientAuth/)
   await expect(handshake(await openWith(server, client))).resolves.toBeUndefined()
+})
+
+test('an encrypted key is refused with the command that decrypts it', () => {
+  const own = readFileSync(certificates.pathOf('n1'), 'utf8')
+  for (const type of ['pkcs8', 'sec1'] as const) {
+    const key = createPrivateKey(own).export({ type, format: 'pem', cipher: 'aes-256-cbc', passphrase: 'secret' })
+    writeFileSync(certificates.pathOf('n1'), new X509Certificate(own).toString() + key.toString())
+    expect(() => open()).toThrow(/node-n1.pem has an encrypted key.*openssl pkey/)
+  }
 })
