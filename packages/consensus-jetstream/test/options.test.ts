@@ -27,6 +27,7 @@ describe('options', () => {
   test.each([
     ['', /NATS_URL is not set/],
     ['secret@10.0.0.1', /NATS_URL: it must be/],
+    ['nats://user:secret/1@10.0.0.1', /NATS_URL: it must be .*Percent-encode/],
     ['nats://user:secret100%@10.0.0.1', /NATS_URL: .* write % as %25/],
     ['nats://a:secret@one,nats://b:secret@two', /NATS_URL: its servers have different users/],
   ])('an invalid NATS_URL is refused without being quoted: %s', (url, message) => {

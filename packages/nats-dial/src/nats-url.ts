@@ -27,7 +27,9 @@ export function parseNatsUrl(text: string): NatsServers {
 function parseOne(text: string): URL {
   const url = URL.canParse(text) ? new URL(text) : undefined
   if (url?.protocol !== 'nats:' || url.hostname === '' || !['', '/'].includes(url.pathname) || url.search !== '' || url.hash !== '')
-    throw new RangeError('NATS_URL: it must be nats://[user:password@|token@]host[:port], or several of these, separated by commas')
+    throw new RangeError(
+      'NATS_URL: it must be nats://[user:password@|token@]host[:port], or several of these, separated by commas. Percent-encode special characters in the password or token, such as / # ? and commas',
+    )
   return url
 }
 
