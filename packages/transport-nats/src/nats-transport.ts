@@ -99,6 +99,12 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     return Math.min(this.#options.frameBytesMax, this.server.payloadBytesMax - overheadBytesMax)
   }
 
+  /** If the server refuses this node, that is the reason for every missing link. */
+  override refusals(): ReadonlyMap<NodeId, string> {
+    const { refusal } = this.server
+    return refusal === undefined ? super.refusals() : new Map(this.links.keys().map((peer) => [peer, refusal]))
+  }
+
   /**
    * Returns the NATS subject in a peer's address. The servers in the address are not needed, because this node
    * publishes through its own servers. Throws if another node has the same subject.

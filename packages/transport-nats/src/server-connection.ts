@@ -36,6 +36,7 @@ export class ServerConnection {
   readonly #connection: PersistentConnection
   #payloadBytes = payloadBytesDefault
   #openings = 0
+  #refusal: string | undefined
 
   constructor(options: ServerConnectionOptions) {
     const { self, address, counters, throttle } = options
@@ -66,6 +67,11 @@ export class ServerConnection {
   /** The number of connections that have been opened so far. */
   get number(): number {
     return this.#openings
+  }
+
+  /** Why a server that answered cannot be used. Undefined again as soon as a connection opens. */
+  get refusal(): string | undefined {
+    return this.#refusal
   }
 
   /** The largest message that the most recently connected server accepts. */
@@ -106,11 +112,11 @@ export class ServerConnection {
 
   /** Adopts the server's limit on messages. If the limit is too low to be of use, warns and returns false instead. */
   #adoptLimit(connection: NatsConnection): boolean {
-    const { throttle, self } = this.#with
+    const { self } = this.#with
     const payloadBytes = payloadBytesOf(connection)
     if (payloadBytes < payloadBytesMin) {
       const server = `NATS at ${connection.getServer()}`
-      throttle.warn('payload', `${self}: ${server} only accepts messages of up to ${payloadBytes} bytes: raise its max_payload`)
+      this.#onRefusal('payload', `${self}: ${server} only accepts messages of up to ${payloadBytes} bytes: raise its max_payload`)
       return false
     }
     this.#payloadBytes = payloadBytes
@@ -121,6 +127,7 @@ export class ServerConnection {
     const { counters, address, onUp } = this.#with
     if (!this.#adoptLimit(connection)) return false
     this.#openings++
+    this.#refusal = undefined
     counters.connectionsOpened++
     connection.subscribe(address.subject, { callback: (error, message) => this.#onMessage(connection, error, message) })
     onUp()
@@ -128,9 +135,9 @@ export class ServerConnection {
   }
 
   #onMessage(connection: NatsConnection, error: Error | null, message: Msg): void {
-    const { throttle, self, address, onMessage } = this.#with
+    const { self, address, onMessage } = this.#with
     if (error !== null) {
-      throttle.warn('subscribe', `${self} may not subscribe to ${address.subject} (${error.message}): grant that on the NATS server`)
+      this.#onRefusal('subscribe', `${self} may not subscribe to ${address.subject} (${error.message}): grant that on the NATS server`)
       void connection.close()
       return
     }
@@ -152,8 +159,16 @@ export class ServerConnection {
     const servers = address.servers.join(', ')
     const reason = messageOf(error)
     if (error instanceof errors.AuthorizationError)
-      throttle.warn('dial', `NATS at ${servers} refuses the credentials of ${self}: correct user, password or token in transport.options`)
+      this.#onRefusal(
+        'credentials',
+        `NATS at ${servers} refuses the credentials of ${self}: correct user, password or token in transport.options`,
+      )
     else throttle.warn('dial', `${self} cannot connect to NATS at ${servers} (${reason}), and keeps trying`)
+  }
+
+  #onRefusal(kind: string, why: string): void {
+    this.#refusal = why
+    this.#with.throttle.warn(kind, why)
   }
 }
 

@@ -181,6 +181,7 @@ describe('a server that requires credentials', () => {
     await counted(stranger, { dialsFailed: 3 })
     expect(warned).toEqual([expect.stringMatching(/refuses the credentials of n1: correct user, password or token in transport.options/)])
     expect(warned[0]).not.toMatch(/secret|a token/)
+    expect(stranger.refusals?.()).toEqual(new Map([['n2', warned[0]]]))
     const n1 = await nodes.open('n1', { options })
     await nodes.openEcho('n2', { options })
     await echoed(n1, 'n2')
@@ -203,6 +204,7 @@ describe('a server that requires credentials', () => {
     const n2 = await nodes.open('n2', { options, warn: (message) => warned.push(message) })
     await counted(n2, { connectionsClosed: 2 })
     expect(warned.join('\n')).toMatch(/n2 may not subscribe to synod.no.n2 \(.*\): grant that on the NATS server/)
+    await expect.poll(() => n2.refusals?.().get('n1')).toMatch(/n2 may not subscribe/)
   })
 })
 

@@ -85,11 +85,13 @@ describe("the server's limit on messages", { timeout: 60_000 }, () => {
     const warned: string[] = []
     const n1 = await nodes.open('n1', { warn: (message) => warned.push(message) })
     expect(warned).toEqual([expect.stringMatching(/only accepts messages of up to 4096 bytes: raise its max_payload/)])
+    expect(n1.refusals?.().get('n2')).toBe(warned[0])
     const { port } = server
     await server.stop()
     await serve(undefined, port)
     await nodes.openEcho('n2')
     await echoed(n1, 'n2')
+    expect(n1.refusals?.()).toEqual(new Map())
   })
 
   // A server announces the limit of an account in a second INFO, after it has accepted the client.

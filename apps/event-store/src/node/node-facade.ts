@@ -265,7 +265,7 @@ export class NodeFacade implements NodeView {
     const isLearning = role === 'learner' && (state === 'unavailable' || state === 'catchingUp')
     // Also report why peers refuse to connect. If the message only said "no quorum", operators would look for a network
     // problem.
-    const whys = state === 'unavailable' || state === 'recovering' ? [why, ...this.refusals().values()] : [why]
+    const whys = state === 'unavailable' || state === 'recovering' ? [why, ...new Set(this.refusals().values())] : [why]
     const reasons = whys.filter((reason) => reason !== undefined).join('. ')
     return { state: isLearning ? 'learning' : state, ...(reasons !== '' && { why: reasons }) }
   }
