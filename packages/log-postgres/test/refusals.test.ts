@@ -133,6 +133,21 @@ describe('unsafe settings', () => {
     await Promise.all(opened.splice(0).map((each) => each.close()))
   })
 
+  it('a server that is too old is refused before the store is founded', async () => {
+    await using mine = await testDatabase()
+    await run(
+      mine.connectionString,
+      `create schema fake; create view fake.pg_settings as select name, case name when 'server_version_num' then '110005' else setting end as setting, source from pg_catalog.pg_settings;
+       alter database ${mine.database} set search_path = fake, pg_catalog`,
+    )
+    const store = postgresLogStore({ connectionString: mine.connectionString })
+    onTestFinished(() => store.close())
+    await expect(store.writeGenesis(genesis)).rejects.toMatchObject({
+      code: 'unsafe_settings',
+      message: expect.stringMatching(/version 11.*15 or newer/),
+    })
+  })
+
   it('warns if pages have no checksums, and opens', async () => {
     await using mine = await testDatabase()
     // A server without checksums would need its own initdb. So this test only makes the database report that it has

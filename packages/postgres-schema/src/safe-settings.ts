@@ -34,15 +34,17 @@ const query = `
 
 /**
  * If a setting is unsafe, passes `refusal` a message that names the setting and the remedy, and throws the result.
- * Warns if the database has no page checksums.
+ * A server that is too old is refused in the same way. Warns if the database has no page checksums.
  */
 export async function refuseUnsafeSettings(
   client: ClientBase,
   refusal: (message: string) => Error,
   warn?: (message: string) => void,
 ): Promise<void> {
-  const { rows } = await client.query<Found>(query, [[...Object.keys(unsafe), 'data_checksums']])
+  const { rows } = await client.query<Found>(query, [[...Object.keys(unsafe), 'data_checksums', 'server_version_num']])
   for (const { name, value, source } of rows) {
+    if (name === 'server_version_num' && Number(value) < 150_000)
+      throw refusal(`Postgres has version ${Math.floor(Number(value) / 10_000)}, which is too old. Upgrade it to version 15 or newer.`)
     const rule = unsafe[name]
     if (rule !== undefined && /* @fault unsafe-settings-accepted */ normalised(value) === rule.value) {
       throw refusal(
