@@ -24,13 +24,16 @@ export function describeFailure(error: unknown): PostgresFailure {
   return { cause, code, isDamaged, said: `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
 }
 
-/** pg's own errors have no code, so they are recognised by their message. */
+/** Errors from pg itself and from PgBouncer have no specific code, so they are recognised by their message. */
 function remedyFor({ code = '', syscall, message }: NodeJS.ErrnoException): string {
   if (code === '53100') return 'free some space on its disk'
+  if (code === '53300') return 'raise max_connections, or the connection limit of the role or the database'
+  if (code === '25006') return 'connect to the primary server, because this server is read-only'
+  if (code === '42P05' || code === '26000') return 'connect to it directly, or through a pooler in session mode'
   if (code === '55P03') return 'wait for the session that has locked its tables, such as pg_dump, or end that session'
   if (message.includes('pg_hba.conf'))
     return 'check that pg_hba.conf admits this host, user and database, and set sslmode=verify-full if it requires TLS'
-  if (['28P01', '28000', '3D000', '42501'].includes(code) || message.includes('client password must be'))
+  if (['28P01', '28000', '3D000', '42501'].includes(code) || /client password must be|authentication failed|no such database/.test(message))
     return 'check the user, the password and the database in the connection string'
   if (message.includes('does not support SSL')) return 'turn on TLS in Postgres, or set sslmode=disable in the connection string'
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return 'connect to the host that is named in its certificate'

@@ -1,7 +1,8 @@
 // Tests that both Postgres packages give the right advice when they cannot connect.
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { once } from 'node:events'
 import { appendFileSync, chownSync, copyFileSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import type { Socket } from 'node:net'
+import { createServer, type AddressInfo, type Socket } from 'node:net'
 import { dirname, join } from 'node:path'
 import { inspect } from 'node:util'
 import { CertificateFolder } from '@synod/certificates'
@@ -71,6 +72,21 @@ describe.for(
     onTestFinished(() => void unsubscribe('net.client.socket', onSocket))
     await expect(open(await connectionString())).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining(advice) })
     await expect.poll(() => sockets.filter(({ destroyed }) => !destroyed).length).toBe(0)
+  })
+
+  // These errors were recorded from Postgres and PgBouncer.
+  test.for([
+    ['a limit on connections', '53300', 'too many connections for role "u"', 'max_connections'],
+    ['a standby', '25006', 'cannot execute SELECT FOR UPDATE in a read-only transaction', 'primary'],
+    ['a pooler in transaction mode', '42P05', 'prepared statement "synod_write_m" already exists', 'session mode'],
+    ['a wrong password at a pooler', '08P01', 'SASL authentication failed', 'the user, the password and the database'],
+    ['an unknown database at a pooler', '08P01', 'no such database: d', 'the user, the password and the database'],
+  ] as const)('says what to do about %s', async ([, code, message, advice]) => {
+    const answer = Buffer.from(`E\0\0\0\0SFATAL\0C${code}\0M${message}\0\0`)
+    answer.writeInt32BE(answer.length - 1, 1)
+    await using server = createServer((socket) => socket.once('data', () => socket.end(answer))).listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    await expect(open(`postgres://u:p@127.0.0.1:${(server.address() as AddressInfo).port}/d`)).rejects.toThrow(advice)
   })
 
   test.for(['a@hunter2?b', 'a@hunter2#b', 'a@hunter2/b', 'hunter2#b', 'hunter2/b'])(
