@@ -22,7 +22,7 @@ export interface OpenNode {
   counters(): NodeCounters
   /** For each peer that is reachable but not connected, gives the reason. */
   refusals(): ReadonlyMap<NodeId, string>
-  /** Reads a little from the store, and rejects if that fails. Concurrent calls share one read. */
+  /** Reads a little from the store and from the read side, and rejects on failure. Concurrent calls share the reads. */
   probeStore(): Promise<object>
   onStatus(listener: () => void): void
   stepDown(): Promise<void>
@@ -68,6 +68,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
   const reclaiming = events && startReclaiming({ log, machine, ...(warn !== undefined && { warn }) })
   const ticking =
     events && startTicking({ log, machine, self, nonce, voters: () => log.configuration()?.voters.map(({ node }) => node) ?? [] })
+  const readBoth = (): Promise<object> => store.meta(0).then(() => readSide.cellsNamed(['probe']))
   let probe: Promise<object> | undefined
   return {
     log,
@@ -82,7 +83,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
       events: { ...events?.counters(), ...ticking?.counters(), ...reclaiming?.counters() },
     }),
     refusals: () => transport.refusals?.() ?? new Map(),
-    probeStore: () => (probe ??= store.meta(0).finally(() => (probe = undefined))),
+    probeStore: () => (probe ??= readBoth().finally(() => (probe = undefined))),
     onStatus: (listener) => log.onStatus(listener),
     stepDown: () => log.stepDown(),
     async close() {
