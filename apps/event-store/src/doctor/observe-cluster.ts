@@ -16,7 +16,7 @@ export interface ObservedNode extends ClusterNode {
   readonly clock?: { readonly ahead: number; readonly uncertainty: number }
   /** The node that actually answered at this node's URL. Set only if it is not the expected node. */
   readonly stranger?: { readonly id: string; readonly cluster: string }
-  /** The members that have a different URL for this node, and do not reach it there. */
+  /** The members whose URL for this node does not work, although the node runs. The node itself may be one of them. */
   readonly missedBy?: readonly { readonly id: string; readonly url: string }[]
   /** Set if something answers at the node's URL, but the TLS handshake fails. `code` is the code of the error. */
   readonly tlsFailure?: { readonly code: string | undefined; readonly why: string }
@@ -50,8 +50,9 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
   // a change, still reports the previous members.
   const best = known.toSorted((a, b) => Number(isServing(b)) - Number(isServing(a)) || b.epoch - a.epoch)[0] ?? first
   // In an earlier epoch, a member may rightly have had another URL.
-  const current = [...new Map(known.filter(({ epoch }) => epoch === best.epoch).map((view) => [view.id, view])).values()]
-  const members = best.nodes.map((node) => withLikeliestUrl(node, current))
+  const latest = [...new Map([...known, best].filter(({ epoch }) => epoch === best.epoch).map((view) => [view.id, view])).values()]
+  const current = await Promise.all(latest.map((view) => withOwnUrlTried(view, latest, ask)))
+  const members = (current.find(({ id }) => id === best.id) ?? best).nodes.map((node) => withLikeliestUrl(node, current))
   // Skip the nodes that did not answer the first time. Each request to a node that is cut off or hangs would take the
   // whole timeout.
   const silent = new Set(first.nodes.filter((_node, index) => views[index] === undefined).map(({ url }) => url))
@@ -74,18 +75,26 @@ function withTlsFailure(node: ObservedNode, error: unknown): ObservedNode {
   return why === undefined ? node : { ...node, tlsFailure: { code: (error as NodeJS.ErrnoException).code, why } }
 }
 
-/** Returns what the other members report about a node, if their URL for it differs from `node.url`. */
+/** Returns what the members report about a node, if their URL for it differs from `node.url`. */
 function atOtherUrls({ id, url }: ClusterNode, views: readonly ClusterAnswer[]): readonly { by: string; seen: ClusterNode }[] {
   return views.flatMap((view) => {
     const seen = view.nodes.find((other) => other.id === id)
-    return view.id === id || seen === undefined || seen.url === url ? [] : [{ by: view.id, seen }]
+    return seen === undefined || seen.url === url ? [] : [{ by: view.id, seen }]
   })
+}
+
+/** A node never uses its own URL. If another member reaches it at a different URL, find out whether its own works. */
+async function withOwnUrlTried(view: ClusterAnswer, views: readonly ClusterAnswer[], ask: FetchJson): Promise<ClusterAnswer> {
+  const own = view.nodes.find(({ id }) => id === view.id)
+  if (own === undefined || atOtherUrls(own, views).every(({ seen }) => seen.state === 'unreachable')) return view
+  if ((await ask(`${own.url}/node`, nodeShape))?.id === own.id) return view
+  return { ...view, nodes: view.nodes.map((node) => (node === own ? { ...node, state: 'unreachable' } : node)) }
 }
 
 /** Members may have different URLs for a node. If one member does not reach it, use a URL at which another does. */
 function withLikeliestUrl(node: ClusterNode, views: readonly ClusterAnswer[]): ClusterNode {
   if (node.state !== 'unreachable') return node
-  return atOtherUrls(node, views).find(({ seen }) => seen.state !== 'unreachable')?.seen ?? node
+  return atOtherUrls(node, views).find(({ by, seen }) => by !== node.id && seen.state !== 'unreachable')?.seen ?? node
 }
 
 function withMisses(node: ObservedNode, views: readonly ClusterAnswer[]): ObservedNode {

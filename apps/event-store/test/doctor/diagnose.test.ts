@@ -127,7 +127,7 @@ test('the doctor does not blame TLS if a plain connection is closed', async () =
 })
 
 describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked) => {
-  /** Observes three healthy nodes. n3 has these URLs for its peers, and reports those peers in this state. */
+  /** Observes three healthy nodes. n3 has these URLs for the members, and reports those members in this state. */
   function observeWith(urls: Readonly<Record<string, string>>, state = 'unreachable'): Promise<ObservedCluster> {
     const viewOf = (id: string) => {
       const nodes = ids.map((peer) => (id === 'n3' && peer in urls ? node(peer, { url: urls[peer]!, state }) : node(peer)))
@@ -155,6 +155,12 @@ describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked
 
   test('if two URLs are swapped in its config', async () => {
     expect(found(await observeWith({ n1: node('n2').url, n2: node('n1').url }))).toEqual(['wrongAddress n3', 'wrongAddress n3'])
+  })
+
+  test('if its config has a wrong URL for n3 itself', async () => {
+    expect(diagnose(await observeWith({ n3: 'http://10.0.0.9:2113' }, 'serving'))).toMatchObject([
+      { name: 'wrongAddress', about: 'n3', steps: [{ what: 'On the machine of n3, correct peers.n3.url, and restart the node:' }] },
+    ])
   })
 
   test('but not if it reaches a node at another URL than the others do', async () => {
