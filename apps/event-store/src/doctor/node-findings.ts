@@ -90,13 +90,17 @@ function keys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   })
 }
 
-function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readonly Finding[] {
+function wrongUrls({ id, url, checkup, missedBy = [] }: ObservedNode, site: Site): readonly Finding[] {
+  const proof = checkup === undefined ? 'the two nodes are connected' : `${id} answers at ${url}`
   return missedBy.map((other) => ({
     name: 'wrongAddress',
     about: other.id,
-    what: `${other.id === id ? 'The doctor' : other.id} does not reach ${id} at ${other.url}, but ${id} answers at ${url}.`,
+    what: `${other.id === id ? 'The doctor' : other.id} does not reach ${id} at ${other.url}, but ${proof}.`,
     meaning: `The URL that ${other.id} has for ${id} is wrong or blocked. Consensus does not use it, but ${other.id} passes it on to clients.`,
-    steps: [site.correct(other.id, `correct peers.${id}.url, and restart the node:`)],
+    steps: [
+      site.correct(other.id, `correct peers.${id}.url, and restart the node:`),
+      ...(checkup === undefined ? [site.on(id, `if that URL is right, check the HTTP host and port of ${id}, and the firewall.`)] : []),
+    ],
   }))
 }
 

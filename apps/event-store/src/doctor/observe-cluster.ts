@@ -61,7 +61,7 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
     Promise.all(members.map(async (node) => (silent.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
     serving && ask(`${serving.url}/groups`, groupsShape),
   ])
-  const explained = nodes.map((node) => withTlsFailure(withMisses(node, current), errorAt.get(originOf(node.url))))
+  const explained = nodes.map((node) => withMisses(withTlsFailure(node, errorAt.get(originOf(node.url))), nodes, current))
   return { ...best, nodes: explained, groups: groups?.groups }
 }
 
@@ -97,7 +97,13 @@ function withLikeliestUrl(node: ClusterNode, views: readonly ClusterAnswer[]): C
   return atOtherUrls(node, views).find(({ by, seen }) => by !== node.id && seen.state !== 'unreachable')?.seen ?? node
 }
 
-function withMisses(node: ObservedNode, views: readonly ClusterAnswer[]): ObservedNode {
+function withMisses(node: ObservedNode, nodes: readonly ObservedNode[], views: readonly ClusterAnswer[]): ObservedNode {
+  if (isSilent(node)) {
+    // The node is running if another member is connected to it.
+    const linked = nodes.filter(({ checkup }) => checkup?.links.some(({ peer, isUp }) => peer === node.id && isUp))
+    const urlAt = (member: string) => views.find(({ id }) => id === member)?.nodes.find(({ id }) => id === node.id)?.url
+    return { ...node, missedBy: linked.map(({ id }) => ({ id, url: urlAt(id) ?? node.url })) }
+  }
   // Only a checkup proves that the doctor's own URL for the node is right.
   if (node.checkup === undefined) return node
   const missed = atOtherUrls(node, views).filter(({ seen }) => seen.state === 'unreachable')
@@ -131,6 +137,11 @@ async function fetchJson<T>(url: string, shape: z.ZodType<T>, signal: AbortSigna
     if (error instanceof CommandError) throw error
     return undefined
   }
+}
+
+/** Whether nothing answers at the node's URL. */
+export function isSilent({ state, checkup, stranger, tlsFailure }: ObservedNode): boolean {
+  return state === 'unreachable' && checkup === undefined && stranger === undefined && tlsFailure === undefined
 }
 
 /** Whether the node has left its epoch for good, because the JetStream stream that orders the epoch has lost entries. */

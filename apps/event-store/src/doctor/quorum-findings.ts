@@ -1,7 +1,7 @@
 /** Finds out why no node accepts appends. If the cluster still accepts appends, reports the nodes that are missing. */
 import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
-import { hasBrokenEpoch, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
+import { hasBrokenEpoch, isSilent, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'
 
 /** States in which a node has no valid store or no vote, so starting it does not help. */
@@ -10,7 +10,8 @@ const askAgain = 'Then run the doctor again.'
 
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
   const { nodes } = cluster
-  const down = nodes.filter(isDown)
+  const silent = nodes.filter(isSilent)
+  const down = silent.filter(({ missedBy = [] }) => missedBy.length === 0)
   // If an external service such as JetStream makes entries durable, a node accepts appends without the others.
   const quorumSize = hasExternalDurability(cluster) ? 1 : quorumSizeOf(nodes)
   // Count the running nodes instead of trusting their state: a node still reports that it is serving for a few seconds
@@ -20,7 +21,8 @@ export function quorumFindings(cluster: ObservedCluster, site: Site): readonly F
     return down.map((node) => nodeDown(node, nodes, quorumSize, site))
   // Report nothing while nodes are still starting, because their real state will be known soon.
   if (isEnough && nodes.some(({ state }) => state === 'starting')) return []
-  return [noQuorum(cluster, down, site)]
+  // The stores of silent nodes are unknown, so do not advise steps that could discard events.
+  return [noQuorum(cluster, silent, site)]
 }
 
 /** Whether the epoch is broken on so many nodes that the remaining ones cannot continue it. */
@@ -33,10 +35,6 @@ export function isEpochLost(cluster: ObservedCluster): boolean {
 
 function hasExternalDurability({ mode }: ObservedCluster): boolean {
   return mode.endsWith('durability external')
-}
-
-function isDown({ state, checkup, stranger, tlsFailure }: ObservedNode): boolean {
-  return state === 'unreachable' && checkup === undefined && stranger === undefined && tlsFailure === undefined
 }
 
 function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quorumSize: number, site: Site): Finding {

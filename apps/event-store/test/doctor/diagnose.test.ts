@@ -96,7 +96,8 @@ test('the doctor says so if it does not get the consumer groups', async () => {
 
 /** Observes a cluster in which every request to n3 fails with this code. */
 function observeFailing(n3: ObservedNode, code: string): Promise<ObservedCluster> {
-  const view = cluster({ n3 })
+  const unlinked = (id: string): ObservedNode => node(id, { checkup: checkup(id, { links: linksTo('n3', {}) }) })
+  const view = cluster({ n1: unlinked('n1'), n2: unlinked('n2'), n3 })
   return observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
     if (url.startsWith(n3.url)) throw new TypeError('fetch failed', { cause: { code, message: code } })
     return Response.json(view)
@@ -166,6 +167,21 @@ describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked
   test('but not if it reaches a node at another URL than the others do', async () => {
     expect(found(await observeWith({ n2: 'http://n2.internal:2113' }, 'serving'))).not.toContain('wrongAddress n3')
   })
+})
+
+test('the doctor blames the URLs, and not the peers, if the only node that it reaches is connected to them', async () => {
+  const view = { ...cluster({}), id: 'n3', nodes: [down('n1'), down('n2'), node('n3')] }
+  const foundWith = async (links: Checkup['links']): Promise<string[]> => {
+    const answers = { '/cluster': view, '/node': { ...node('n3'), cluster: 'c1' }, '/groups': { groups: [] } }
+    const observed = await observeCluster(view, new AbortController().signal, async (url) => {
+      if (!url.startsWith(node('n3').url)) throw new TypeError('fetch failed')
+      return Response.json(answers[new URL(url).pathname as keyof typeof answers] ?? checkup('n3', { time: Date.now(), links }))
+    })
+    return found(observed)
+  }
+  expect(await foundWith(checkup('n3').links)).toEqual(['wrongAddress n3', 'wrongAddress n3'])
+  expect(await foundWith([...linksTo('n1', { isUp: true }), ...linksTo('n2', {})])).toEqual(['nodeDown n2', 'wrongAddress n3'])
+  expect(await foundWith([...linksTo('n1', {}), ...linksTo('n2', {})])).toEqual(['noQuorum all'])
 })
 
 test('the doctor checks an unchecked node with a command that trusts the authority and sends the token', () => {
