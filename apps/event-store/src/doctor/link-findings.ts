@@ -39,12 +39,21 @@ export function linkFindings({ cluster, nodes }: ObservedCluster, site: Site): r
 }
 
 /**
- * True if the connection in the opposite direction is missing too, and is reported instead of this one. A node only
- * accepts connections from nodes that it can reach, so one cause often breaks both directions.
+ * True if the connection in the opposite direction is missing too, and is reported instead of this one. One cause often
+ * breaks both directions.
  */
 function isExplained({ node, peer, link }: MissingLink, all: readonly MissingLink[]): boolean {
   const back = all.find((one) => one.node === peer && one.peer === node)
-  return back !== undefined && back.link.why === undefined && (link.why !== undefined || peer.id < node.id)
+  if (back === undefined) return false
+  const [hasReason, backHasReason] = [link.why !== undefined, back.link.why !== undefined]
+  if (hasReason === backHasReason) return !hasReason && peer.id < node.id
+  // Over TCP, a node refuses peers that it cannot reach, so the cause is in the direction without an answer. Over NATS,
+  // a node gets no answer from a peer that the server refuses, so the cause is in the direction with a reason.
+  return usesNats(peer) ? backHasReason : hasReason
+}
+
+function usesNats({ checkup }: ObservedNode): boolean {
+  return checkup?.address.startsWith('nats://') === true
 }
 
 function isKnown({ peer, link }: MissingLink): boolean {
@@ -102,7 +111,7 @@ function notConnected({ node, peer, link }: MissingLink, site: Site): Finding {
     about,
     what,
     meaning: `${node.id} gets no answer at ${address}, although ${peer.id} listens there. A firewall or a network fault blocks the connection.`,
-    steps: address.startsWith('nats://')
+    steps: usesNats(peer)
       ? [node, peer].map((each) => checkServers(each, site))
       : [site.on(node.id, 'find out where the connection is blocked:', probe(address))],
   }

@@ -428,6 +428,18 @@ describe('the doctor finds', () => {
     expect(diagnose(cluster({ n1, n3 })).flatMap(commands)).toEqual(['nc -vz one 4222', 'nc -vz two 4222', 'nc -vz three 4222'])
   })
 
+  test.for([
+    ['n1', 'n3'],
+    ['n3', 'n1'],
+  ] as const)('why NATS refuses %s, and not only that %s gets no answer', ([refused, other]) => {
+    const onNats = (id: string, peer: string, link: object): ObservedNode =>
+      node(id, {
+        checkup: checkup(id, { address: `nats://one/${id}`, links: linksTo(peer, { addresses: [`nats://one/${peer}`], ...link }) }),
+      })
+    const observed = cluster({ [refused]: onNats(refused, other, { why: 'wrong password' }), [other]: onNats(other, refused, {}) })
+    expect(diagnose(observed)).toMatchObject([{ name: 'notConnected', meaning: expect.stringContaining('wrong password') }])
+  })
+
   test('a broken epoch, which neither a restart nor waiting repairs', () => {
     expect(diagnose(cluster({ n3: broken('n3') })).flatMap(commands)).toContainEqual(expect.stringContaining('members replace n3'))
     const [finding] = diagnose(cluster({ n1: node('n1', unavailable), n2: broken('n2'), n3: broken('n3') }))
