@@ -1,22 +1,27 @@
-import type { GroupDelivery } from './consumer-groups.ts'
+import type { GroupDelivery, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
+
+export interface DeliveryPart extends GroupDelivery {
+  /** The rejection that was passed to `nack` of any part. */
+  readonly rejection: Rejection | undefined
+}
 
 /**
  * Splits the delivery of a stored event into one delivery for each event that it was upcast to. The group still sees a
  * single event. That event is acknowledged when all of the parts are acknowledged, and rejected when any part is
  * rejected.
  */
-export function deliveryParts(whole: GroupDelivery, events: readonly RecordedEvent[]): readonly GroupDelivery[] {
-  const { partition, attempt, generation } = whole
+export function deliveryParts(whole: GroupDelivery, events: readonly RecordedEvent[]): readonly DeliveryPart[] {
   const open = new Set(events)
-  let isRejected = false
+  let rejected: Rejection | undefined
   return events.map((event) => ({
+    ...whole,
     event,
-    partition,
-    attempt,
-    generation,
     get isCurrent() {
-      return whole.isCurrent && !isRejected
+      return whole.isCurrent && !rejected
+    },
+    get rejection() {
+      return rejected
     },
     ack() {
       open.delete(event)
@@ -24,7 +29,7 @@ export function deliveryParts(whole: GroupDelivery, events: readonly RecordedEve
     },
     nack(rejection, reason) {
       whole.nack(rejection, reason)
-      isRejected = true
+      rejected = rejection
     },
   }))
 }

@@ -217,6 +217,8 @@ export class GroupHandling {
         const part = queue[0]!.parts[at]!
         if (part.event.forgotten) continue
         rejection = await handleEvent(this.#group, part.event, (event) => this.#handler(event, part), part.attempt)
+        // The handler has called `nack` itself. An acknowledgement would cancel the retry that it has asked for.
+        if (part.rejection) return part.rejection
       }
     } catch (error) {
       return rejectFailed(error, queue[0]!.parts[at]!, this.#onFailure, problem !== undefined)

@@ -672,6 +672,20 @@ describe('handling', { concurrent: true }, () => {
     await expect(handled).rejects.toThrow('enough')
   })
 
+  it('does not acknowledge an event that its handler has rejected with nack', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const handled = world.client(nodes).groups.handle('g', ({ position }, delivery) => {
+      if (position === 1n) delivery.nack('retry', 'later')
+    })
+    void handled.catch(() => undefined)
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1, 2])
+    await until(() => expect(dispatcher.acknowledged).toContain(2))
+    expect(dispatcher.acknowledged).toEqual([2])
+    expect(dispatcher.rejected).toEqual([{ position: 1, rejection: 'retry', reason: 'later' }])
+  })
+
   it('goes on handling events, however many delayed retries earlier generations have left behind', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
