@@ -248,7 +248,9 @@ describe('a group', () => {
   ])('whose %o differs is another one', async (definition) => {
     const { store } = await open()
     await append(store, 'a')
-    await expect(store.groups.put('g', { partitions: 4, ...definition })).rejects.toMatchObject({ code: 'group_exists' })
+    const refused = store.groups.put('g', { partitions: 4, ...definition })
+    await expect(refused).rejects.toMatchObject({ code: 'group_exists' })
+    await expect(refused).rejects.toThrow('repeat the values that the group has')
   })
 
   test.each<[string, GroupDefinition]>([
