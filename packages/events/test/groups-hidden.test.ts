@@ -17,8 +17,11 @@ interface Consumer {
   readonly end: () => void
 }
 
-/** Starts a consumer whose answer depends on the stream. `undefined` means that it does not answer. */
-function consume(store: EventStore, answer: (event: GroupRecord) => 'acknowledge' | 'park' | 'retry' | undefined): Consumer {
+/**
+ * Starts a consumer whose answer depends on the stream. `undefined` means that it does not answer. `delay` means that
+ * it does not even begin.
+ */
+function consume(store: EventStore, answer: (event: GroupRecord) => 'acknowledge' | 'park' | 'retry' | 'delay' | undefined): Consumer {
   const ending = new AbortController()
   const consumer = store.groups.consume('g', { signal: ending.signal, room: () => 1_000_000 })
   const told: string[] = []
@@ -27,8 +30,9 @@ function consume(store: EventStore, answer: (event: GroupRecord) => 'acknowledge
       if (message.kind !== 'events') continue
       for (const given of message.events) {
         told.push(`${given.stream}@${given.revision}`)
-        consumer.begin(message.generation, [given.position])
         const said = answer(given)
+        if (said === 'delay') continue
+        consumer.begin(message.generation, [given.position])
         if (said === 'acknowledge') consumer.acknowledge(message.generation, [given.position])
         else if (said !== undefined) consumer.reject(message.generation, given.position, said)
       }
@@ -101,6 +105,27 @@ test('an event that becomes hidden in any stage does not block its partition', a
   await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0, parked: 0 })
   expect(told.at(-1)).toBe('last@0')
   expect(told).not.toContain('hand@1')
+  end()
+})
+
+test.each(['acknowledge', 'retry'])('no event overtakes a hidden retry that its consumer delays, until the answer %s', async (answer) => {
+  const { store } = await openNode({ limits: { groupProgressMs: 10 } })
+  await store.groups.put('g', { partitions: 1 })
+  await append(store, 'a', 'a', 'b', 'b')
+  const { consumer, told, end } = consume(store, ({ position, attempt }) => {
+    if (position === 1) return attempt === 1 ? 'retry' : 'delay'
+    return position === 3 ? undefined : 'acknowledge'
+  })
+  await expect.poll(() => told).toEqual(['a@0', 'b@0', 'a@0'])
+  for (const stream of ['a', 'b']) await store.retention.setMetadata(stream, { maxCount: 1 }, {})
+  // Once b@1 is delivered, the node has noticed both hidden events.
+  await expect.poll(() => told).toContain('b@1')
+  expect(told).not.toContain('a@1')
+  const { generation } = await store.groups.get('g')
+  if (answer === 'retry') consumer.reject(generation, 1, 'retry')
+  else consumer.acknowledge(generation, [1])
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0, parked: 0 })
+  expect(told).toEqual(['a@0', 'b@0', 'a@0', 'b@1', 'a@1'])
   end()
 })
 

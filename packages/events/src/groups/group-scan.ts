@@ -15,6 +15,7 @@ interface FeedSet {
   readonly definition: Required<GroupDefinition>
   readonly feeds: ReadonlyMap<number, PartitionFeed>
   readonly share: () => FeedShare
+  readonly isDelayed: (feed: PartitionFeed, position: number) => boolean
 }
 
 interface GroupScanOptions {
@@ -112,8 +113,8 @@ export class GroupScan {
   }
 
   /**
-   * Settles the events that retention has hidden, whatever stage they are in. Otherwise, later events would wait
-   * forever for a hidden event, or be parked because of it.
+   * Settles the events that retention has hidden. Otherwise, later events would wait forever for a hidden event, or be
+   * parked because of it.
    */
   async #settleHidden(set: FeedSet, feeds: Iterable<PartitionFeed>): Promise<void> {
     const settled: PartitionFeed[] = []
@@ -121,7 +122,7 @@ export class GroupScan {
       const hidden = await this.#options.pages.hidden(feed.places())
       if (this.#options.feeds() !== set) return
       // @fault hidden-event-holds-up-its-group
-      for (const position of hidden) feed.settle(position)
+      for (const position of hidden) feed.hide(position, set.isDelayed(feed, position))
       if (hidden.length > 0) settled.push(feed)
     }
     if (settled.length > 0) this.#options.onRead(settled)

@@ -84,6 +84,12 @@ export class LocalGroup {
     this.#consumerOf(feed)?.notify({ kind, generation: this.generation, positions })
   }
 
+  /** True if the consumer has received a retry of this event, and has not begun it. */
+  isDelayed(feed: PartitionFeed, position: number): boolean {
+    const event = this.#consumerOf(feed)?.inFlight.get(position)
+    return event?.isRetry === true && event.begunAt === undefined
+  }
+
   wakeIfReady(feed: PartitionFeed): void {
     if (feed.hasReady) this.#consumerOf(feed)?.wake()
   }

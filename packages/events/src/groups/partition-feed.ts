@@ -13,7 +13,8 @@
  *                        └────────────────────────────────────┘
  *
  * If an event is acknowledged, or hidden by retention, it is settled whatever stage it is in. This applies even to a
- * parked event, because a handler may finish long after its deadline. The rules for parking are in parking.ts.
+ * parked event, because a handler may finish long after its deadline. The only exception is a hidden event whose retry
+ * the consumer delays (`hide`). The rules for parking are in parking.ts.
  */
 import type { EventPlace, StoredRecord } from '@synod/event-record'
 import type { Failure, PartitionReport } from './group-command.ts'
@@ -36,6 +37,8 @@ interface HeldEvent {
    * park the event.
    */
   isRejected: boolean
+  /** True if retention has hidden the event, but the feed still waits for its answer (`hide`). */
+  isHidden?: true
 }
 
 /** How many events and bytes one partition may hold on this node. */
@@ -231,12 +234,23 @@ export class PartitionFeed {
   }
 
   /**
+   * Settles an event that retention has hidden. If the consumer delays a retry of the event, the event is only settled
+   * once that attempt is over. Otherwise the consumer would handle the key's next event before the retry.
+   */
+  hide(position: number, isDelayed: boolean): void {
+    const held = this.#held.get(position)
+    if (held !== undefined && isDelayed) held.isHidden = true
+    else this.settle(position)
+  }
+
+  /**
    * Called when an event was rejected, or not answered before its deadline. Returns false if the event is already
    * settled or parked.
    */
   reject(position: number, parks: boolean, reason: string): boolean {
     const held = this.#held.get(position)
     if (held === undefined) return false
+    if (held.isHidden) return this.settle(position)
     // A missed deadline counts as a failed attempt too. So if the rejection comes after the deadline, `attempts` may
     // already include this attempt.
     const attempt = held.stage === 'atConsumer' || held.isRejected ? held.attempts + 1 : held.attempts
