@@ -56,9 +56,10 @@ function resolvePackage(name: string, fromFile: string): string {
       failures.push((error as Error).message.split('\n')[0] ?? '')
     }
   }
+  // Node.js remembers that a package is missing, so a running process may not find the package after it is installed.
   throw new ConfigError(
     'package_not_found',
-    `package ${name} was not found from ${dirname(resolve(fromFile))} or from the app: install it, or correct its name (${failures[0]})`,
+    `package ${name} was not found from ${dirname(resolve(fromFile))} or from the app: correct its name, or install it and restart the node (${failures[0]})`,
   )
 }
 

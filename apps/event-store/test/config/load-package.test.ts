@@ -50,7 +50,7 @@ describe('a package named in a configuration', () => {
   })
 
   test.each([
-    ['nowhere', 'package_not_found', /nowhere was not found from .* or from the app/],
+    ['nowhere', 'package_not_found', /nowhere was not found from .* or from the app: .* restart the node/],
     ['plain', 'package_export_missing', /plain .* has no export `protocol` \(it has transport\)/],
     ['many', 'package_export_missing', /no export `protocol` \(it has x10, .*x19 and 2 more\)/],
     ['broken', 'package_failed', /broken .* cannot be loaded: ouch/],
