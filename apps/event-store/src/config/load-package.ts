@@ -30,6 +30,8 @@ export async function loadPackage(name: string, exported: readonly string[], fro
   } catch (cause) {
     throw new ConfigError('package_failed', `package ${name} (${path}) cannot be loaded: ${(cause as Error).message}`, { cause })
   }
+  // Node.js cannot detect every export of a CommonJS package, but the default export has all of them.
+  loaded = { ...(loaded.default as object | undefined), ...loaded }
   const found = exported.find((candidate) => loaded[candidate] !== undefined)
   if (found === undefined) {
     const names = listed(Object.keys(loaded))

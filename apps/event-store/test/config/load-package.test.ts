@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -20,6 +21,7 @@ beforeAll(() => {
   install('import-only', { exports: { '.': { import: './index.js' } } }, 'export const transport = { name: "import-only" }')
   install('@synod/transport-tcp', { exports: './index.js' }, 'export const transport = { name: "my own" }')
   install('many', { exports: './index.js' }, Array.from({ length: 12 }, (_, at) => `export const x${at + 10} = 1`).join('\n'))
+  install('common', { type: 'commonjs' }, 'module.exports = { transport: { name: "common" } }')
   install('broken', { exports: './index.js' }, 'throw new Error("ouch")')
   writeFileSync(join(folder, 'local.js'), 'export const protocol = 1')
   mkdirSync(join(folder, 'mine', 'src'), { recursive: true })
@@ -31,6 +33,13 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 describe('a package named in a configuration', () => {
   test.each(['plain', 'import-only'])('%s is found beside the file', async (name) => {
     expect(await loadPackage(name, ['transport'], config)).toEqual({ name: 'transport', value: { name } })
+  })
+
+  test('can be CommonJS', () => {
+    // Vitest finds the exports of CommonJS in its own way, so this test needs a separate process.
+    const script = `const { loadPackage } = await import('${new URL('../../src/config/load-package.ts', import.meta.url).href}')
+      console.log((await loadPackage('common', ['transport'], process.argv[1])).value.name)`
+    expect(execFileSync(process.execPath, ['--input-type=module', '-e', script, config], { encoding: 'utf8' })).toBe('common\n')
   })
 
   test('is taken from the folder of the config file first', async () => {
