@@ -3,7 +3,7 @@
  * found the stores of all nodes before it runs them. That process runs no node itself, so this file avoids importing
  * the rest of a node's code.
  */
-import { hostProtocol, type ProtocolFactory } from '@synod/consensus'
+import { hostProtocol, type ProtocolDefinition } from '@synod/consensus'
 import { votersMax, type Genesis, type LogletFactory, type LogStore, type LogStoreFactory, type LogStoreOptions } from '@synod/log'
 import { ConfigError } from '../config/config-error.ts'
 import { isPlaceholderId } from '../config/random-id.ts'
@@ -110,8 +110,13 @@ export async function loadLoglet(name: string, optionsText: string, configFile: 
   const { name: exported, value } = await loadPackage(name, consensusExports, configFile)
   const options: unknown = JSON.parse(optionsText)
   try {
-    if (exported === 'loglet') return (value as (options: unknown) => LogletFactory)(options)
-    return hostProtocol((value as ProtocolFactory<unknown>)(options))
+    const made = typeof value === 'function' ? (value as (options: unknown) => { open?: unknown } | undefined)(options) : undefined
+    if (typeof made?.open !== 'function')
+      throw new ConfigError(
+        'package_failed',
+        `package ${name}: \`${exported}\` must be a function that is not async, and returns an object with the method \`open\` (docs/write-a-protocol.md)`,
+      )
+    return exported === 'loglet' ? (made as LogletFactory) : hostProtocol(made as ProtocolDefinition<unknown>)
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
     throw new ConfigError('config_invalid', `consensus package ${name} does not accept its options: ${cause.message}`, { cause })

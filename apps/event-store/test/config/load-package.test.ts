@@ -76,3 +76,9 @@ test('the error for an unknown option of a consensus package does not repeat its
   const loading = loadLoglet('@synod/consensus-jetstream', '{"url":"nats://ada:hunter2@nats"}', config)
   await expect(loading).rejects.toThrow('does not accept its options: there is no option url')
 })
+
+test.each(['{ open() {} }', 'async () => ({ open() {} })'])('a consensus package that exports %s is refused', async (value) => {
+  const name = `shape-${value.length}`
+  install(name, {}, `export const protocol = ${value}`)
+  await expect(loadLoglet(name, '{}', config)).rejects.toThrow(`package ${name}: \`protocol\` must be a function`)
+})
