@@ -10,11 +10,13 @@ import { pathToFileURL } from 'node:url'
 import { ConfigError } from './config-error.ts'
 
 const namesListedMax = 10
+/** The method that each factory must have. `loadLoglet` checks the exports of consensus packages. */
+const factoryMethods: Readonly<Record<string, string>> = { transport: 'open', store: 'create', readSide: 'create' }
 
 export interface LoadedExport {
   /** The name under which the package exports the value. */
   readonly name: string
-  /** The exported value, unchecked. The caller knows what type its port requires. */
+  /** The exported value. The caller knows what type its port requires. */
   readonly value: unknown
 }
 
@@ -40,7 +42,10 @@ export async function loadPackage(name: string, exported: readonly string[], fro
       `package ${name} (${path}) has no export \`${exported.join('` or `')}\` (it has ${names}): use a package that provides this export`,
     )
   }
-  return { name: found, value: loaded[found] }
+  const [value, method] = [loaded[found], factoryMethods[found]]
+  if (method !== undefined && typeof (value as Record<string, unknown> | null)?.[method] !== 'function')
+    throw new ConfigError('package_failed', `package ${name} (${path}): \`${found}\` must be an object with the method \`${method}\``)
+  return { name: found, value }
 }
 
 function listed(names: readonly string[]): string {

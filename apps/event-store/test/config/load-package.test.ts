@@ -17,11 +17,11 @@ function install(name: string, manifest: Record<string, unknown>, source: string
 }
 
 beforeAll(() => {
-  install('plain', { exports: './index.js' }, 'export const transport = { name: "plain" }')
-  install('import-only', { exports: { '.': { import: './index.js' } } }, 'export const transport = { name: "import-only" }')
-  install('@synod/transport-tcp', { exports: './index.js' }, 'export const transport = { name: "my own" }')
+  install('plain', { exports: './index.js' }, 'export const transport = { name: "plain", open() {} }')
+  install('import-only', { exports: { '.': { import: './index.js' } } }, 'export const transport = { name: "import-only", open() {} }')
+  install('@synod/transport-tcp', { exports: './index.js' }, 'export const transport = { name: "my own", open() {} }')
   install('many', { exports: './index.js' }, Array.from({ length: 12 }, (_, at) => `export const x${at + 10} = 1`).join('\n'))
-  install('common', { type: 'commonjs' }, 'module.exports = { transport: { name: "common" } }')
+  install('common', { type: 'commonjs' }, 'module.exports = { transport: { name: "common", open() {} } }')
   install('broken', { exports: './index.js' }, 'throw new Error("ouch")')
   writeFileSync(join(folder, 'local.js'), 'export const protocol = 1')
   mkdirSync(join(folder, 'mine', 'src'), { recursive: true })
@@ -32,7 +32,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('a package named in a configuration', () => {
   test.each(['plain', 'import-only'])('%s is found beside the file', async (name) => {
-    expect(await loadPackage(name, ['transport'], config)).toEqual({ name: 'transport', value: { name } })
+    expect(await loadPackage(name, ['transport'], config)).toMatchObject({ name: 'transport', value: { name } })
   })
 
   test('can be CommonJS', () => {
@@ -43,7 +43,7 @@ describe('a package named in a configuration', () => {
   })
 
   test('is taken from the folder of the config file first', async () => {
-    expect((await loadPackage('@synod/transport-tcp', ['transport'], config)).value).toEqual({ name: 'my own' })
+    expect((await loadPackage('@synod/transport-tcp', ['transport'], config)).value).toMatchObject({ name: 'my own' })
   })
 
   test('is otherwise taken from the app', async () => {
@@ -81,4 +81,13 @@ test.each(['{ open() {} }', 'async () => ({ open() {} })'])('a consensus package
   const name = `shape-${value.length}`
   install(name, {}, `export const protocol = ${value}`)
   await expect(loadLoglet(name, '{}', config)).rejects.toThrow(`package ${name}: \`protocol\` must be a function`)
+})
+
+test.each([
+  ['transport', 'open'],
+  ['store', 'create'],
+  ['readSide', 'create'],
+])('a package whose %s lacks the method %s is refused', async (exported, method) => {
+  install(`function-${exported}`, {}, `export function ${exported}() {}`)
+  await expect(loadPackage(`function-${exported}`, [exported], config)).rejects.toThrow(`must be an object with the method \`${method}\``)
 })
