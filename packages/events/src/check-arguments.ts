@@ -63,7 +63,11 @@ export function refuseSystemName(what: string, name: string): void {
 /** Throws if callers are not allowed to write to a stream with this name. */
 export function refuseStreamName(stream: string): void {
   refuseSystemName('stream', stream)
-  // Every URL library treats `.` and `..` as relative path segments, even if they are percent-encoded.
-  if (stream === '.' || stream === '..')
-    throw invalid(`a stream cannot be named ${JSON.stringify(stream)}, because no URL can refer to such a stream`)
+  refuseDotSegment('stream', stream)
+}
+
+/** Most URL libraries treat `.` and `..` as relative path segments, even if they are percent-encoded. */
+export function refuseDotSegment(what: string, name: string | undefined): void {
+  if (name === '.' || name === '..')
+    throw invalid(`a ${what} cannot be named ${JSON.stringify(name)}, because no URL can refer to such a ${what}`)
 }

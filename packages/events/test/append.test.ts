@@ -364,6 +364,7 @@ describe('invalid requests are refused before they are proposed', () => {
     ['a write without events', { writes: [{ stream: 'a', events: [] }] }, 'invalid_argument'],
     ['a reserved stream', { writes: [write('$a')] }, 'invalid_argument'],
     ['a stream that no URL can name', { writes: [write('..')] }, 'invalid_argument'],
+    ['a subject that no URL can name', { writes: [write('a', { events: [event('A', 1, { subject: '..' })] })] }, 'invalid_argument'],
     ['an invalid expectation', { checks: [{ stream: 'b', expected: -1 }] }, 'invalid_argument'],
     [
       'the same id twice for one stream',

@@ -26,6 +26,7 @@ import {
   checkStreamName,
   checkText,
   describe,
+  refuseDotSegment,
   refuseStreamName,
   refuseSystemName,
 } from '../check-arguments.ts'
@@ -196,6 +197,7 @@ function checkEvent(body: RecordBody, at: number, limits: EventLimits): number {
     if (tag === '') throw invalid(`a tag of event ${at} must not be empty`)
   }
   if (subject !== undefined) checkText(`subject of event ${at}`, subject, formatLimits.subjectBytesMax)
+  refuseDotSegment('subject', subject)
   bytes += data.length + (metadata?.length ?? 0)
   if (bytes > limits.eventBytesMax) throw tooLarge(`bytes of event ${at}`, bytes, limits.eventBytesMax)
   return bytes
