@@ -41,6 +41,8 @@ beforeAll(async () => {
   const names = {
     admin: { tokens: [hashOfToken('of-admin')], read: [''], append: [''] },
     service: { tokens: [hashOfToken('of-service')], read: [''], append: [''], groups: [''] },
+    operator: { tokens: [hashOfToken('of-operator')], operate: true },
+    watcher: { tokens: [hashOfToken('of-watcher')], monitor: true },
   }
   const { publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   writeFileSync(join(folder, 'keys.json'), JSON.stringify({ keys: [publicKey.export({ format: 'jwk' })] }))
@@ -80,6 +82,14 @@ test.each([
   expect(node.life.members.map(({ id }) => id)).toEqual(['n1'])
   expect(node.life.status()).toMatchObject({ state: 'serving', epoch: 1 })
   expect((await ask(`${node.url}/streams/kept`, { headers: bearer('of-admin') })).body.events).toHaveLength(1)
+})
+
+test.each([
+  ['operator', 200],
+  ['watcher', 200],
+  ['service', 403],
+])('the %s gets %i when it reads the limits', async (name, status) => {
+  expect(await ask(`http://127.0.0.1:${operating.port}/cluster/limits`, { headers: bearer(`of-${name}`) })).toMatchObject({ status })
 })
 
 test('a refused client cannot fill the memory of a node with large frames', async () => {

@@ -81,13 +81,14 @@ export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bo
     {
       schema: {
         operationId: 'getLimits',
-        right: 'monitor',
         summary: 'Returns the limits on events, requests and names',
         answers: limitsAnswers,
         refusals: [400, 503],
       },
     },
     ({ caller }, reply) => {
+      // An operator has to read the limits in order to change only some of them.
+      if (caller.rights?.operate !== true) caller.require('monitor')
       const store = servingStore({ node, caller })
       return withDeadline(reply.raw, answerMillisecondsMax, (signal) => store.limits.get({ signal }))
     },
