@@ -4,7 +4,7 @@ import { SqlProjectionStore, type SqlClient, type SqlDialect, type SqlRow } from
 
 /** The part of a `pg` connection that a projection needs. */
 export interface PgConnection {
-  query(text: string, values?: unknown[]): Promise<{ readonly command: string; readonly rows: SqlRow[] }>
+  query(text: string, values?: unknown[]): Promise<{ readonly rows: SqlRow[] }>
   on(event: 'error', listener: (error: Error) => void): unknown
   release(isBroken?: boolean): void
 }
@@ -60,6 +60,15 @@ function connect(pool: PgPool<PgConnection>): Promise<PgConnection> {
   })
 }
 
+function explainCommit(cause: Error & { readonly code?: string }): never {
+  if (cause.code === '25P02') throw new Error('a statement of the transaction failed, so it was rolled back', { cause })
+  if (cause.code !== '25P01') throw cause
+  throw new Error(
+    '`handle` and `create` must not begin, commit or roll back a transaction on `db`: remove that code, and rebuild the read model (docs/projections.md)',
+    { cause },
+  )
+}
+
 function fromPool(pool: PgPool<PgConnection>): SqlClient<PgConnection> {
   return {
     async transaction(run) {
@@ -71,9 +80,8 @@ function fromPool(pool: PgPool<PgConnection>): SqlClient<PgConnection> {
         // share the table of leases.
         await connection.query('begin isolation level read committed')
         const result = await run(connection)
-        // Postgres answers COMMIT with ROLLBACK if a statement failed and `run` ignored the error.
-        const { command } = await connection.query('commit')
-        if (command !== 'COMMIT') throw new Error('a statement of the transaction failed, so it was rolled back')
+        // COMMIT alone reports no error if the transaction has already failed or ended. SAVEPOINT fails in both cases.
+        await connection.query('savepoint still_open; commit').catch(explainCommit)
         return result
       } catch (error) {
         await connection.query('rollback').catch(() => (isBroken = true))

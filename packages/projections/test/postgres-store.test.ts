@@ -47,6 +47,14 @@ test('a failed statement that the handler ignored is not taken for a success', a
   await database.dispose()
 })
 
+test.each(['commit', 'rollback'])('a handler that ends the transaction with %s is reported', async (end) => {
+  await using database = await testDatabase()
+  const pool = new Pool({ connectionString: database.connectionString })
+  const lease = await postgresStore(pool).acquire({ name: 'seats', version: 1, leaseMs: 60_000, create: () => undefined })
+  const saving = lease?.save({ position: 1n, checkpoint: '1@log' }, false, async (db) => void (await db.query(`begin; ${end}`)))
+  await expect(saving?.finally(() => pool.end())).rejects.toThrow('must not begin, commit or roll back')
+})
+
 test.each(['repeatable read', 'serializable'])('an instance can wait for the lease if the default isolation level is %s', async (level) => {
   await using database = await testDatabase()
   await runStatement(database.connectionString, `alter database ${database.database} set default_transaction_isolation = '${level}'`)
