@@ -7,6 +7,7 @@
  * rolled back, for instance because `write` ignored a failed statement.
  */
 import { randomUUID } from 'node:crypto'
+import { messageOf } from '@synod/client/internal'
 import {
   LeaseLostError,
   type LeaseOptions,
@@ -111,16 +112,18 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
 
   /** Checks whether the table exists before creating it, because the service may lack permission to create tables. */
   async #createOnce(): Promise<void> {
-    const isThere = await this.#client
+    const whyUnreadable = await this.#client
       .transaction((db) => this.#client.query(db, `select name from ${table} limit 0`, []))
-      .then(
-        () => true,
-        () => false,
-      )
-    if (isThere) return
+      .then(() => undefined, messageOf)
+    if (whyUnreadable === undefined) return
     await this.#client.transaction(async (db) => {
       if (this.#dialect.lockSchema !== undefined) await this.#client.query(db, this.#dialect.lockSchema, [])
-      await this.#client.query(db, schema, [])
+      await this.#client.query(db, schema, []).catch((cause: unknown) => {
+        throw new Error(
+          `the table ${table} can be neither read (${whyUnreadable}) nor created (${messageOf(cause)}): connect to a writable database, with the right to create tables and to use this one (docs/projections.md)`,
+          { cause },
+        )
+      })
     })
   }
 }

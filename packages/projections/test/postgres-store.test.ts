@@ -55,6 +55,13 @@ test.each(['commit', 'rollback'])('a handler that ends the transaction with %s i
   await expect(saving?.finally(() => pool.end())).rejects.toThrow('must not begin, commit or roll back')
 })
 
+test('the error says what to do if the table of positions cannot be created', async () => {
+  await using database = await testDatabase()
+  const pool = new Pool({ connectionString: database.connectionString, options: '-c default_transaction_read_only=on' })
+  const versions = postgresStore(pool).versions('seats')
+  await expect(versions.finally(() => pool.end())).rejects.toThrow(/synod_projection.*does not exist.*read-only.*writable database/)
+})
+
 test.each(['repeatable read', 'serializable'])('an instance can wait for the lease if the default isolation level is %s', async (level) => {
   await using database = await testDatabase()
   await runStatement(database.connectionString, `alter database ${database.database} set default_transaction_isolation = '${level}'`)
