@@ -90,7 +90,21 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
     return this.stop()
   }
 
-  async waitFor(position: bigint, { signal = AbortSignal.timeout(waitMsDefault) }: { readonly signal?: AbortSignal } = {}): Promise<void> {
+  async waitFor(position: bigint, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
+    if (signal !== undefined) return this.#waitFor(position, signal)
+    const timeout = AbortSignal.timeout(waitMsDefault)
+    try {
+      await this.#waitFor(position, timeout)
+    } catch (error) {
+      if (!timeout.aborted) throw error
+      throw new DOMException(
+        `projection ${this.#options.name} has not reached position ${position} within ${waitMsDefault / 1000} s: check that an instance of its live version is running, and look at its progress() and its errors`,
+        'TimeoutError',
+      )
+    }
+  }
+
+  async #waitFor(position: bigint, signal: AbortSignal): Promise<void> {
     let seen = -1n
     for (let pause = pollMsMin; ; pause = Math.min(pause * 2, pollMsMax)) {
       const saved = Promise.withResolvers<void>()

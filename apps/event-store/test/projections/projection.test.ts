@@ -95,6 +95,10 @@ test('waiting ends when the time is over', async () => {
   const options = booked()
   const position = await book(options, 1)
   await expect(project(options).waitFor(position, { signal: AbortSignal.timeout(50) })).rejects.toMatchObject({ name: 'TimeoutError' })
+  const soon = AbortSignal.timeout(50)
+  using _ = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(soon)
+  const message = expect.stringContaining(`${options.name} has not reached position ${position} within 30 s`) as string
+  await expect(project(options).waitFor(position)).rejects.toMatchObject({ name: 'TimeoutError', message })
 })
 
 test('waiting ends when its signal aborts, even while the database hangs', async () => {
