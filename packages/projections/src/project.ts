@@ -72,33 +72,31 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
     this.#lag.start()
   }
 
-  async stop(): Promise<void> {
+  stop(): Promise<void> {
     this.#lag.stop()
-    const timeout = AbortSignal.timeout(stopMsMax)
-    try {
-      await abortable(this.#work.stop(), timeout)
-    } catch (error) {
-      if (error !== timeout.reason) throw error
-      throw new DOMException(
-        `the projection ${this.#options.name} has not stopped within ${stopMsMax / 1000} s: check its database and its handlers, and call stop again`,
-        'TimeoutError',
-      )
-    }
+    const advice = 'check its database and its handlers, and call stop again'
+    return this.#within(stopMsMax, 'stopped', advice, (timeout) => abortable(this.#work.stop(), timeout))
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop()
   }
 
-  async waitFor(position: bigint, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
+  waitFor(position: bigint, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
     if (signal !== undefined) return this.#waitFor(position, signal)
-    const timeout = AbortSignal.timeout(waitMsDefault)
+    const advice = 'check that an instance of its live version is running, and look at its progress() and its errors'
+    return this.#within(waitMsDefault, `reached position ${position}`, advice, (timeout) => this.#waitFor(position, timeout))
+  }
+
+  /** Rejects with a TimeoutError that names the `goal` and gives the `advice` if `run` takes too long. */
+  async #within(milliseconds: number, goal: string, advice: string, run: (timeout: AbortSignal) => Promise<void>): Promise<void> {
+    const timeout = AbortSignal.timeout(milliseconds)
     try {
-      await this.#waitFor(position, timeout)
+      await run(timeout)
     } catch (error) {
-      if (!timeout.aborted) throw error
+      if (error !== timeout.reason) throw error
       throw new DOMException(
-        `projection ${this.#options.name} has not reached position ${position} within ${waitMsDefault / 1000} s: check that an instance of its live version is running, and look at its progress() and its errors`,
+        `the projection ${this.#options.name} has not ${goal} within ${milliseconds / 1000} s: ${advice}`,
         'TimeoutError',
       )
     }
