@@ -127,7 +127,8 @@ export class CertificateFiles implements Credentials {
         `${certificate} was not issued by the authority in ${authority}: copy both from the same folder. With your own authority, ${authority} must contain the root, and the intermediate authorities must follow the certificate in ${certificate}`,
       )
     // Node.js calls the extended key usages `keyUsage`. A certificate without them may be used for anything.
-    if (path.some(({ keyUsage = neededUsages }) => neededUsages.some((usage) => !keyUsage.includes(usage))))
+    const usages = path.map(({ keyUsage }): readonly string[] | undefined => keyUsage)
+    if (neededUsages.some((needed) => usages.some((given) => given?.includes(needed) === false)))
       throw new CertificateError(
         `${certificate}, or its authority, is not for both servers and clients: get a certificate with the extended key usages serverAuth and clientAuth`,
       )

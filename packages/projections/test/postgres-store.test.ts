@@ -52,14 +52,16 @@ test.each(['commit', 'rollback'])('a handler that ends the transaction with %s i
   const pool = new Pool({ connectionString: database.connectionString })
   const lease = await postgresStore(pool).acquire({ name: 'seats', version: 1, leaseMs: 60_000, create: () => undefined })
   const saving = lease?.save({ position: 1n, checkpoint: '1@log' }, false, async (db) => void (await db.query(`begin; ${end}`)))
-  await expect(saving?.finally(() => pool.end())).rejects.toThrow('must not begin, commit or roll back')
+  await expect(saving).rejects.toThrow('must not begin, commit or roll back')
+  await pool.end()
 })
 
 test('the error says what to do if the table of positions cannot be created', async () => {
   await using database = await testDatabase()
   const pool = new Pool({ connectionString: database.connectionString, options: '-c default_transaction_read_only=on' })
   const versions = postgresStore(pool).versions('seats')
-  await expect(versions.finally(() => pool.end())).rejects.toThrow(/synod_projection.*does not exist.*read-only.*writable database/)
+  await expect(versions).rejects.toThrow(/synod_projection.*does not exist.*read-only.*writable database/)
+  await pool.end()
 })
 
 test.each(['repeatable read', 'serializable'])('an instance can wait for the lease if the default isolation level is %s', async (level) => {
