@@ -48,7 +48,10 @@ export interface GroupDelivery<E extends EventType = EventType> {
    * of them. All calls except the last resolve to false immediately.
    */
   ack(): Promise<boolean>
-  /** Rejects the event. `reason` is stored with it if it is parked. */
+  /**
+   * Rejects the event. `reason` is stored with it if it is parked. If you consume with `handle`, the rejection takes
+   * effect when the handler has finished.
+   */
   nack(rejection: Rejection, reason?: string): void
 }
 

@@ -1,27 +1,19 @@
-import type { GroupDelivery, Rejection } from './consumer-groups.ts'
+import type { GroupDelivery } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
-
-export interface DeliveryPart extends GroupDelivery {
-  /** The rejection that was passed to `nack` of any part. */
-  readonly rejection: Rejection | undefined
-}
 
 /**
  * Splits the delivery of a stored event into one delivery for each event that it was upcast to. The group still sees a
  * single event. That event is acknowledged when all of the parts are acknowledged, and rejected when any part is
  * rejected.
  */
-export function deliveryParts(whole: GroupDelivery, events: readonly RecordedEvent[]): readonly DeliveryPart[] {
+export function deliveryParts(whole: GroupDelivery, events: readonly RecordedEvent[]): readonly GroupDelivery[] {
   const open = new Set(events)
-  let rejected: Rejection | undefined
+  let isRejected = false
   return events.map((event) => ({
     ...whole,
     event,
     get isCurrent() {
-      return whole.isCurrent && !rejected
-    },
-    get rejection() {
-      return rejected
+      return whole.isCurrent && !isRejected
     },
     ack() {
       open.delete(event)
@@ -29,7 +21,7 @@ export function deliveryParts(whole: GroupDelivery, events: readonly RecordedEve
     },
     nack(rejection, reason) {
       whole.nack(rejection, reason)
-      rejected = rejection
+      isRejected = true
     },
   }))
 }

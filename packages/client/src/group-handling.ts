@@ -206,26 +206,40 @@ export class GroupHandling {
   /**
    * Handles the first event of the queue. By the time the handler is done, a newer delivery of the same event may have
    * taken its place in the queue. In that case, the newer delivery is acknowledged or rejected.
+   *
+   * The first rejection counts, and it is only sent when the handler is done. If it were sent earlier, the retry could
+   * arrive while the handler is still running, and would skip its delay.
    */
   async #handleFirst(queue: readonly WaitingDelivery[]): Promise<Rejection | void> {
     const { parts, problem } = queue[0]!
-    let rejection: Rejection | void = undefined
+    let rejected: Parameters<GroupDelivery['nack']> | undefined
     let at = 0
+    const currentPart = (): GroupDelivery => {
+      const part = queue[0]!.parts[at]!
+      return {
+        ...part,
+        get isCurrent() {
+          return part.isCurrent && !rejected
+        },
+        nack(...rejection) {
+          rejected ??= rejection
+        },
+      }
+    }
     try {
       if (problem !== undefined) throw problem.error
-      for (; at < parts.length && rejection === undefined; at++) {
-        const part = queue[0]!.parts[at]!
+      for (; at < parts.length && !rejected; at++) {
+        const part = currentPart()
         if (part.event.forgotten) continue
-        rejection = await handleEvent(this.#group, part.event, (event) => this.#handler(event, part), part.attempt)
-        // The handler has called `nack` itself. An acknowledgement would cancel the retry that it has asked for.
-        if (part.rejection) return part.rejection
+        const rejection = await handleEvent(this.#group, part.event, (event) => this.#handler(event, part), part.attempt)
+        if (rejection !== undefined) part.nack(rejection)
       }
     } catch (error) {
-      return rejectFailed(error, queue[0]!.parts[at]!, this.#onFailure, problem !== undefined)
+      rejectFailed(error, currentPart(), this.#onFailure, problem !== undefined)
     }
-    if (rejection === undefined) this.#acknowledge(queue[0]!)
-    else queue[0]!.delivery.nack(rejection)
-    return rejection
+    if (rejected) queue[0]!.delivery.nack(...rejected)
+    else this.#acknowledge(queue[0]!)
+    return rejected?.[0]
   }
 
   #acknowledge({ id, delivery }: WaitingDelivery): void {
@@ -249,10 +263,8 @@ export function rejectFailed(
   delivery: GroupDelivery,
   onFailure: HandleOptions['onFailure'] = () => 'retry',
   isUnreadable = true,
-): Rejection {
-  const rejection = onFailure(error, delivery)
+): void {
   // An error from a schema or an upcaster may quote personal data, and the log stores the reason unencrypted. So if the
   // event has a subject, do not use the message of such an error as the reason.
-  delivery.nack(rejection, isUnreadable && delivery.event.subject ? 'SchemaError' : messageOf(error))
-  return rejection
+  delivery.nack(onFailure(error, delivery), isUnreadable && delivery.event.subject ? 'SchemaError' : messageOf(error))
 }

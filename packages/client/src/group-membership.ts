@@ -13,7 +13,7 @@ import { frameBytesMax, type ClientMessage } from '@synod/client-protocol'
 import { rejections, type GroupRecord } from '@synod/event-record'
 import { wrongArgument } from './arguments.ts'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'
-import { deliveryParts, type DeliveryPart } from './delivery-parts.ts'
+import { deliveryParts } from './delivery-parts.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { LongRequest, type CallerOptions, type LongRequestContext } from './long-request.ts'
@@ -50,7 +50,7 @@ export interface WaitingDelivery {
   /** The delivery of the stored event as a whole, used to acknowledge or reject it. */
   readonly delivery: GroupDelivery
   /** The events to pass to the handler. There is more than one if upcasting split the stored event. */
-  readonly parts: readonly DeliveryPart[]
+  readonly parts: readonly GroupDelivery[]
   /**
    * Set if the event does not match its schema, has an undeclared type, or cannot be upcast. Such an event is not
    * handled, and `delivery` contains the data as stored.

@@ -672,11 +672,14 @@ describe('handling', { concurrent: true }, () => {
     await expect(handled).rejects.toThrow('enough')
   })
 
-  it('does not acknowledge an event that its handler has rejected with nack', async ({ world }) => {
+  it.for(['return', 'skip', 'throw'])('sends only the rejection that a handler passes to nack, followed by %s', async (end, { world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
     const handled = world.client(nodes).groups.handle('g', ({ position }, delivery) => {
-      if (position === 1n) delivery.nack('retry', 'later')
+      if (position !== 1n) return undefined
+      delivery.nack('retry', 'later')
+      if (end === 'throw') throw new Error('failed')
+      return end === 'skip' ? end : undefined
     })
     void handled.catch(() => undefined)
     await dispatcher.assign(1)
@@ -684,6 +687,21 @@ describe('handling', { concurrent: true }, () => {
     await until(() => expect(dispatcher.acknowledged).toContain(2))
     expect(dispatcher.acknowledged).toEqual([2])
     expect(dispatcher.rejected).toEqual([{ position: 1, rejection: 'retry', reason: 'later' }])
+  })
+
+  it('rejects the newest delivery of an event if its handler calls nack after a new generation has begun', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const handled = world.client(nodes).groups.handle('g', async (_, delivery) => {
+      await dispatcher.assign(2)
+      dispatcher.deliver(2, [1])
+      await until(() => expect(dispatcher.begun).toEqual([1, 1]))
+      delivery.nack('park', 'broken')
+    })
+    void handled.catch(() => undefined)
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    await until(() => expect(dispatcher.rejected).toEqual([{ position: 1, rejection: 'park', reason: 'broken' }]))
   })
 
   it('goes on handling events, however many delayed retries earlier generations have left behind', async ({ world }) => {
