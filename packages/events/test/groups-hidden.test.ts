@@ -108,7 +108,7 @@ test('an event that becomes hidden in any stage does not block its partition', a
   end()
 })
 
-test.each(['acknowledge', 'retry'])('no event overtakes a hidden retry that its consumer delays, until the answer %s', async (answer) => {
+test.each(['skip', 'retry', 'park'] as const)('the next event waits for a hidden, delayed retry that ends with %s', async (answer) => {
   const { store } = await openNode({ limits: { groupProgressMs: 10 } })
   await store.groups.put('g', { partitions: 1 })
   await append(store, 'a', 'a', 'b', 'b')
@@ -122,8 +122,7 @@ test.each(['acknowledge', 'retry'])('no event overtakes a hidden retry that its 
   await expect.poll(() => told).toContain('b@1')
   expect(told).not.toContain('a@1')
   const { generation } = await store.groups.get('g')
-  if (answer === 'retry') consumer.reject(generation, 1, 'retry')
-  else consumer.acknowledge(generation, [1])
+  consumer.reject(generation, 1, answer)
   await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0, parked: 0 })
   expect(told).toEqual(['a@0', 'b@0', 'a@0', 'b@1', 'a@1'])
   end()
