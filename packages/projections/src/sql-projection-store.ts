@@ -120,7 +120,7 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
       if (this.#dialect.lockSchema !== undefined) await this.#client.query(db, this.#dialect.lockSchema, [])
       await this.#client.query(db, schema, []).catch((cause: unknown) => {
         throw new Error(
-          `the table ${table} can be neither read (${whyUnreadable}) nor created (${messageOf(cause)}): connect to a writable database, with the right to create tables and to use this one (docs/projections.md)`,
+          `the table ${table} can be neither read (${whyUnreadable}) nor created (${messageOf(cause)}): connect to a writable database, as a role that may create and use this table (docs/projections.md)`,
           { cause },
         )
       })

@@ -37,7 +37,7 @@ interface HeldEvent {
    * park the event.
    */
   isRejected: boolean
-  /** True if retention has hidden the event, but the feed still waits for its answer (`hide`). */
+  /** True if retention has hidden the event, but its retry was still delayed (`hide`). Any answer then settles it. */
   isHidden?: true
 }
 
@@ -234,8 +234,8 @@ export class PartitionFeed {
   }
 
   /**
-   * Settles an event that retention has hidden. If the consumer delays a retry of the event, the event is only settled
-   * once that attempt is over. Otherwise the consumer would handle the key's next event before the retry.
+   * Settles an event that retention has hidden, unless the consumer is delaying a retry of it. The key's next event
+   * must not overtake that retry. So the event stays until the retry has begun or has been answered.
    */
   hide(position: number, isDelayed: boolean): void {
     const held = this.#held.get(position)

@@ -100,7 +100,7 @@ export class StoreGroups implements ConsumerGroups {
     if (verdict.result === 'exists')
       throw new EventStoreError(
         'group_exists',
-        `group ${JSON.stringify(group)} exists with a different filter, from, partitionBy or partitions, which cannot be changed, and which get their defaults if you leave them out: to change another setting, repeat the values that the group has. Otherwise use another name, or delete the group and lose its progress`,
+        `group ${JSON.stringify(group)} exists with a different filter, from, partitionBy or partitions. These four settings cannot be changed. A setting that you leave out gets its default, so repeat the values that the group has. If you need different values, use another name, or delete the group and lose its progress`,
       )
     if (verdict.result === 'full')
       throw new EventStoreError('busy', `there are ${groupFormat.groupsMax} groups, which is the limit: delete some`)
