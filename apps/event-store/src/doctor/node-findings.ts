@@ -24,7 +24,7 @@ export function nodeFindings(cluster: ObservedCluster, site: Site): readonly Fin
     ...keys(cluster, site),
     ...cluster.nodes.flatMap((node) => store(node, site)),
     ...cluster.nodes.flatMap((node) => [...damage(node, site), ...disks(node, site), ...backups(node, site), ...certificate(node, site)]),
-    ...cluster.nodes.flatMap((node) => wrongUrls(node, site)),
+    ...cluster.nodes.flatMap((node) => [...wrongUrls(node, site), ...silentButConnected(node, site)]),
     ...cluster.nodes.flatMap((node) => unchecked(node, site)),
     ...clocks(cluster, site),
     ...versions(cluster, site),
@@ -90,18 +90,35 @@ function keys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   })
 }
 
-function wrongUrls({ id, url, checkup, missedBy = [] }: ObservedNode, site: Site): readonly Finding[] {
-  const proof = checkup === undefined ? 'the two nodes are connected' : `${id} answers at ${url}`
+function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readonly Finding[] {
   return missedBy.map((other) => ({
     name: 'wrongAddress',
     about: other.id,
-    what: `${other.id === id ? 'The doctor' : other.id} does not reach ${id} at ${other.url}, but ${proof}.`,
+    what: `${other.id === id ? 'The doctor' : other.id} does not reach ${id} at ${other.url}, but ${id} answers at ${url}.`,
     meaning: `The URL that ${other.id} has for ${id} is wrong or blocked. Consensus does not use it, but ${other.id} passes it on to clients.`,
-    steps: [
-      site.correct(other.id, `correct peers.${id}.url, and restart the node:`),
-      ...(checkup === undefined ? [site.on(id, `if that URL is right, check the HTTP host and port of ${id}, and the firewall.`)] : []),
-    ],
+    steps: [site.correct(other.id, `correct peers.${id}.url, and restart the node:`)],
   }))
+}
+
+/** The node may be about to go down. So the steps restart no other node, because that could stop the cluster. */
+function silentButConnected({ id, url, connectedTo }: ObservedNode, site: Site): readonly Finding[] {
+  if (connectedTo === undefined) return []
+  return [
+    {
+      name: 'wrongAddress',
+      about: id,
+      what: `${id} does not answer at ${url}, but is connected to ${listed(connectedTo)}.`,
+      meaning: `That URL is wrong or blocked, unless ${id} is stopping or has only just failed.`,
+      steps: [
+        { what: 'Wait ten seconds, and run the doctor again. Continue only if it still reports this.', commands: [] },
+        site.on(id, `check the HTTP host and port of ${id}, and the firewall.`),
+        {
+          what: `If the URL is wrong, correct peers.${id}.url in the config of ${listed(connectedTo)}. If the URL was set with \`synod members add\`, run that command again with the right --url instead.`,
+          commands: [],
+        },
+      ],
+    },
+  ]
 }
 
 function unchecked(node: ObservedNode, site: Site): readonly Finding[] {

@@ -18,6 +18,8 @@ export interface ObservedNode extends ClusterNode {
   readonly stranger?: { readonly id: string; readonly cluster: string }
   /** The members whose URL for this node does not work, although the node runs. The node itself may be one of them. */
   readonly missedBy?: readonly { readonly id: string; readonly url: string }[]
+  /** Set if nothing answers at the node's URL, but these members are connected to the node. */
+  readonly connectedTo?: readonly string[]
   /** Set if something answers at the node's URL, but the TLS handshake fails. `code` is the code of the error. */
   readonly tlsFailure?: { readonly code: string | undefined; readonly why: string }
 }
@@ -61,7 +63,7 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
     Promise.all(members.map(async (node) => (silent.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
     serving && ask(`${serving.url}/groups`, groupsShape),
   ])
-  const explained = nodes.map((node) => withMisses(withTlsFailure(node, errorAt.get(originOf(node.url))), nodes, current))
+  const explained = nodes.map((node) => withConnections(withTlsFailure(withMisses(node, current), errorAt.get(originOf(node.url))), nodes))
   return { ...best, nodes: explained, groups: groups?.groups }
 }
 
@@ -97,17 +99,16 @@ function withLikeliestUrl(node: ClusterNode, views: readonly ClusterAnswer[]): C
   return atOtherUrls(node, views).find(({ by, seen }) => by !== node.id && seen.state !== 'unreachable')?.seen ?? node
 }
 
-function withMisses(node: ObservedNode, nodes: readonly ObservedNode[], views: readonly ClusterAnswer[]): ObservedNode {
-  if (isSilent(node)) {
-    // The node is running if another member is connected to it.
-    const linked = nodes.filter(({ checkup }) => checkup?.links.some(({ peer, isUp }) => peer === node.id && isUp))
-    const urlAt = (member: string) => views.find(({ id }) => id === member)?.nodes.find(({ id }) => id === node.id)?.url
-    return { ...node, missedBy: linked.map(({ id }) => ({ id, url: urlAt(id) ?? node.url })) }
-  }
+function withMisses(node: ObservedNode, views: readonly ClusterAnswer[]): ObservedNode {
   // Only a checkup proves that the doctor's own URL for the node is right.
   if (node.checkup === undefined) return node
   const missed = atOtherUrls(node, views).filter(({ seen }) => seen.state === 'unreachable')
   return { ...node, missedBy: missed.map(({ by, seen }) => ({ id: by, url: seen.url })) }
+}
+
+function withConnections(node: ObservedNode, nodes: readonly ObservedNode[]): ObservedNode {
+  const connected = nodes.filter(({ checkup }) => checkup?.links.some(({ peer, isUp }) => peer === node.id && isUp))
+  return isSilent(node) && connected.length > 0 ? { ...node, connectedTo: connected.map(({ id }) => id) } : node
 }
 
 async function observeNode(node: ClusterNode, cluster: string, ask: FetchJson): Promise<ObservedNode> {

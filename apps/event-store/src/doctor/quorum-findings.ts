@@ -11,7 +11,7 @@ const askAgain = 'Then run the doctor again.'
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
   const { nodes } = cluster
   const silent = nodes.filter(isSilent)
-  const down = silent.filter(({ missedBy = [] }) => missedBy.length === 0)
+  const down = silent.filter(({ connectedTo }) => connectedTo === undefined)
   // If an external service such as JetStream makes entries durable, a node accepts appends without the others.
   const quorumSize = hasExternalDurability(cluster) ? 1 : quorumSizeOf(nodes)
   // Count the running nodes instead of trusting their state: a node still reports that it is serving for a few seconds

@@ -179,9 +179,19 @@ test('the doctor blames the URLs, and not the peers, if the only node that it re
     })
     return found(observed)
   }
-  expect(await foundWith(checkup('n3').links)).toEqual(['wrongAddress n3', 'wrongAddress n3'])
-  expect(await foundWith([...linksTo('n1', { isUp: true }), ...linksTo('n2', {})])).toEqual(['nodeDown n2', 'wrongAddress n3'])
+  expect(await foundWith(checkup('n3').links)).toEqual(['wrongAddress n1', 'wrongAddress n2'])
+  expect(await foundWith([...linksTo('n1', { isUp: true }), ...linksTo('n2', {})])).toEqual(['nodeDown n2', 'wrongAddress n1'])
   expect(await foundWith([...linksTo('n1', {}), ...linksTo('n2', {})])).toEqual(['noQuorum all'])
+})
+
+test('the doctor does not restart the other nodes because of a node that is stopping, and is still connected to them', async () => {
+  const view = cluster({ n3: down('n3') })
+  const observed = await observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
+    if (url.startsWith(node('n3').url)) throw new TypeError('fetch failed')
+    return Response.json(view)
+  })
+  expect(found(observed)).toEqual(['wrongAddress n3'])
+  expect(diagnose(observed).flatMap(commands)).toEqual([])
 })
 
 test('the doctor checks an unchecked node with a command that trusts the authority and sends the token', () => {
