@@ -69,7 +69,7 @@ export class ServerConnection {
     return this.#openings
   }
 
-  /** Why a server that answered cannot be used. Undefined again as soon as a connection opens. */
+  /** Why a server that answered cannot be used. Undefined again when a connection opens, or no server answers. */
   get refusal(): string | undefined {
     return this.#refusal
   }
@@ -158,6 +158,7 @@ export class ServerConnection {
     counters.dialsFailed++
     const servers = address.servers.join(', ')
     const reason = messageOf(error)
+    this.#refusal = undefined
     if (error instanceof errors.AuthorizationError)
       this.#onRefusal(
         'credentials',

@@ -185,6 +185,8 @@ describe('a server that requires credentials', () => {
     const n1 = await nodes.open('n1', { options })
     await nodes.openEcho('n2', { options })
     await echoed(n1, 'n2')
+    await asking.stop()
+    await expect.poll(() => stranger.refusals?.()).toEqual(new Map())
   })
 
   test('reports a subject that a node may not read or write', async () => {
