@@ -32,10 +32,12 @@ export interface Sequencer {
    */
   newest(known: number): Promise<number>
   /**
-   * Reads all messages, starting at this sequence number, and never ends on its own. It reads only a limited number of
-   * messages ahead of the caller. Throws a SequencerError when the signal aborts or the connection is lost. To
-   * continue, the caller has to start again. There may be only one reader at a time. The first batch is empty, and
-   * shows that the engine has agreed to deliver the messages. Each call may read a different replica of the stream.
+   * Yields the messages from the sequence number `from` onwards, and keeps waiting for new ones. The first batch is
+   * empty, and shows that the engine has agreed to deliver. Read-ahead is limited, and there may be only one reader at
+   * a time.
+   *
+   * Throws a SequencerError when the signal aborts or the connection is lost. To continue, call `read` again. The new
+   * call may use a different replica of the stream.
    */
   read(from: number, signal: AbortSignal): AsyncIterable<readonly SequencedMessage[]>
   counters(): Readonly<Record<string, number>>

@@ -6,7 +6,7 @@ import type { StoreKey, Target } from './target.ts'
 export interface ConditionalFigures {
   readonly store: StoreKey
   readonly name: string
-  /** Describes the event and the condition. */
+  /** The condition in words, as shown in the results table. */
   readonly condition: string
   readonly inFlight: number
   readonly plain: AppendFigures['median']

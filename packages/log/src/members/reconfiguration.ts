@@ -315,7 +315,7 @@ export class Reconfiguration {
     const [ended, next] = [epochs.chain.of(epoch), epochs.chain.of(epoch + 1)]
     // @fault discarded-history-gets-a-vote
     if (ended === undefined || next === undefined) return true
-    // Ask for the entry after the seal. Only a node that has stored the same seal answers that the epoch has ended.
+    // Probe the node by asking for an entry past the end of the epoch. It answers `ended` only if it has the same seal.
     const from = next.base - ended.base + 1
     const question = encodeEntriesQuestion({ epoch, epochHash: ended.hash, nextEpochHash: next.hash }, from)
     // Return false if there is no answer, instead of reporting that the node is down. A node that has diverged answers
