@@ -8,6 +8,7 @@ import { loadLoglet } from '../../src/node/found-store.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-packages-'))
 const config = join(folder, 'config.json')
+const open: unknown = expect.any(Function)
 
 function install(name: string, manifest: Record<string, unknown>, source: string): void {
   const path = join(folder, 'node_modules', name)
@@ -32,7 +33,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('a package named in a configuration', () => {
   test.each(['plain', 'import-only'])('%s is found beside the file', async (name) => {
-    expect(await loadPackage(name, ['transport'], config)).toMatchObject({ name: 'transport', value: { name } })
+    expect(await loadPackage(name, ['transport'], config)).toEqual({ name: 'transport', value: { name, open } })
   })
 
   test('can be CommonJS', () => {
@@ -43,7 +44,7 @@ describe('a package named in a configuration', () => {
   })
 
   test('is taken from the folder of the config file first', async () => {
-    expect((await loadPackage('@synod/transport-tcp', ['transport'], config)).value).toMatchObject({ name: 'my own' })
+    expect((await loadPackage('@synod/transport-tcp', ['transport'], config)).value).toEqual({ name: 'my own', open })
   })
 
   test('is otherwise taken from the app', async () => {
