@@ -1,8 +1,8 @@
 /** Runs the shell commands of the guides, each page in a new cluster, and compares what they print. */
-import { expect, test } from 'vitest'
+import { test } from 'vitest'
 import { startCluster } from '../fixtures/local-cluster.ts'
 import { blocksOf } from './code-blocks.ts'
-import { runSession } from './shell-session.ts'
+import { expectSessionToPass } from './shell-session.ts'
 
 /**
  * The pages to run, each with the number of nodes that its commands need. On some pages, only the blocks from `first`
@@ -25,5 +25,5 @@ test.each(pages)('the commands in %s print what the page says', { timeout: 180_0
   const blocks = blocksOf(page).filter(({ language }) => language === 'sh')
   await using cluster = await startCluster({ nodes })
   const codes = blocks.slice(first, end).map(({ code }) => code)
-  expect(await runSession(codes, cluster)).toEqual([])
+  await expectSessionToPass(codes, cluster)
 })

@@ -7,6 +7,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { tmpdir } from 'node:os'
 import { dirname } from 'node:path'
+import { expect } from 'vitest'
 import { operatingPort } from '../../src/config/operating-address.ts'
 import { main } from '../command-line/run-synod.ts'
 import type { LocalCluster } from '../fixtures/local-cluster.ts'
@@ -32,15 +33,15 @@ trap 'code=$?; [ $code = 28 ] || echo "FAILED with $code: $BASH_COMMAND"' ERR
 `
 
 /**
- * Runs the commands and returns the problems: commands that failed, HTTP statuses of 400 or higher that the page does
- * not mention, and expected lines that were not printed. If there are problems, the whole output is added at the end.
- * If the page starts a service on port 3000, `servicePort` is used instead.
+ * Runs the commands, and fails the test if a command fails, if there is an HTTP status of 400 or higher that the page
+ * does not mention, or if an expected line is not printed. If the page starts a service on port 3000, `servicePort` is
+ * used instead.
  */
-export async function runSession(
+export async function expectSessionToPass(
   blocks: readonly string[],
   { port, urls }: LocalCluster,
   { cwd = tmpdir(), servicePort = 0 }: { readonly cwd?: string; readonly servicePort?: number } = {},
-): Promise<string[]> {
+): Promise<void> {
   const atService = blocks.join('\n').replaceAll('127.0.0.1:3000', `127.0.0.1:${servicePort}`)
   const code = atService.replaceAll(/127\.0\.0\.1:2([12])1([3-5])\b/g, (_, kind: string, digit: string) => {
     const own = port + Number(digit) - 3
@@ -71,7 +72,8 @@ export async function runSession(
     return mentioned.splice(mentioned.indexOf(line), 1)[0] !== line
   })
   const problems = [...new Set(failed), ...missingFrom(printed, code).map((line) => `not printed: ${line}`)]
-  return problems.length === 0 ? [] : [...problems, printed]
+  // The problems come first in the message, because the summary of `.ci/run` shows only its start, and no diff.
+  expect(problems, `${problems.join('\n')}\n\nThe commands printed:\n${printed}`).toEqual([])
 }
 
 /** Kills any processes that the commands have left running in the background. */

@@ -3,10 +3,10 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { freePort } from '@synod/local-servers'
-import { expect, test } from 'vitest'
+import { test } from 'vitest'
 import { startCluster } from '../fixtures/local-cluster.ts'
 import { blocksOf, clone } from './code-blocks.ts'
-import { runSession } from './shell-session.ts'
+import { expectSessionToPass } from './shell-session.ts'
 
 const page = 'docs/tutorial.md'
 /** The files that the tutorial tells the reader to copy from the example. */
@@ -42,7 +42,7 @@ test('the tutorial works as it is written', { timeout: 240_000 }, async () => {
     writeFileSync(main, slowness + readFileSync(main, 'utf8'))
     const commands = blocksOf(page).filter(({ language }) => language === 'sh')
     const codes = commands.slice(installing).map(({ code }) => waitingForList(code))
-    expect(await runSession(codes, cluster, { cwd: folder, servicePort: await freePort() })).toEqual([])
+    await expectSessionToPass(codes, cluster, { cwd: folder, servicePort: await freePort() })
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
