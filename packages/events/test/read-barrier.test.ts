@@ -59,15 +59,29 @@ describe('a place beyond the log', () => {
     await expect(ask(store, 5)).rejects.toMatchObject({
       code: 'unknown_position',
       message: expect.stringMatching(
-        /^(position 5|revision 4).* does not exist.* ends at (position 4|revision 3): it was saved from another log.*start again from the beginning/,
+        /^(position [56]|revision 5).* does not exist.* ends at (position 4|revision 3): it was saved from another log.*start again from the beginning/,
       ),
     })
     await ask(store, 4)
   })
 
+  test('is named in the refusal as the caller gave it', async () => {
+    const { store } = await openWith(4)
+    const from = 999
+    for (const ask of [
+      () => store.groups.put('g', { from }),
+      () => store.readAll({ ...read, from }),
+      () => store.readStream('s', { ...read, from }),
+      () => firstMessage(store, { from }),
+      () => firstMessage(store, { after: { position: from } }),
+      () => firstMessage(store, { stream: 's', from }),
+    ])
+      await expect(ask()).rejects.toThrow(/^(position|revision) 999 /)
+  })
+
   test('in a stream that does not exist', async () => {
     const { store } = await openWith(4)
-    const message = expect.stringMatching(/revision 6 of stream "none" does not exist, because the stream has no events/)
+    const message = expect.stringMatching(/revision 7 of stream "none" does not exist, because the stream has no events/)
     const answer = Promise.race([firstMessage(store, { stream: 'none', from: 7 }), turns().then(() => 'still waiting')])
     await expect(answer).rejects.toMatchObject({ code: 'unknown_position', message })
     await firstMessage(store, { stream: 'none', from: 0 })

@@ -87,7 +87,7 @@ export class StoreGroups implements ConsumerGroups {
     const { from } = definition
     // It is safe to check the start position before proposing: the log only grows, so a position that exists now will
     // still exist when the group is created.
-    if (typeof from === 'number') await this.#requirePosition(from - 1)
+    if (typeof from === 'number') await this.#requirePosition(from - 1, from)
     // Capture the group's state in a listener, as each command is applied, because the group may be deleted before the
     // verdict arrives. Ignore a different group that has taken the name by then, because the caller may have no right
     // to see it.
@@ -347,8 +347,8 @@ export class StoreGroups implements ConsumerGroups {
     await this.#withTimeout((signal) => this.#options.barrier.linearize(consistency, signal))
   }
 
-  async #requirePosition(position: number): Promise<void> {
-    await this.#withTimeout((signal) => this.#options.barrier.requirePosition(position, signal))
+  async #requirePosition(position: number, given = position): Promise<void> {
+    await this.#withTimeout((signal) => this.#options.barrier.requirePosition(position, signal, given))
   }
 
   async #propose(command: GroupCommand, principal = ''): Promise<GroupVerdict> {

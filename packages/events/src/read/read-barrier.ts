@@ -78,22 +78,22 @@ export class ReadBarrier {
 
   /**
    * Resolves when the position is applied here. Rejects with an EventStoreError: `unknown_position`, `aborted`, `busy`,
-   * `unavailable`.
+   * `unavailable`. The refusal names `given`, which is the position that the caller asked for.
    */
-  async requirePosition(position: number, signal: AbortSignal | undefined): Promise<void> {
+  async requirePosition(position: number, signal: AbortSignal | undefined, given = position): Promise<void> {
     const last = (): number => this.#machine.position()
     if (last() >= position) return
-    await this.#require({ number: position, last, refusal: (head) => unknownPosition(position, head) }, signal)
+    await this.#require({ number: position, last, refusal: (head) => unknownPosition(given, head) }, signal)
   }
 
   /**
-   * Like `requirePosition`, but for a revision of a stream. Revision -1 is always valid, even if the stream does not
-   * exist.
+   * Like `requirePosition`, but for the revision just before `from`. A `from` of 0 is always valid, even if the stream
+   * does not exist.
    */
-  async requireRevision(stream: string, revision: number, signal: AbortSignal | undefined): Promise<void> {
+  async requireRevisionBefore(stream: string, from: number, signal: AbortSignal | undefined): Promise<void> {
     const last = async (): Promise<number> => (await this.#machine.index.streams.find(stream))?.revision ?? -1
-    if (revision < 0 || (await last()) >= revision) return
-    await this.#require({ number: revision, last, refusal: (found) => unknownRevision(stream, revision, found) }, signal)
+    if (from < 1 || (await last()) >= from - 1) return
+    await this.#require({ number: from - 1, last, refusal: (found) => unknownRevision(stream, from, found) }, signal)
   }
 
   /**

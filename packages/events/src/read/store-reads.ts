@@ -51,7 +51,7 @@ export class StoreReads {
       // The revision just before `from` has to exist. `from` itself need not exist yet, because a reader that has
       // reached the end of the stream continues at the next revision.
       if (from - 1 > state.revision) {
-        await this.#parts.barrier.requireRevision(stream, from - 1, signal)
+        await this.#parts.barrier.requireRevisionBefore(stream, from, signal)
         state = await this.#stream(stream)
       }
       return this.#paced(await this.#streamPage(state, isBackward, options), options)
@@ -197,10 +197,10 @@ export class StoreReads {
   }
 
   /** Waits until everything that the read has to see is applied here. */
-  async #waitForState({ consistency, atLeast = 0, signal }: StreamInfoOptions): Promise<void> {
+  async #waitForState({ consistency, atLeast = 0, signal }: StreamInfoOptions, from = 0): Promise<void> {
     await this.#parts.barrier.linearize(consistency, signal)
     // @fault at-least-does-not-wait
-    await this.#parts.barrier.requirePosition(atLeast, signal)
+    await this.#parts.barrier.requirePosition(Math.max(atLeast, from - 1), signal, Math.max(atLeast, from))
   }
 
   /**
@@ -208,8 +208,7 @@ export class StoreReads {
    * `from` itself need not exist yet, because a reader that has reached the end continues at the next position.
    */
   async #waitForStart(options: ReadOptions): Promise<void> {
-    const { from = 0, atLeast = 0 } = options
-    await this.#waitForState({ ...options, atLeast: Math.max(atLeast, from - 1) })
+    await this.#waitForState(options, options.from)
   }
 
   async #reading<T>(read: () => Promise<T>): Promise<T> {

@@ -132,11 +132,11 @@ export class StoreSubscriptions {
   async #rangeOf({ stream, from = 0, after }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
     if (stream === undefined) {
       const first = after === undefined ? Math.max(1, from) : /* @fault subscription-resumes-one-late */ after.position + 1
-      await this.#barrier.requirePosition(first - 1, signal)
+      await this.#barrier.requirePosition(first - 1, signal, after?.position ?? from)
       return { stream, from: first, considered: first - 1 }
     }
     if (after === undefined) {
-      await this.#barrier.requireRevision(stream, from - 1, signal)
+      await this.#barrier.requireRevisionBefore(stream, from, signal)
       return { stream, from, considered: 0 }
     }
     await this.#barrier.requirePosition(after.position, signal)
