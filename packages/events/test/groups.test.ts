@@ -365,6 +365,17 @@ describe('a consumer', () => {
     await reader.end()
   })
 
+  test('records a reason for an event that it parks with an empty one', async () => {
+    const { store } = await open()
+    await append(store, 'a')
+    const reader = new Reader(store)
+    await reader.events(1)
+    reader.consumer.reject(reader.generation, 1, 'park', '')
+    await reader.until('settled', 1)
+    expect(await store.groups.parked('g', { limit: 9 })).toMatchObject([{ reason: 'rejected: park' }])
+    await reader.end()
+  })
+
   test('parks and skips at once, and is notified of answers without effect', async () => {
     const { store } = await open()
     await append(store, 'a', 'b')

@@ -198,7 +198,7 @@ export class StoreGroups implements ConsumerGroups {
           generation,
           position,
           checkRejection(rejection),
-          shortReason(reason ?? `rejected: ${rejection}`),
+          shortReason(reason || `rejected: ${rejection}`),
         ),
     }
   }
