@@ -1,5 +1,5 @@
 import { Type, type FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox'
-import type { Client, Decided } from '@synod/client'
+import { UnknownPositionError, type Client, type Decided } from '@synod/client'
 import type { Projection } from '@synod/projections'
 import type { Pool } from 'pg'
 import { cancelOrder } from './orders/cancel-order.ts'
@@ -7,6 +7,7 @@ import { orderStream } from './orders/order.ts'
 import { eventsAround, placeOrder } from './orders/place-order.ts'
 import { addProduct } from './products/add-product.ts'
 import { readProducts } from './products/product-list.ts'
+import { Refusal } from './refusal.ts'
 import type { ShopEvent } from './shop-event.ts'
 
 // Accept only values that Postgres can store. Otherwise, the projection of the product list would fail on the event and
@@ -31,9 +32,11 @@ export function routes(client: Client<ShopEvent>, pool: Pool, products: Projecti
      * If `after` is given, the list reflects all events up to that position. Use a position that one of the other
      * routes has returned.
      */
-    const listQuery = Type.Object({ after: Type.Optional(Type.Integer()) })
+    const listQuery = Type.Object({ after: Type.Optional(Type.Integer({ maximum: Number.MAX_SAFE_INTEGER })) })
     app.get('/products', { schema: { querystring: listQuery } }, async ({ query: { after = 0 } }) => {
-      await products.waitFor(BigInt(after))
+      await products.waitFor(BigInt(after)).catch((error: unknown) => {
+        throw error instanceof UnknownPositionError ? new Refusal('after must be a position that the shop has returned') : error
+      })
       return readProducts(pool, products)
     })
 

@@ -36,6 +36,11 @@ it('refuses a body that is not an order', async () => {
   expect(await ask('PUT', '/orders/1', { customer: 'ada@example.com', product: 'tea', quantity: 0 })).toMatchObject({ status: 400 })
 })
 
+it('refuses a position that the log has not reached', async () => {
+  expect(await ask('GET', '/products?after=99999')).toMatchObject({ status: 409 })
+  expect(await ask('GET', '/products?after=1e30')).toMatchObject({ status: 400 })
+})
+
 it('does not accept null as a voucher', async () => {
   const order = { customer: 'ada@example.com', product: 'rice', quantity: 1, voucher: null }
   await ask('PUT', '/products/rice', { cents: 200, stock: 1 })
