@@ -110,6 +110,7 @@ export class ClientAppends {
     const { condition } = message
     if (condition === undefined) return this.#submit(message, signal)
     const { failIfEventsMatch: query } = condition
+    this.#codec.upcasting.requireCurrentTypes(query)
     const failIfEventsMatch = this.#codec.upcasting.widen(query)
     for (let { after } = condition; ;) {
       try {

@@ -44,26 +44,27 @@ export class EventUpcasting {
 
   /** Returns a wider filter that also matches the stored types that can be upcast to the filter's types. */
   widen<F extends EventFilter>(filter: F): F {
-    const { items } = filter
-    if (items === undefined || this.isEmpty) return filter
-    const widened = items.map(({ types, ...rest }) => ({
-      ...rest,
-      ...(types !== undefined && { types: [...new Set([...types, ...types.flatMap((type) => this.#sources.get(type) ?? [])])] }),
+    const items = filter.items?.map(({ types, tags }) => ({
+      types: types && [...new Set([...types, ...types.flatMap((type) => this.#sources.get(type) ?? [])])],
+      tags,
     }))
-    return { ...filter, items: widened }
+    return { ...filter, items }
   }
 
   /**
-   * Throws an error if a filter names a type that upcasting replaces. A consumer group with such a filter would
-   * acknowledge the stored events without handling them, and would never get the events that replace them.
+   * Throws an error if a filter names a type that upcasting replaces, without all of the types that replace it. A
+   * consumer group with such a filter would acknowledge the stored events without handling them. A condition would
+   * never fail because of them.
    * @throws InvalidArgumentError
    */
   requireCurrentTypes({ items = [] }: EventFilter): void {
-    for (const type of items.flatMap(({ types = [] }) => types)) {
-      const today = this.#upcasters.get(type)?.map(([name]) => name)
-      if (today === undefined || today.includes(type)) continue
-      const instead = today.length === 0 ? 'leaves such events out' : `turns such events into ${today.join(' and ')}: name that instead`
-      throw new InvalidArgumentError(`the filter names the type ${JSON.stringify(type)}, but upcast ${instead}`)
+    for (const { types = [] } of items) {
+      for (const type of types) {
+        const today = this.#upcasters.get(type)?.map(([name]) => name) ?? [type]
+        if (today.includes(type) || (today.length > 0 && today.every((name) => types.includes(name)))) continue
+        const instead = today.length === 0 ? 'leaves such events out' : `turns such events into ${today.join(' and ')}: name that instead`
+        throw new InvalidArgumentError(`the filter names the type ${JSON.stringify(type)}, but upcast ${instead}`)
+      }
     }
   }
 

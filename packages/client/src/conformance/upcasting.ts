@@ -124,8 +124,8 @@ export function upcastingConformance(test: ClientTest): void {
     test('count for a condition as what they are today', async ({ client: old, open, own }) => {
       await old.append(own, past(own).slice(0, 4))
       const client = open({ upcast })
-      const append = (type: string, after?: bigint) => {
-        const failIfEventsMatch = { items: [{ types: [type], tags: [own] }] }
+      const append = (types: string | string[], after?: bigint) => {
+        const failIfEventsMatch = { items: [{ types: [types].flat(), tags: [own] }] }
         return client.append({
           writes: [{ stream: `${own}-new`, events: { type: 'StudentLeft', data: { student: 'x' } } }],
           condition: { failIfEventsMatch, ...(after !== undefined && { after }) },
@@ -137,7 +137,9 @@ export function upcastingConformance(test: ClientTest): void {
       await expect(append('TeacherAssigned')).rejects.toBeInstanceOf(ConditionFailedError)
       // Some `StudentMoved` events are upcast to `StudentLeft`, but the one stored here is upcast to `StudentEnrolled`.
       expect(await append('StudentLeft')).toMatchObject({ revision: 0n })
-      expect(await append('Registered')).toMatchObject({ revision: 1n })
+      // No event has this type after upcasting, so the condition would guard nothing.
+      await expect(append('Registered')).rejects.toThrow('turns such events into StudentEnrolled: name that instead')
+      await expect(append(['Registered', 'StudentEnrolled'])).rejects.toBeInstanceOf(ConditionFailedError)
     })
 
     test('let a decision start again if an older release was faster', async ({ client: old, open, own }) => {
