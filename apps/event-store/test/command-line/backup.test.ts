@@ -54,7 +54,7 @@ async function threeNodes() {
     await solo[Symbol.asyncDispose]()
     rmSync(folder, { recursive: true })
   })
-  return { unable, backUp: (to = folder) => runSynodHere(['backup', to], [url]) }
+  return { folder, unable, backUp: (to = folder) => runSynodHere(['backup', to], [url]) }
 }
 
 test('a backup comes from another node if the node of the last backup cannot send a snapshot', async () => {
@@ -119,6 +119,13 @@ test.for([
     await expect(backupsIn(name, compress(damaged))).rejects.toMatchObject({ code: 'invalid_input' })
   if (!name.endsWith('.br'))
     await expect(backupsIn(name, Buffer.concat([compress(first), compress(second)]))).rejects.toMatchObject({ code: 'invalid_input' })
+})
+
+test('the file of one backup is not mistaken for a damaged archive', async () => {
+  const { folder, backUp } = await threeNodes()
+  const [file = ''] = (await backUp()).out.split(' ')
+  expect((await runSynodHere(['verify', join(folder, file)], [])).err).toContain(`name its folder, ${folder}`)
+  expect(await backupsIn('archive.backup', await archiveOf(Buffer.from('x')))).toBe(1)
 })
 
 test('an archive is read however well it was compressed', async () => {

@@ -1,8 +1,8 @@
 /** A backup as a single byte stream: a tar archive of the files that a backup folder would contain. */
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { rm, stat } from 'node:fs/promises'
 import { constants, tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import type { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
@@ -67,6 +67,10 @@ export class BackupArchive implements BackupTarget {
 export async function withBackups<T>(path: string, use: (folder: BackupFolder) => Promise<T>): Promise<T> {
   // A path that does not exist is treated as a folder without backups.
   if (path !== standardStream && (await stat(path).catch(() => undefined))?.isDirectory() !== false) return use(new BackupFolder(path))
+  if (path.endsWith('.backup') && existsSync(join(dirname(path), 'pages')))
+    throw new InputError(
+      `a .backup file only lists the pages of a backup: name its folder, ${dirname(path)}. To restore this backup, add --backup with the name of the file`,
+    )
   // If a signal interrupts the command, delete the temporary folder, because it contains a copy of all events. Then
   // send the same signal again. The handler has been removed by then (`once`), so the second signal ends the process.
   const onSignal = (name: NodeJS.Signals): void => {
