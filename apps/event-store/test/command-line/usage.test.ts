@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import type { Command } from 'commander'
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { createProgram } from '../../src/command-line/program.ts'
 import { runSynodHere } from './run-synod-here.ts'
 import { main, runSynod, SynodProcess } from './run-synod.ts'
@@ -235,6 +235,14 @@ test('init --new names the config file that is invalid, not its temporary copy',
   const { err } = await runSynodHere(['init', '--new', '--config', join(folder.path, 'n1.json')], nowhere)
   expect(err).toContain('n1.json')
   expect(err).not.toContain('n1.json.new')
+})
+
+test('--new is refused if SYNOD_CLUSTER would replace the new id', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-init-'))
+  writeFileSync(join(folder.path, 'n1.json'), '{}')
+  vi.stubEnv('SYNOD_CLUSTER', 'ab'.repeat(16))
+  const { err } = await runSynodHere(['init', '--new', '--config', join(folder.path, 'n1.json')], nowhere)
+  expect(err).toContain('without SYNOD_CLUSTER')
 })
 
 test('PID 1 in a container exits if it receives SIGTERM while it is loading its code', async () => {

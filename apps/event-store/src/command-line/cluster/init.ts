@@ -61,6 +61,10 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
  * member, neither the store nor the file changes.
  */
 async function foundNewCluster(configFile: string, cluster: string, write: Found): Promise<NodeConfig> {
+  if ((process.env.SYNOD_CLUSTER ?? '') !== '')
+    throw new InputError(
+      'SYNOD_CLUSTER would replace the id that --new creates: run the command without SYNOD_CLUSTER, and then set the variable to the new id',
+    )
   let config: NodeConfig | undefined
   const { mode, uid } = statSync(configFile)
   const path = realpathSync(configFile)
