@@ -119,6 +119,12 @@ class PostgresReadSide implements ReadSide {
     return Restoration.begin(this.#settings, name, mark, settings)
   }
 
+  async isUsed(): Promise<boolean> {
+    const table = `"${this.#settings.schema}".mark`
+    const exists = await this.#reads.query('synod_has_mark', 'select where to_regclass($1) is not null', [table])
+    return exists.length > 0 && (await this.#reads.query('synod_is_used', `select from ${table} where settings is not null`, [])).length > 0
+  }
+
   async flush(batch: Flush): Promise<void> {
     this.#reads.refuseClosed()
     const [flusher, lastMark] = [this.#flusher, this.#reads.lastMark]

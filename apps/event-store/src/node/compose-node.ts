@@ -182,7 +182,14 @@ export async function restoreStore(
   const keys = createKeyStore(config, configFile) ?? noKeyStore(configFile)
   try {
     const { point, position } = await findRestorePoint({ folder: options.folder, newest, readSide }, until)
-    if ((await store.genesis()) === undefined) await beforeFounding?.()
+    if ((await store.genesis()) === undefined) {
+      if (await readSide.isUsed())
+        throw new ConfigError(
+          'config_invalid',
+          `${configFile}: readSide: a node has already used this read side, and the restore would overwrite it: name an empty database, or drop the read side (by default, the schema synod_events) if no node needs it any more`,
+        )
+      await beforeFounding?.()
+    }
     await restoreBackup({ ...options, point, genesis, store, machine: createEventMachine({ readSide, keys }).snapshots })
     return position
   } finally {

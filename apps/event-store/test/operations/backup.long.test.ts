@@ -50,6 +50,14 @@ test('a new cluster has the events, streams and groups that the old one had at a
     out: expect.stringMatching(/has all events up to position 303: \d+ (bytes|MiB) added in/) as string,
   })
 
+  {
+    using _ = restored.shareReadSide('n1', original)
+    expect(await restored.run('n1', 'restore', folder, '--new')).toMatchObject({
+      code: 1,
+      printed: expect.stringMatching(/readSide: a node has already used this read side/) as string,
+    })
+  }
+
   // The original cluster keeps running, and the new one must not connect to it.
   expect(await restored.run('n1', 'restore', folder, '--new', '--to-position', '302')).toMatchObject({
     code: 0,

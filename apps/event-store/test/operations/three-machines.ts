@@ -261,6 +261,13 @@ export class ThreeMachines implements AsyncDisposable {
     this.#useDatabase(id, (await testDatabase()).connectionString)
   }
 
+  /** Gives a node the read side of its namesake on other machines, as a carelessly copied config file would. */
+  shareReadSide(id: string, other: ThreeMachines): Disposable {
+    const own = this.#environments.get(id)!
+    this.#environments.set(id, { ...own, SYNOD_READ_SIDE_OPTIONS: other.#environments.get(id)?.SYNOD_READ_SIDE_OPTIONS })
+    return { [Symbol.dispose]: () => void this.#environments.set(id, own) }
+  }
+
   #useDatabase(id: string, connectionString: string): void {
     const options = JSON.stringify({ connectionString })
     this.#environments.set(id, { ...process.env, SYNOD_STORE_OPTIONS: options, SYNOD_READ_SIDE_OPTIONS: options })

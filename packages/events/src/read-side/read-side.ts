@@ -217,6 +217,11 @@ export interface ReadSide {
    */
   restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration>
   /**
+   * Whether the storage has ever been opened, or holds a completely restored snapshot. This method can be called before
+   * `open`. It changes nothing, and does not take the read side away from its owner.
+   */
+  isUsed(): Promise<boolean>
+  /**
    * Returns the slot rows that a snapshot page contains, in any order. Most pages have none. Does not access the
    * storage.
    */
