@@ -116,6 +116,12 @@ export async function loadLoglet(name: string, optionsText: string, configFile: 
         'package_failed',
         `package ${name}: \`${exported}\` must be a function that is not async, and returns an object with the method \`open\` (docs/write-a-protocol.md)`,
       )
+    const isCore = 'quorums' in made
+    if (isCore !== (exported === 'protocol'))
+      throw new ConfigError(
+        'package_failed',
+        `package ${name}: \`${exported}\` returns an object ${isCore ? 'with' : 'without'} the method \`quorums\`: export a core as \`protocol\`, without \`hostProtocol\`, and a LogletFactory as \`loglet\` (docs/write-a-protocol.md)`,
+      )
     return exported === 'loglet' ? (made as LogletFactory) : hostProtocol(made as ProtocolDefinition<unknown>)
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
