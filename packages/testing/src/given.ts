@@ -59,7 +59,7 @@ export interface Outcome<E extends EventType = EventType> {
   /** The decision leads to no events. */
   thenNothing(): void
   /** `decide` throws an error of this class, with this message, or with these properties. */
-  thenThrows(expected: RegExp | object | (new (...parameters: never[]) => Error)): void
+  thenThrows(expected: string | RegExp | object | (new (...parameters: never[]) => Error)): void
 }
 
 const codec = new EventCodec(undefined, 'refuse')
@@ -96,7 +96,9 @@ export function given<E extends EventType = EventType>(...events: readonly Given
  * Turns an error class into a function that checks an error. `throws` only recognises error classes of its own realm.
  * It would call any other class, such as one in a Jest test, without `new`.
  */
-function toErrorCheck(expected: object): object {
+function toErrorCheck(expected: string | object): object {
+  // `throws` would take a string as the message of its own failure, and accept every error.
+  if (typeof expected === 'string') return { message: expected }
   // Every error class inherits `captureStackTrace`, in any realm.
   if (typeof expected !== 'function' || !('captureStackTrace' in expected)) return expected
   return (error: unknown) => error instanceof expected || fail(`decide should throw ${expected.name}, but threw ${inspect(error)}`)

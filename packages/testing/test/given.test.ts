@@ -57,6 +57,12 @@ describe('given events,', () => {
     expect(() => given<CourseEvent>().when(enrolling('ada')).thenAppends(enrolled('ada'))).toThrow(CourseFull)
   })
 
+  test('thenThrows compares a string with the message of the error', () => {
+    const outcome = given<CourseEvent>().when(enrolling('ada'))
+    expect(() => outcome.thenThrows('the course is closed')).toThrow(AssertionError)
+    outcome.thenThrows('there is no seat for ada')
+  })
+
   test('thenThrows accepts only errors that decide throws', () => {
     const decider = { initialState: () => 0, evolve: () => 0, decide: () => undefined }
     const evolve = (): never => {
