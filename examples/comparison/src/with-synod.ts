@@ -7,6 +7,7 @@ import { evolve, initialState, type Stock, type StockEvent } from './stock.ts'
 export const openSynodShop: OpenShop = async ({ store, database, thank }) => {
   const client = connect<StockEvent>({ nodes: [store] })
   const pool = new Pool({ connectionString: database })
+  pool.on('error', console.error) // the pool replaces connections that are lost
   const stock = project({
     client,
     store: postgresStore(pool),

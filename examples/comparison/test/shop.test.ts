@@ -4,6 +4,7 @@
  */
 import { testDatabase } from '@synod/local-servers'
 import { startMemoryNode } from '@synod/testing'
+import { Client } from 'pg'
 import { expect, it, vi } from 'vitest'
 import type { OpenShop } from '../src/shop.ts'
 import { add, sell, SoldOut } from '../src/stock.ts'
@@ -32,4 +33,22 @@ it.each<[string, OpenShop]>([
   expect(await shops[1]!.pieces('tea')).toBe(0)
   await vi.waitFor(() => expect(thanked.size).toBe(3), { timeout: 20_000, interval: 20 })
   await Promise.all(shops.map((shop) => shop.close()))
+})
+
+it('the service with Synod survives the loss of its connections to Postgres', async () => {
+  await using node = await startMemoryNode()
+  await using database = await testDatabase()
+  const logged = vi.spyOn(console, 'error').mockReset().mockReturnValue()
+  const shop = await openSynodShop({ store: node.urls[0]!, database: database.connectionString, thank: async () => {} })
+  await shop.decide('tea', add('tea', 2))
+  await shop.pieces('tea')
+  const admin = new Client(database.connectionString)
+  await admin.connect()
+  await admin.query(
+    'select pg_terminate_backend(pid, 5000) from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()',
+  )
+  await admin.end()
+  await vi.waitFor(() => expect(logged).toHaveBeenCalled())
+  expect(await shop.pieces('tea')).toBe(2)
+  await shop.close()
 })
