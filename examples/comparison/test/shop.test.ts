@@ -48,7 +48,8 @@ it('the service with Synod survives the loss of its connections to Postgres', as
     'select pg_terminate_backend(pid, 5000) from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()',
   )
   await admin.end()
-  await vi.waitFor(() => expect(logged).toHaveBeenCalled())
-  expect(await shop.pieces('tea')).toBe(2)
+  await expect.poll(() => logged).toHaveBeenCalled()
+  // A query fails if it gets a connection whose loss the pool has not noticed yet.
+  await expect.poll(() => shop.pieces('tea')).toBe(2)
   await shop.close()
 })
