@@ -134,7 +134,7 @@ export class Handshakes {
     const { from } = accepted.first
     const why = checkIdentity(from)
     if (why === undefined) this.#with.onAccepted(new Session({ id, peer: from, socket, isInitiator: false }), accepted.first)
-    else this.#with.warn(`refused ${from}: ${why}. Give ${from} its own certificate, with "synod certificates node"`)
+    else this.#with.warn(`refused ${from}: ${why}`)
     this.#end(this.#accepted, id)
   }
 

@@ -166,7 +166,7 @@ export class IncomingConnection {
     const why = checkIdentity(from)
     // @fault certificate-unread
     if (why !== undefined) {
-      this.#warn(`by ${from}: ${why}. Give ${from} its own certificate, with "synod certificates node"`)
+      this.#warn(`by ${from}: ${why}`)
       return 'unproven'
     }
     if (!isPeer(from)) {

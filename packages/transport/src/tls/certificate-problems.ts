@@ -11,11 +11,13 @@ export function nameProblem(alternativeNames: string | undefined, expected: stri
 }
 
 /**
- * Returns the message for a certificate that has expired or has the wrong issuer. `code` is the reason why `node:tls`
- * refused the certificate.
+ * Describes a certificate that is not valid now or has the wrong issuer, and says what to do. `code` is the reason why
+ * `node:tls` refused the certificate.
  */
 export function issuerProblem(code: string): string {
-  return `its certificate has expired, or is not from the authority of this cluster (${code})`
+  if (code === 'CERT_NOT_YET_VALID')
+    return `its certificate is not valid yet (${code}). Correct the clock of the node that refuses it, or of the machine that made it`
+  return `its certificate has expired, or is not from the authority of this cluster (${code}). Make a new one with "synod certificates node"`
 }
 
 /**
@@ -25,5 +27,5 @@ export function issuerProblem(code: string): string {
 export function explainTlsError({ code, message, syscall }: NodeJS.ErrnoException, peer: NodeId): string | undefined {
   if (code === undefined) return `${message}. Correct the address of ${peer}, or give ${peer} its own certificate`
   if (syscall !== undefined || code === 'ECONNRESET' || code.startsWith('ERR_SSL_')) return undefined
-  return `${issuerProblem(code)}. Make a new one with "synod certificates node"`
+  return issuerProblem(code)
 }

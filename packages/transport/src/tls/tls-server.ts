@@ -7,7 +7,7 @@ import { issuerProblem, nameProblem } from './certificate-problems.ts'
 
 /**
  * Checks that a connection has proven that it comes from the node `from`. Returns undefined if it has, and otherwise
- * the reason why the check failed.
+ * a text that says why the check failed and what to do.
  */
 export type IdentityCheck = (from: NodeId) => string | undefined
 
@@ -62,8 +62,9 @@ export function renewing(
 }
 
 function identityCheckOf(socket: TLSSocket, credentials: Credentials): IdentityCheck {
-  return (from) =>
-    socket.authorized
-      ? nameProblem(socket.getPeerCertificate().subjectaltname, credentials.nameOf(from))
-      : issuerProblem(String(socket.authorizationError))
+  return (from) => {
+    if (!socket.authorized) return issuerProblem(String(socket.authorizationError))
+    const problem = nameProblem(socket.getPeerCertificate().subjectaltname, credentials.nameOf(from))
+    return problem && `${problem}. Give ${from} its own certificate, with "synod certificates node"`
+  }
 }
