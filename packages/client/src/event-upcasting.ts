@@ -52,9 +52,9 @@ export class EventUpcasting {
   }
 
   /**
-   * Throws an error if a filter names a type that upcasting replaces, without all of the types that replace it. A
-   * consumer group with such a filter would acknowledge the stored events without handling them. A condition would
-   * never fail because of them.
+   * Throws an error if an item of a filter names a type that upcasting drops, or names a replaced type but not all its
+   * replacements. A consumer group with such a filter would acknowledge the stored events without handling them, and a
+   * condition would ignore these events.
    * @throws InvalidArgumentError
    */
   requireCurrentTypes({ items = [] }: EventFilter): void {
