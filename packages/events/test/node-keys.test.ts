@@ -153,6 +153,15 @@ test('a node keeps its keys if it is started with the read side of another clust
   expect([...disk.keys()]).toEqual([`${tree}-0`])
 })
 
+test('a node that is started with the journal folder of another cluster leaves the keys of that cluster alone', async () => {
+  const disk = new Map<string, Bytes>()
+  const foreign = await (await new Members().open('a', keyStoreOf(disk))).keys.offer(['a'])
+  const members = new Members()
+  const own = await (await members.open('b')).keys.offer(['b'])
+  await (await members.open('c', keyStoreOf(disk), own)).keys.close()
+  expect([...disk.keys()]).toEqual([`${foreign}-0`, `${own}-0`])
+})
+
 test('keys from a node that lags behind are forgotten again', async () => {
   const members = new Members()
   const a = await members.open('a')

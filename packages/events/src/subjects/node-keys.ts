@@ -47,6 +47,8 @@ export class NodeKeys {
   readonly #options: NodeKeysOptions
   /** The trees that this node has, by id. There can be several until the log decides on one. */
   readonly #trees = new Map<string, KeyTree>()
+  /** The ids of the trees that were already on disk when this node started. */
+  readonly #foundOnDisk = new Set<string>()
   readonly #fetching = new Map<string, Promise<void>>()
   readonly #cached = new Map<string, { readonly keyVersion: number; readonly key: Bytes }>()
   /** The parts of the current tree that have changed since they were last saved. */
@@ -105,6 +107,7 @@ export class NodeKeys {
       // If the node crashed between saving a part and saving the trunk, the trunk on disk still has forgotten keys.
       if (!bytesEqual(trunk.subarray(), tree.parts.get(0)!.subarray())) await this.#savePart(id, tree, 0)
       this.#trees.set(id, tree)
+      this.#foundOnDisk.add(id)
     }
     this.#isLoaded = true
     if (used === undefined) return
@@ -170,10 +173,9 @@ export class NodeKeys {
     this.#used = id
     this.#offered = undefined
     void this.fetch(id)
-    // Keep the other trees until this node has the chosen one. The id of the chosen tree comes from the read side,
-    // which might belong to another cluster by mistake. In that case, no node has the chosen tree, and one of the other
-    // trees may hold the real keys.
-    if (this.isComplete) for (const other of this.#trees.keys()) if (other !== id) this.#drop(other)
+    // Remove the offers that the log did not choose. Keep every tree that was already on disk, because the folder or
+    // the read side may belong to another cluster by mistake. Such a tree may be the only copy of a cluster's keys.
+    if (this.isComplete) for (const other of this.#trees.keys()) if (other !== id && !this.#foundOnDisk.has(other)) this.#drop(other)
     // A tree that was fetched from a peer may still contain keys that this node has forgotten. So remove every
     // forgotten key from the tree again.
     this.#cached.clear()
