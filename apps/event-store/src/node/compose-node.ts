@@ -4,15 +4,7 @@
  */
 import { dirname, join, resolve } from 'node:path'
 import type { CertificateFiles } from '@synod/certificates'
-import {
-  createEventMachine,
-  findRestorePoint,
-  keyFolder,
-  type KeyStore,
-  type ReadSide,
-  type ReadSideFactory,
-  type RestoreUntil,
-} from '@synod/events'
+import { createEventMachine, findRestorePoint, keyFolder, type KeyStore, type RestoreUntil } from '@synod/events'
 import { logIdentity, type LogStore, type LogStoreOptions, type VirtualLogOptions } from '@synod/log'
 import { restoreBackup, type Backup } from '@synod/log/backup'
 import { journaledLogStore } from '@synod/log-journal'
@@ -23,7 +15,7 @@ import { ConfigError } from '../config/config-error.ts'
 import { loadPackage } from '../config/load-package.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { openCertificates } from '../config/open-certificates.ts'
-import { createStore, foundingProtocol, genesisOf, loadLoglet } from './found-store.ts'
+import { createReadSide, createStore, foundingProtocol, genesisOf, loadLoglet, refuseUsedReadSide } from './found-store.ts'
 import { openNode, type OpenNode } from './open-node.ts'
 
 /**
@@ -89,10 +81,11 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
   const certificates = callbacks.certificates ?? openCertificates(config, configFile, (message) => warn(message, 'transport'))
   const transportFactory = await loadTransport(config, configFile)
   const addresses = new Map(Object.entries(config.peers).map(([id, { address }]) => [id, address]))
+  const genesis = await store.genesis()
+  if (genesis === undefined) await refuseUsedReadSide(config, configFile)
+  const founding = foundsTogether && genesis === undefined ? await foundingProtocol(config, configFile) : undefined
   // Open the transport before the log takes over the store. Suppose that this node is started twice by mistake. The
   // second process then fails here, because the address is in use, and the first process keeps the store.
-  const genesis = await store.genesis()
-  const founding = foundsTogether && genesis === undefined ? await foundingProtocol(config, configFile) : undefined
   const transport = await transportFactory.open({
     self: config.id,
     addresses,
@@ -183,11 +176,7 @@ export async function restoreStore(
   try {
     const { point, position } = await findRestorePoint({ folder: options.folder, newest, readSide }, until)
     if ((await store.genesis()) === undefined) {
-      if (await readSide.isUsed())
-        throw new ConfigError(
-          'config_invalid',
-          `${configFile}: readSide: a node has already used this read side, and the restore would overwrite it: name an empty database, or drop the read side (by default, the schema synod_events) if no node needs it any more`,
-        )
+      await refuseUsedReadSide(config, configFile)
       await beforeFounding?.()
     }
     await restoreBackup({ ...options, point, genesis, store, machine: createEventMachine({ readSide, keys }).snapshots })
@@ -196,11 +185,6 @@ export async function restoreStore(
     await readSide.close()
     await store.close()
   }
-}
-
-async function createReadSide({ readSide }: NodeConfig, configFile: string): Promise<ReadSide> {
-  const factory = (await loadPackage(readSide.package, ['readSide'], configFile)).value as ReadSideFactory
-  return factory.create({ options: readSide.options })
 }
 
 /**
