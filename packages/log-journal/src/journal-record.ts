@@ -30,7 +30,8 @@ interface JournalRecord {
 }
 
 const magic = 0x53_4a_52_31 // "SJR1"
-const headBytes = 12
+/** The size of a record without its body. */
+export const headBytes = 12
 const kinds = { meta: 1, slot: 2, truncateFrom: 3, decidedThrough: 4, kept: 5 } as const
 
 export function encodeRecord({ sequence, operations }: JournalRecord, salt: number): Bytes {

@@ -2,10 +2,11 @@
  * Appends records to the journal, one at a time: each is durable before the next one is written. The next segment is
  * prepared in advance, so that a write rarely has to wait for it.
  */
-import { statSync } from 'node:fs'
+import { closeSync, openSync, readSync, statSync } from 'node:fs'
+import type { Bytes } from '@synod/codec'
 import { StoreError } from '@synod/log'
 import { journalError } from './journal-error.ts'
-import { encodeEnd, encodeRecord, endBytes, type JournalOperation } from './journal-record.ts'
+import { encodeEnd, encodeRecord, endBytes, headBytes, type JournalOperation } from './journal-record.ts'
 import type { Demand, JournalFolder, OpenSegment } from './journal-folder.ts'
 import { headerBytes, type SegmentHeader } from './segment-file.ts'
 
@@ -76,7 +77,7 @@ export class JournalWriter {
           'fenced',
           'another process has taken over the journal of this node: only one process may own it, so stop this one',
         )
-      if (this.isGone)
+      if (!this.#isFoundByPath(record) && this.isGone)
         throw new StoreError('unavailable', `the journal in ${folder.path} is gone: put it back if it was moved, then restart this node`)
     } catch (error) {
       throw journalError(error, folder.path)
@@ -93,6 +94,26 @@ export class JournalWriter {
       ({ file }) => file.close(),
       () => {},
     )
+  }
+
+  /**
+   * Whether the file at the segment's path contains the record that was just written. If so, the segment is not
+   * gone. This check is cheaper than `isGone`. Since Linux 6.13, a `stat` makes the next write update the file's
+   * timestamps, which made a durable write about 40 µs slower on ext4.
+   */
+  #isFoundByPath(record: Bytes): boolean {
+    const head = Buffer.alloc(headBytes)
+    try {
+      const file = openSync(this.#segment.path, 'r')
+      try {
+        readSync(file, head, 0, headBytes, this.#at)
+      } finally {
+        closeSync(file)
+      }
+    } catch {
+      return false // `isGone` decides, because the process may only have run out of file descriptors
+    }
+    return head.equals(record.subarray(0, headBytes))
   }
 
   async #turn(recordBytes: number): Promise<void> {

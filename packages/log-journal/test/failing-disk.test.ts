@@ -218,7 +218,7 @@ it('syncs after each write on macOS, where O_DSYNC leaves the bytes in the cache
 })
 
 /** Spies on a function of `node:fs` until the end of the test, also for modules that import it by name. */
-function spyOnFiles(name: 'readSync' | 'fsyncSync') {
+function spyOnFiles(name: 'readSync' | 'fsyncSync' | 'openSync' | 'statSync') {
   const spy = vi.spyOn(fs, name)
   syncBuiltinESMExports()
   onTestFinished(() => {
@@ -237,6 +237,23 @@ it('a write rejects with a StoreError if the mark of the owner cannot be read', 
   await store.write([slot(1)])
   spyOnFiles('readSync').mockImplementationOnce(failWithEio)
   await expect(store.write([slot(2)])).rejects.toMatchObject({ name: 'StoreError', code: 'unavailable' })
+})
+
+it('a write does not call `stat` on its segment, because that slows down the next write', async () => {
+  const store = await open(undefined)
+  const statSync = spyOnFiles('statSync')
+  for (let index = 1; index <= 40; index++) await store.write([slot(index)])
+  // The size of the journal is measured too, at most once per second.
+  expect(statSync.mock.calls.filter(([path]) => path === join(folder, '1-1.segment')).length).toBeLessThan(30)
+})
+
+it('a write succeeds although the process has run out of file descriptors', async () => {
+  const store = await open(undefined)
+  await store.write([slot(1)])
+  const openSync = spyOnFiles('openSync').mockImplementation(() => {
+    throw Object.assign(new Error('EMFILE: too many open files'), { code: 'EMFILE', syscall: 'open' })
+  })
+  await expect(store.write([slot(2)]).finally(() => openSync.mockReset())).resolves.toBeUndefined()
 })
 
 it.each(['the mark', 'a segment'])('a journal leaves no file open if it cannot write %s while it opens', async (failing) => {
