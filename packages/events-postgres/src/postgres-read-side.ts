@@ -21,7 +21,7 @@ import {
   type StreamRow,
 } from '@synod/events'
 import type { MachineRestoration, MachineSnapshot, Slot } from '@synod/log'
-import { inTransaction, migrate } from '@synod/postgres-schema'
+import { firstUseOfSchema, inTransaction, migrate } from '@synod/postgres-schema'
 import { endOfPrefix } from './cell-rows.ts'
 import { findPostings } from './find-postings.ts'
 import { form, slotsIn } from './copy-pages.ts'
@@ -120,9 +120,15 @@ class PostgresReadSide implements ReadSide {
   }
 
   async isUsed(): Promise<boolean> {
-    const table = `"${this.#settings.schema}".mark`
-    const exists = await this.#reads.query('synod_has_mark', 'select where to_regclass($1) is not null', [table])
-    return exists.length > 0 && (await this.#reads.query('synod_is_used', `select from ${table} where settings is not null`, [])).length > 0
+    this.#reads.refuseClosed()
+    const [{ pool }, { schema }] = [this.#reads, this.#settings]
+    const table = `"${schema}".mark`
+    return firstUseOfSchema(pool, schema, refusal, async () => {
+      const exists = await pool.query('select where to_regclass($1) is not null', [table])
+      return exists.rows.length > 0 && (await pool.query(`select from ${table} where settings is not null`)).rows.length > 0
+    }).catch((error: unknown) => {
+      throw readSideErrorOf(error)
+    })
   }
 
   async flush(batch: Flush): Promise<void> {
@@ -348,12 +354,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   #migrate(): Promise<void> {
-    return migrate(
-      this.#reads.pool,
-      this.#settings.schema,
-      migrations,
-      (code, message) => new ReadSideError(code, `the Postgres read side cannot start: ${message}`),
-    )
+    return migrate(this.#reads.pool, this.#settings.schema, migrations, refusal)
   }
 
   /**
@@ -378,6 +379,10 @@ class PostgresReadSide implements ReadSide {
       `the read side was created with ${rows[0]?.settings} and cannot be opened with ${settings}: these settings are the same on every node and never change`,
     )
   }
+}
+
+function refusal(code: ReadSideError['code'], message: string): ReadSideError {
+  return new ReadSideError(code, `the Postgres read side cannot start: ${message}`)
 }
 
 function slotOf([slot, firstPosition, count, index]: Row): SlotRow {

@@ -462,6 +462,20 @@ test('a database that admits no connections for a while is unavailable, and the 
   await expect(side.open('s')).rejects.toMatchObject({ code: 'unavailable' })
 })
 
+test('`isUsed` fails as `open` does if the schema belongs to another role, or if Postgres is down', async () => {
+  const { connectionString, host, port, database } = await testDatabase()
+  const role = `role_of_${database}`
+  await query(connectionString, `create role ${role} login password 'p'; create schema synod_events`)
+  onTestFinished(async () => void (await query(connectionString, `drop role ${role}`)))
+  const side = postgresReadSide({ connectionString: `postgres://${role}:p@${host}:${port}/${database}` })
+  const down = postgresReadSide({ connectionString: 'postgres://nobody@127.0.0.1:1/none' })
+  opened.push(side, down)
+  await expect(side.isUsed()).rejects.toMatchObject({ code: 'invalid_options', message: expect.stringContaining('must own the schema') })
+  // A node cannot be stopped while it waits for this answer, so the query is not repeated.
+  await expect(down.isUsed()).rejects.toMatchObject({ code: 'unavailable' })
+  expect(down.counters()).toMatchObject({ read_side_retries: 0 })
+})
+
 test('the name of the schema may be a keyword of SQL', async () => {
   const { connectionString } = await testDatabase()
   const side = postgresReadSide({ connectionString, schema: 'user' })
