@@ -1,5 +1,5 @@
 import { ReadSideError, type ReadSideMark } from '@synod/events'
-import type { ClientBase } from 'pg'
+import type { ClientBase, Pool } from 'pg'
 import { damaged } from './row.ts'
 
 /**
@@ -50,5 +50,16 @@ export function checkMark(schema: string, found: OwnedMark, last: OwnedMark): vo
     throw new ReadSideError(
       'flushes_lost',
       `the read side in schema ${schema} is at slot ${found.mark.slot}, but was left at slot ${last.mark.slot}: Postgres has lost what it had not synced; restart this node, and it will rebuild the missing part from its log`,
+    )
+}
+
+/** Records the first node that uses the read side. Throws a ReadSideError `other_node` for any other node. */
+export async function claim(pool: Pool, schema: string, node: string): Promise<void> {
+  await pool.query(`update "${schema}".mark set node = $1 where node is null`, [node])
+  const { rows } = await pool.query<{ node: string }>(`select node from "${schema}".mark where node <> $1`, [node])
+  if (rows[0] !== undefined)
+    throw new ReadSideError(
+      'other_node',
+      `the read side in schema ${schema} belongs to ${rows[0].node}, but this is ${node}: give this node its own database in "readSide". Drop the schema only if the other node is gone for good`,
     )
 }

@@ -13,7 +13,7 @@ export const migrations: Migrations = {
     create table mark (
       id boolean primary key default true check (id),
       boot bigint not null, slot bigint not null, position bigint not null, streams bigint not null,
-      settings text,
+      settings text, node text,
       keys_base bigint, postings_base bigint, cells_base bigint, keys_added bigint not null default 0,
       postings_added bigint not null default 0, cells_added bigint not null default 0, suspect text) with (fillfactor = 20);
     insert into mark (boot, slot, position, streams) values (0, 0, 0, 0);

@@ -21,12 +21,12 @@ import {
   type StreamRow,
 } from '@synod/events'
 import type { MachineRestoration, MachineSnapshot, Slot } from '@synod/log'
-import { firstUseOfSchema, inTransaction, migrate } from '@synod/postgres-schema'
+import { inTransaction, migrate } from '@synod/postgres-schema'
 import { endOfPrefix } from './cell-rows.ts'
 import { findPostings } from './find-postings.ts'
 import { form, slotsIn } from './copy-pages.ts'
 import { FlushConnection } from './flush-connection.ts'
-import { markColumns, markOf } from './mark.ts'
+import { claim, markColumns, markOf } from './mark.ts'
 import { migrations } from './migrations.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import { ReadPool } from './read-pool.ts'
@@ -47,11 +47,12 @@ export function postgresReadSide(options: PostgresReadSideOptions): ReadSide {
 
 export const readSide: ReadSideFactory = {
   name: '@synod/events-postgres',
-  create: ({ options }) => new PostgresReadSide(checkOptions(options)),
+  create: ({ options, node }) => new PostgresReadSide(checkOptions(options), node),
 }
 
 class PostgresReadSide implements ReadSide {
   readonly #settings: CheckedOptions
+  readonly #node: string | undefined
   readonly #reads: ReadPool
   readonly #rowChecker: RowChecker
   #flusher: FlushConnection | undefined
@@ -59,8 +60,9 @@ class PostgresReadSide implements ReadSide {
   #running: Promise<void> = Promise.resolve()
   readonly #counters = { read_side_flushes: 0, read_side_rows: 0, read_side_flush_ms: 0 }
 
-  constructor(settings: CheckedOptions) {
+  constructor(settings: CheckedOptions, node?: string) {
     this.#settings = settings
+    this.#node = node
     this.#reads = new ReadPool(settings)
     this.#rowChecker = new RowChecker(settings, this.#reads)
   }
@@ -70,7 +72,7 @@ class PostgresReadSide implements ReadSide {
     if (this.#reads.lastMark !== undefined) throw new ReadSideError('fenced', 'this read side is already open: create another one')
     const { schema } = this.#settings
     try {
-      await this.#migrate()
+      await this.#prepare()
       await this.#refuseIncomplete()
       // The update runs in an explicit transaction, so it is only committed once this process has seen its result.
       // Otherwise, a delayed update could reach Postgres after the next process has opened the read side. The update
@@ -112,23 +114,11 @@ class PostgresReadSide implements ReadSide {
     if (this.#reads.lastMark !== undefined) throw new ReadSideError('fenced', 'this read side is already open: create another one')
     const mark = checkSnapshotHeader(header, form, settings)
     try {
-      await this.#migrate()
+      await this.#prepare()
     } catch (error) {
       throw readSideErrorOf(error)
     }
     return Restoration.begin(this.#settings, name, mark, settings)
-  }
-
-  async isUsed(): Promise<boolean> {
-    this.#reads.refuseClosed()
-    const [{ pool }, { schema }] = [this.#reads, this.#settings]
-    const table = `"${schema}".mark`
-    return firstUseOfSchema(pool, schema, refusal, async () => {
-      const exists = await pool.query('select where to_regclass($1) is not null', [table])
-      return exists.rows.length > 0 && (await pool.query(`select from ${table} where settings is not null`)).rows.length > 0
-    }).catch((error: unknown) => {
-      throw readSideErrorOf(error)
-    })
   }
 
   async flush(batch: Flush): Promise<void> {
@@ -353,8 +343,12 @@ class PostgresReadSide implements ReadSide {
     await this.#reads.end()
   }
 
-  #migrate(): Promise<void> {
-    return migrate(this.#reads.pool, this.#settings.schema, migrations, refusal)
+  /** Brings the schema up to date, and checks that it does not belong to another node. */
+  async #prepare(): Promise<void> {
+    const { pool } = this.#reads
+    const { schema } = this.#settings
+    await migrate(pool, schema, migrations, (code, message) => new ReadSideError(code, `the Postgres read side cannot start: ${message}`))
+    if (this.#node !== undefined) await claim(pool, schema, this.#node)
   }
 
   /**
@@ -379,10 +373,6 @@ class PostgresReadSide implements ReadSide {
       `the read side was created with ${rows[0]?.settings} and cannot be opened with ${settings}: these settings are the same on every node and never change`,
     )
   }
-}
-
-function refusal(code: ReadSideError['code'], message: string): ReadSideError {
-  return new ReadSideError(code, `the Postgres read side cannot start: ${message}`)
 }
 
 function slotOf([slot, firstPosition, count, index]: Row): SlotRow {

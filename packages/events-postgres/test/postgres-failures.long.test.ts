@@ -462,18 +462,25 @@ test('a database that admits no connections for a while is unavailable, and the 
   await expect(side.open('s')).rejects.toMatchObject({ code: 'unavailable' })
 })
 
-test('`isUsed` fails as `open` does if the schema belongs to another role, or if Postgres is down', async () => {
-  const { connectionString, host, port, database } = await testDatabase()
-  const role = `role_of_${database}`
-  await query(connectionString, `create role ${role} login password 'p'; create schema synod_events`)
-  onTestFinished(async () => void (await query(connectionString, `drop role ${role}`)))
-  const side = postgresReadSide({ connectionString: `postgres://${role}:p@${host}:${port}/${database}` })
-  const down = postgresReadSide({ connectionString: 'postgres://nobody@127.0.0.1:1/none' })
-  opened.push(side, down)
-  await expect(side.isUsed()).rejects.toMatchObject({ code: 'invalid_options', message: expect.stringContaining('must own the schema') })
-  // A node cannot be stopped while it waits for this answer, so the query is not repeated.
-  await expect(down.isUsed()).rejects.toMatchObject({ code: 'unavailable' })
-  expect(down.counters()).toMatchObject({ read_side_retries: 0 })
+test('a read side refuses every node but the first, which can still flush and serve its snapshot', async () => {
+  const { connectionString } = await testDatabase()
+  const sideOf = (node: string) => {
+    const side = readSide.create({ options: { connectionString }, node })
+    opened.push(side)
+    return side
+  }
+  const own = sideOf('n1')
+  const mark = await own.open('s')
+  const cells = [{ key: 'key', value: Uint8Array.of(1) }]
+  const flush = { from: mark, to: mark, streams: [], slots: [], keys: [], keysDropped: 0, postings: [], cells }
+  await own.flush(flush)
+  const snapshot = await own.takeSnapshot(async () => {})
+  const refusal = { code: 'other_node', message: expect.stringContaining('belongs to n1, but this is n2') as string }
+  await expect(sideOf('n2').open('s')).rejects.toMatchObject(refusal)
+  await expect(sideOf('n2').restore('one', snapshot.header, 's')).rejects.toMatchObject(refusal)
+  expect(await snapshot.page(0)).not.toHaveLength(0)
+  await own.flush(flush)
+  expect(await sideOf('n1').open('s')).toEqual(mark)
 })
 
 test('the name of the schema may be a keyword of SQL', async () => {

@@ -261,5 +261,5 @@ it.each(['the mark', 'a segment'])('a journal leaves no file open if it cannot w
   if (failing === 'the mark') sync.mockImplementationOnce(failWithEio)
   await expect(open(failWithEio)).rejects.toMatchObject({ code: 'unavailable' })
   await stores[0]!.close()
-  expect(() => fs.fstatSync(sync.mock.calls[0]![0])).toThrow('EBADF')
+  expect(() => fs.fstatSync(sync.mock.calls[0]![0] as number)).toThrow('EBADF')
 })

@@ -4,7 +4,15 @@
  */
 import { dirname, join, resolve } from 'node:path'
 import type { CertificateFiles } from '@synod/certificates'
-import { createEventMachine, findRestorePoint, keyFolder, type KeyStore, type RestoreUntil } from '@synod/events'
+import {
+  createEventMachine,
+  findRestorePoint,
+  keyFolder,
+  type KeyStore,
+  type ReadSide,
+  type ReadSideFactory,
+  type RestoreUntil,
+} from '@synod/events'
 import { logIdentity, type LogStore, type LogStoreOptions, type VirtualLogOptions } from '@synod/log'
 import { restoreBackup, type Backup } from '@synod/log/backup'
 import { journaledLogStore } from '@synod/log-journal'
@@ -15,7 +23,7 @@ import { ConfigError } from '../config/config-error.ts'
 import { loadPackage } from '../config/load-package.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { openCertificates } from '../config/open-certificates.ts'
-import { createReadSide, createStore, foundingProtocol, genesisOf, loadLoglet, refuseUsedReadSide } from './found-store.ts'
+import { createStore, foundingProtocol, genesisOf, loadLoglet } from './found-store.ts'
 import { openNode, type OpenNode } from './open-node.ts'
 
 /**
@@ -81,11 +89,10 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
   const certificates = callbacks.certificates ?? openCertificates(config, configFile, (message) => warn(message, 'transport'))
   const transportFactory = await loadTransport(config, configFile)
   const addresses = new Map(Object.entries(config.peers).map(([id, { address }]) => [id, address]))
-  const genesis = await store.genesis()
-  if (genesis === undefined) await refuseUsedReadSide(config, configFile)
-  const founding = foundsTogether && genesis === undefined ? await foundingProtocol(config, configFile) : undefined
   // Open the transport before the log takes over the store. Suppose that this node is started twice by mistake. The
   // second process then fails here, because the address is in use, and the first process keeps the store.
+  const genesis = await store.genesis()
+  const founding = foundsTogether && genesis === undefined ? await foundingProtocol(config, configFile) : undefined
   const transport = await transportFactory.open({
     self: config.id,
     addresses,
@@ -175,16 +182,18 @@ export async function restoreStore(
   const keys = createKeyStore(config, configFile) ?? noKeyStore(configFile)
   try {
     const { point, position } = await findRestorePoint({ folder: options.folder, newest, readSide }, until)
-    if ((await store.genesis()) === undefined) {
-      await refuseUsedReadSide(config, configFile)
-      await beforeFounding?.()
-    }
+    if ((await store.genesis()) === undefined) await beforeFounding?.()
     await restoreBackup({ ...options, point, genesis, store, machine: createEventMachine({ readSide, keys }).snapshots })
     return position
   } finally {
     await readSide.close()
     await store.close()
   }
+}
+
+async function createReadSide({ id, cluster, readSide }: NodeConfig, configFile: string): Promise<ReadSide> {
+  const factory = (await loadPackage(readSide.package, ['readSide'], configFile)).value as ReadSideFactory
+  return factory.create({ options: readSide.options, node: `${id} of cluster ${cluster}` })
 }
 
 /**

@@ -4,7 +4,6 @@
  * the rest of a node's code.
  */
 import { hostProtocol, type ProtocolDefinition } from '@synod/consensus'
-import type { ReadSide, ReadSideFactory } from '@synod/events'
 import { votersMax, type Genesis, type LogletFactory, type LogStore, type LogStoreFactory, type LogStoreOptions } from '@synod/log'
 import { ConfigError } from '../config/config-error.ts'
 import { isPlaceholderId } from '../config/random-id.ts'
@@ -16,12 +15,11 @@ type Founding = Pick<Genesis['configuration'], 'protocol' | 'protocolOptions'>
 const newIds =
   'Create the ids of a new cluster with "synod init --new" on one node, and copy "cluster" and "peers" from its config to the others'
 
-/** Writes the genesis record into the store of one node. @throws ConfigError, StoreError, ReadSideError */
+/** Writes the genesis record into the store of one node. @throws ConfigError, StoreError `already_founded` */
 export async function initStore(config: NodeConfig, configFile: string): Promise<void> {
   const genesis = await genesisOf(config, configFile)
   const store = await createStore(config, configFile)
   try {
-    if ((await store.genesis()) === undefined) await refuseUsedReadSide(config, configFile)
     await store.writeGenesis(genesis)
   } finally {
     await store.close()
@@ -100,30 +98,6 @@ export async function createStore(
 ): Promise<LogStore> {
   const factory = (await loadPackage(config.store.package, ['store'], configFile)).value as LogStoreFactory
   return factory.create({ options: config.store.options, ...callbacks })
-}
-
-export async function createReadSide({ readSide }: NodeConfig, configFile: string): Promise<ReadSide> {
-  const factory = (await loadPackage(readSide.package, ['readSide'], configFile)).value as ReadSideFactory
-  return factory.create({ options: readSide.options })
-}
-
-/**
- * Checks the read side of a node whose store is empty. A read side that was already used belongs to another store. This
- * node would take it away from its owner, and overwrite it with a snapshot. The owner could not rebuild it if its log
- * has been reclaimed.
- * @throws ConfigError, ReadSideError
- */
-export async function refuseUsedReadSide(config: NodeConfig, configFile: string): Promise<void> {
-  const readSide = await createReadSide(config, configFile)
-  try {
-    if (!(await readSide.isUsed())) return
-  } finally {
-    await readSide.close()
-  }
-  throw new ConfigError(
-    'config_invalid',
-    `${configFile}: readSide: a node has already used this read side, but the store of ${config.id} is empty: check that "store" and "readSide" both name the database of ${config.id}. Drop the read side (by default, the schema synod_events) only if the store that it was used with is gone for good`,
-  )
 }
 
 /**

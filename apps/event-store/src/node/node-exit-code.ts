@@ -11,6 +11,7 @@ const refusals = new Set([
   'invalid_options',
   'already_founded',
   'other_settings',
+  'other_node',
   'unknown_version',
 ])
 

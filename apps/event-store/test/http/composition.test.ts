@@ -240,16 +240,3 @@ test('without a genesis record, the node keeps running and answers 503 with the 
   expect((await ask(`${node.url}/health/live`)).status).toBe(200)
   await node.close()
 })
-
-test('a node with an empty store is neither founded nor opened on a read side that another node has used', async () => {
-  const configWithSharedReadSide = (disk: string) => ({ ...configOf(disk), readSide: { package: adapters, options: { disk: 'shared' } } })
-  const [owner, copy] = [configWithSharedReadSide('owner'), configWithSharedReadSide('copy')]
-  const callbacks = { onFailure: () => {}, warn: () => {} }
-  await initStore(owner, 'node.json')
-  await (await composeNode(owner, 'node.json', callbacks)).close()
-  const refusal = { code: 'config_invalid', message: expect.stringContaining('a node has already used this read side') as string }
-  await expect(composeNode(copy, 'node.json', callbacks)).rejects.toMatchObject(refusal)
-  await expect(initStore(copy, 'node.json')).rejects.toMatchObject(refusal)
-  // The owner may still run `init` again.
-  await initStore(owner, 'node.json')
-})

@@ -52,9 +52,9 @@ test('a new cluster has the events, streams and groups that the old one had at a
 
   {
     using _ = restored.shareReadSide('n1', original)
-    expect(await restored.run('n1', 'restore', folder, '--new')).toMatchObject({
+    expect(await restored.run('n1', 'restore', folder, '--new', '--to-position', '302')).toMatchObject({
       code: 1,
-      printed: expect.stringMatching(/readSide: a node has already used this read side/) as string,
+      printed: expect.stringMatching(/belongs to n1 of cluster \w+, but this is n1 of cluster/) as string,
     })
   }
 
@@ -66,6 +66,12 @@ test('a new cluster has the events, streams and groups that the old one had at a
     ) as string,
   })
   restored.copyIds('n1')
+  {
+    using _ = restored.shareReadSide('n1', original)
+    restored.start('n1')
+    expect(await restored.ended('n1')).toBe(78)
+    expect(restored.log('n1')).toContainEqual(expect.objectContaining({ code: 'other_node' }))
+  }
   expect(await restored.run('n2', 'restore', folder, '--to-position', '302')).toMatchObject({ code: 0 })
   // A folder can be packed into one file at any time.
   const file = `${folder}.tar.gz`

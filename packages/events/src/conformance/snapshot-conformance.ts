@@ -144,11 +144,6 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       await to.flush([[1]])
     })
 
-    test('a read side that was opened counts as used, and asking does not fence its owner', async () => {
-      expect(await to.another().isUsed()).toBe(true)
-      await to.flush([[1]])
-    })
-
     test('a previous owner is fenced', async () => {
       await fill()
       const taken = await take()

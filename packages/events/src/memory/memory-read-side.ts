@@ -237,10 +237,6 @@ class MemoryReadSide implements ReadSide {
     return rowsOf(page).flatMap((row) => (row[0] === 'slot' ? [row[1]] : []))
   }
 
-  async isUsed(): Promise<boolean> {
-    return this.#storage.settings !== undefined
-  }
-
   async restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration> {
     const mark = checkSnapshotHeader(header, form, settings)
     const storage = this.#storage

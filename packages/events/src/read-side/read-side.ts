@@ -217,11 +217,6 @@ export interface ReadSide {
    */
   restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration>
   /**
-   * Whether the storage has ever been opened, or holds a completely restored snapshot. This method can be called before
-   * `open`. It changes nothing, and does not take the read side away from its owner.
-   */
-  isUsed(): Promise<boolean>
-  /**
    * Returns the slot rows that a snapshot page contains, in any order. Most pages have none. Does not access the
    * storage.
    */
@@ -241,8 +236,12 @@ export interface ReadSideFactory {
   /**
    * Creates a read side with the `options` from the config file. Throws a ReadSideError `invalid_options` if they are
    * invalid. The storage is not touched before `open`.
+   *
+   * `node` names the node and its cluster. A durable read side records the first node that calls `open` or `restore`.
+   * For any other node, both methods must then reject with `other_node`, and leave the data unchanged. Otherwise, a
+   * node with a copied config file would overwrite a read side that may be impossible to rebuild.
    */
-  create(options: { readonly options?: unknown }): ReadSide
+  create(options: { readonly options?: unknown; readonly node?: string }): ReadSide
 }
 
 /** Tells an operator what to do about a damaged read side. This text is appended to error messages. */
@@ -266,6 +265,7 @@ export class ReadSideError extends Error {
     | 'invalid_options'
     | 'unsafe_settings'
     | 'other_settings'
+    | 'other_node'
     | 'unknown_version'
   constructor(code: ReadSideError['code'], message: string, options?: ErrorOptions) {
     super(message, options)
