@@ -2,13 +2,13 @@
  * Appends records to the journal, one at a time: each is durable before the next one is written. The next segment is
  * prepared in advance, so that a write rarely has to wait for it.
  */
-import { closeSync, openSync, readSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import type { Bytes } from '@synod/codec'
 import { StoreError } from '@synod/log'
 import { journalError } from './journal-error.ts'
 import { encodeEnd, encodeRecord, endBytes, headBytes, type JournalOperation } from './journal-record.ts'
 import type { Demand, JournalFolder, OpenSegment } from './journal-folder.ts'
-import { headerBytes, type SegmentHeader } from './segment-file.ts'
+import { headerBytes, readAt, type SegmentHeader } from './segment-file.ts'
 
 interface JournalWriterOptions {
   readonly folder: JournalFolder
@@ -102,18 +102,11 @@ export class JournalWriter {
    * timestamps, which made a durable write about 40 µs slower on ext4.
    */
   #isFoundByPath(record: Bytes): boolean {
-    const head = Buffer.alloc(headBytes)
     try {
-      const file = openSync(this.#segment.path, 'r')
-      try {
-        readSync(file, head, 0, headBytes, this.#at)
-      } finally {
-        closeSync(file)
-      }
+      return readAt(this.#segment.path, this.#at, headBytes).equals(record.subarray(0, headBytes))
     } catch {
       return false // `isGone` decides, because the process may only have run out of file descriptors
     }
-    return head.equals(record.subarray(0, headBytes))
   }
 
   async #turn(recordBytes: number): Promise<void> {

@@ -3,9 +3,9 @@
  * If an earlier record is missing, acknowledged writes are lost. A crash alone cannot leave such a gap, because each
  * record is written only after the previous one is durable.
  */
-import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { isEndAt, nextRecord, recordAt, type FoundRecord } from './journal-record.ts'
-import { decodeHeader, headerBytes, saltOf, type SegmentHeader } from './segment-file.ts'
+import { decodeHeader, headerBytes, readAt, saltOf, type SegmentHeader } from './segment-file.ts'
 
 export interface FoundSegment {
   readonly path: string
@@ -14,14 +14,7 @@ export interface FoundSegment {
 
 /** Returns the header of a segment, or undefined if the file is not a segment or its header is damaged. */
 export function readSegmentHeader(path: string): SegmentHeader | undefined {
-  const header = Buffer.alloc(headerBytes)
-  const file = openSync(path, 'r')
-  try {
-    readSync(file, header, 0, headerBytes, 0)
-  } finally {
-    closeSync(file)
-  }
-  return decodeHeader(header)
+  return decodeHeader(readAt(path, 0, headerBytes))
 }
 
 export function hasRecords(segment: FoundSegment): boolean {

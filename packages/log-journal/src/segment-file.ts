@@ -8,7 +8,7 @@
  * void if its sequence number is above `startsAfter`. `bytes` is the size of the file when it was created, so a shorter
  * file has been truncated. The header is padded with zeros to 64 bytes.
  */
-import { closeSync, constants, fdatasync, openSync, write } from 'node:fs'
+import { closeSync, constants, fdatasync, openSync, readSync, write } from 'node:fs'
 import { promisify } from 'node:util'
 import { crc32 } from 'node:zlib'
 import { ByteReader, ByteWriter, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
@@ -53,6 +53,18 @@ export function openSegment(path: string): SegmentFile {
     },
     close: () => closeSync(file),
   }
+}
+
+/** Reads `length` bytes from the file that has this path now. Bytes beyond the end of the file are zeros. */
+export function readAt(path: string, at: number, length: number): Buffer {
+  const bytes = Buffer.alloc(length)
+  const file = openSync(path, 'r')
+  try {
+    readSync(file, bytes, 0, length, at)
+  } finally {
+    closeSync(file)
+  }
+  return bytes
 }
 
 export function encodeHeader({ journal, boot, number, startsAfter, bytes }: SegmentHeader): Bytes {
