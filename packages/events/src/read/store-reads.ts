@@ -66,7 +66,7 @@ export class StoreReads {
   async query(options: QueryOptions): Promise<QueryPage> {
     const backward = this.#checkRead(options)
     const filter = checkFilter(options.filter, this.#parts.limits)
-    await this.#waitForStart(options)
+    await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
     const head = this.#parts.machine.position()
     const range = allRange(head, backward, options)
@@ -131,7 +131,7 @@ export class StoreReads {
 
   async #allPage(options: ReadOptions): Promise<readonly StoredRecord[]> {
     const backward = this.#checkRead(options)
-    await this.#waitForStart(options)
+    await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
     let range = allRange(this.#parts.machine.position(), backward, options)
     const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
@@ -196,19 +196,15 @@ export class StoreReads {
     return direction === 'backward'
   }
 
-  /** Waits until everything that the read has to see is applied here. */
+  /**
+   * Waits until everything that the read has to see is applied here. A read of all events passes the position `from`,
+   * and so also waits for the position just before it. `from` itself need not exist yet, because a reader that has
+   * reached the end continues at the next position.
+   */
   async #waitForState({ consistency, atLeast = 0, signal }: StreamInfoOptions, from = 0): Promise<void> {
     await this.#parts.barrier.linearize(consistency, signal)
     // @fault at-least-does-not-wait
     await this.#parts.barrier.requirePosition(Math.max(atLeast, from - 1), signal, Math.max(atLeast, from))
-  }
-
-  /**
-   * Like `#waitForState`, but for a read of all events. Also waits for the position just before `from`. The position
-   * `from` itself need not exist yet, because a reader that has reached the end continues at the next position.
-   */
-  async #waitForStart(options: ReadOptions): Promise<void> {
-    await this.#waitForState(options, options.from)
   }
 
   async #reading<T>(read: () => Promise<T>): Promise<T> {
