@@ -23,26 +23,34 @@ const read = { limit: 5, consistency: 'linearizable' } as const
 
 /**
  * Every operation that takes a position or a revision. All events are in stream `s`, and `place` is the last position
- * that the caller has seen.
+ * that the caller has seen. `named` is what the refusal names if `place` is 5.
  */
-const doors: readonly (readonly [name: string, ask: (store: EventStore, place: number) => Promise<unknown>])[] = [
-  ['readAll from', (store, place) => store.readAll({ ...read, from: place + 1 })],
-  ['readAll from, backward', (store, place) => store.readAll({ ...read, from: place + 1, direction: 'backward' })],
-  ['readAll from, local', (store, place) => store.readAll({ limit: 5, consistency: 'local', from: place + 1 })],
-  ['readAll atLeast', (store, place) => store.readAll({ ...read, atLeast: place })],
-  ['query from', (store, place) => store.query({ ...read, filter: { categories: ['s'] }, from: place + 1 })],
-  ['query atLeast', (store, place) => store.query({ ...read, filter: { categories: ['s'] }, atLeast: place })],
-  ['readStream from', (store, place) => store.readStream('s', { ...read, from: place })],
-  ['readStream atLeast', (store, place) => store.readStream('s', { ...read, atLeast: place })],
-  ['streamInfo atLeast', (store, place) => store.streamInfo('s', { consistency: 'local', atLeast: place })],
-  ['subscribe from', (store, place) => firstMessage(store, { from: place + 1 })],
-  ['subscribe after', (store, place) => firstMessage(store, { after: { position: place } })],
-  ['subscribe after, filtered', (store, place) => firstMessage(store, { after: { position: place }, filter: { categories: ['s'] } })],
-  ['subscribe to a stream, from', (store, place) => firstMessage(store, { stream: 's', from: place })],
-  ['subscribe to a stream, after', (store, place) => firstMessage(store, { stream: 's', after: { position: place } })],
-  ['a condition', (store, place) => appendUnless(store, { failIfEventsMatch: { items: [{ types: ['y'] }] }, after: place })],
-  ['a group’s start', (store, place) => store.groups.put('g', { from: place + 1 })],
-  ['parked events after', (store, place) => store.groups.put('g', {}).then(() => store.groups.parked('g', { after: place, limit: 5 }))],
+const doors: readonly (readonly [name: string, named: string, ask: (store: EventStore, place: number) => Promise<unknown>])[] = [
+  ['readAll from', 'position 6', (store, place) => store.readAll({ ...read, from: place + 1 })],
+  ['readAll from, backward', 'position 6', (store, place) => store.readAll({ ...read, from: place + 1, direction: 'backward' })],
+  ['readAll from, local', 'position 6', (store, place) => store.readAll({ limit: 5, consistency: 'local', from: place + 1 })],
+  ['readAll atLeast', 'position 5', (store, place) => store.readAll({ ...read, atLeast: place })],
+  ['query from', 'position 6', (store, place) => store.query({ ...read, filter: { categories: ['s'] }, from: place + 1 })],
+  ['query atLeast', 'position 5', (store, place) => store.query({ ...read, filter: { categories: ['s'] }, atLeast: place })],
+  ['readStream from', 'revision 5', (store, place) => store.readStream('s', { ...read, from: place })],
+  ['readStream atLeast', 'position 5', (store, place) => store.readStream('s', { ...read, atLeast: place })],
+  ['streamInfo atLeast', 'position 5', (store, place) => store.streamInfo('s', { consistency: 'local', atLeast: place })],
+  ['subscribe from', 'position 6', (store, place) => firstMessage(store, { from: place + 1 })],
+  ['subscribe after', 'position 5', (store, place) => firstMessage(store, { after: { position: place } })],
+  [
+    'subscribe after, filtered',
+    'position 5',
+    (store, place) => firstMessage(store, { after: { position: place }, filter: { categories: ['s'] } }),
+  ],
+  ['subscribe to a stream, from', 'revision 5', (store, place) => firstMessage(store, { stream: 's', from: place })],
+  ['subscribe to a stream, after', 'position 5', (store, place) => firstMessage(store, { stream: 's', after: { position: place } })],
+  ['a condition', 'position 5', (store, place) => appendUnless(store, { failIfEventsMatch: { items: [{ types: ['y'] }] }, after: place })],
+  ['a group’s start', 'position 6', (store, place) => store.groups.put('g', { from: place + 1 })],
+  [
+    'parked events after',
+    'position 5',
+    (store, place) => store.groups.put('g', {}).then(() => store.groups.parked('g', { after: place, limit: 5 })),
+  ],
 ]
 
 function firstMessage(store: EventStore, options: SubscribeOptions): Promise<unknown> {
@@ -54,12 +62,12 @@ function appendUnless(store: EventStore, condition: AppendCondition): Promise<un
 }
 
 describe('a place beyond the log', () => {
-  test.each(doors)('%s refuses it with advice, and accepts the last existing place', async (_name, ask) => {
+  test.each(doors)('%s refuses it with advice, and accepts the last existing place', async (_name, named, ask) => {
     const { store } = await openWith(4)
     await expect(ask(store, 5)).rejects.toMatchObject({
       code: 'unknown_position',
       message: expect.stringMatching(
-        /^(position [56]|revision 5).* does not exist.* ends at (position 4|revision 3): it was saved from another log.*start again from the beginning/,
+        `^${named} .*does not exist.* ends at (position 4|revision 3): it was saved from another log.*start again from the beginning`,
       ),
     })
     await ask(store, 4)
@@ -102,7 +110,7 @@ describe('a place beyond the log', () => {
 describe('a place that a node has not reached yet', () => {
   const waiting = doors.filter(([name]) => !['a condition', 'a group’s start', 'parked events after'].includes(name))
 
-  test.each(waiting)('%s succeeds after a linearizable read', async (_name, ask) => {
+  test.each(waiting)('%s succeeds after a linearizable read', async (_name, _named, ask) => {
     const { store, log } = await openWith(4)
     // Another node has acknowledged the fifth event, so a linearizable read here waits until it is applied.
     const look = log.read.bind(log)
@@ -115,7 +123,7 @@ describe('a place that a node has not reached yet', () => {
     expect(store.position()).toBe(5)
   })
 
-  test.each(waiting)('%s waits for the event without a quorum', async (name, ask) => {
+  test.each(waiting)('%s waits for the event without a quorum', async (name, _named, ask) => {
     const { store, log } = await openWith(4)
     log.isolated = true
     // These operations always do a linearizable read, so they fail without a quorum.
