@@ -2,7 +2,7 @@
 import { bytes, checked, choice, list, optional, record, string, u32, u53, type Shape } from '@synod/codec'
 import { consistencies, directions, expectedShape, rejections, type EventPlace, type StreamCheck } from '@synod/event-record'
 import { messageFormat, type Body } from './message-format.ts'
-import { condition, filter, optionalList, start } from './message-shapes.ts'
+import { condition, deliveries, filter, optionalList, start } from './message-shapes.ts'
 import type { ClientMessage, StreamWrite } from './messages.ts'
 
 type AppendBody = Body<ClientMessage, 'append'>
@@ -50,7 +50,6 @@ const range = {
   consistency: choice(...consistencies),
   atLeast: optional(u53),
 }
-const answered = record<Body<ClientMessage, 'begin'>>({ generation: u53, positions: list(u53, 8) })
 
 /**
  * Every client message must begin within this many bytes of the start of its frame. This limits a frame to one large
@@ -74,8 +73,8 @@ export const clientMessages = messageFormat<ClientMessage>(
     cancel: [5, record({})],
     ping: [6, record({})],
     consume: [7, record({ group: string, consumer: optional(string), creditBytes: u32 })],
-    begin: [8, answered],
-    acknowledge: [9, answered],
+    begin: [8, deliveries],
+    acknowledge: [9, deliveries],
     reject: [10, record({ generation: u53, position: u53, rejection: choice(...rejections), reason: string })],
     call: [11, record({ method: string, argument: string })],
   },

@@ -34,14 +34,12 @@ export function messageFormat(
   kinds: Readonly<Record<string, readonly [number, Shape<object>]>>,
   entriesMax?: number,
 ): MessageFormat<Message> {
-  const formats = Object.entries(kinds).map(([kind, [number, body]]) => {
-    return { kind, number, body, isOfConnection: connectionKinds.includes(kind) }
-  })
-  const byKind = new Map(formats.map((format) => [format.kind, format]))
-  const byNumber = new Map(formats.map((format) => [format.number, format]))
+  const byNumber = new Map(
+    Object.entries(kinds).map(([kind, [number, body]]) => [number, { kind, body, isOfConnection: connectionKinds.includes(kind) }]),
+  )
   return {
     write(writer, message) {
-      const { number, body } = byKind.get(message.kind)!
+      const [number, body] = kinds[message.kind]!
       writer.u8(number).u32(message.request ?? 0)
       const lengthAt = writer.length
       writer.u32(0)

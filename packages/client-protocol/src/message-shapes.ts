@@ -34,6 +34,9 @@ export const start: Shape<Start> = {
   },
 }
 
+/** Names events that were delivered to a consumer in one generation of its group. */
+export const deliveries = record<{ generation: number; positions: readonly number[] }>({ generation: u53, positions: list(u53, 8) })
+
 /** A list that may be absent, in which case it is written as an empty list. */
 export function optionalList<T>({ write, read }: Shape<readonly T[]>): Shape<readonly T[] | undefined> {
   return {

@@ -1,14 +1,13 @@
 /** The binary encoding of the messages that a node sends to a client. docs/client-protocol.md describes the format. */
 import { bool, list, optional, record, string, u32, u53 } from '@synod/codec'
 import type { GroupRecord } from '@synod/event-record'
-import { messageFormat, type Body } from './message-format.ts'
-import { storedEvents } from './message-shapes.ts'
+import { messageFormat } from './message-format.ts'
+import { deliveries, storedEvents } from './message-shapes.ts'
 import type { NodeMessage } from './messages.ts'
 
 const events = storedEvents()
 const place = { position: u53, fingerprint: optional(string) }
 const attempt = record<Pick<GroupRecord, 'partition' | 'attempt'>>({ partition: u32, attempt: u32 })
-const outcome = record<Body<NodeMessage, 'settled'>>({ generation: u53, positions: list(u53, 8) })
 
 export const nodeMessages = messageFormat<NodeMessage>('node', {
   topology: [
@@ -32,7 +31,7 @@ export const nodeMessages = messageFormat<NodeMessage>('node', {
   pong: [72, record({})],
   assigned: [73, record({ generation: u53, partitions: list(u32, 4) })],
   groupEvents: [74, record({ generation: u53, events: storedEvents(attempt, 8) })],
-  settled: [75, outcome],
-  stale: [76, outcome],
+  settled: [75, deliveries],
+  stale: [76, deliveries],
   result: [77, record({ result: string })],
 })
