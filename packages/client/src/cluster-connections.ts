@@ -89,9 +89,13 @@ export class ClusterConnections implements ConnectionOwner {
     this.#addresses = new AddressBook(options.nodes)
   }
 
-  /** Describes the last problem. The text is added to the end of the error message when a request times out. */
+  /**
+   * Says why requests are waiting. The text is added to the end of the error message when a request times out. The last
+   * problem alone is not enough: in a cluster without a quorum, it only names one of the nodes that are down.
+   */
   get why(): string {
-    return this.#lastProblem === undefined ? '' : ` (last problem: ${this.#lastProblem})`
+    const problem = this.#lastProblem === undefined ? '' : ` (last problem: ${this.#lastProblem})`
+    return this.#servingTarget === undefined && this.#isConnected ? `; no connected node is serving${problem}` : problem
   }
 
   get isEmpty(): boolean {
@@ -233,8 +237,8 @@ export class ClusterConnections implements ConnectionOwner {
    * several addresses silent, there is always such an attempt.
    */
   #checkDenied(denial: string): void {
+    if (this.#isConnected) return
     const addresses = this.#addresses.all()
-    if (addresses.some(({ connection }) => connection?.isOpen)) return
     this.#deniedSince ??= this.#ticker.now
     if (addresses.some(({ failures }) => failures === 0)) return
     const hasToken = this.#options.token !== undefined
@@ -264,6 +268,10 @@ export class ClusterConnections implements ConnectionOwner {
     connection?.close()
   }
 
+  get #isConnected(): boolean {
+    return this.#addresses.connections().some(({ isOpen }) => isOpen)
+  }
+
   /** The node for appends. Undefined if there is none, or if that node has had a problem recently. */
   get #trustedTarget(): NodeConnection | undefined {
     const target = this.#servingTarget
@@ -280,11 +288,7 @@ export class ClusterConnections implements ConnectionOwner {
   }
 
   #warnIfUnreachable(): void {
-    const isCutOff =
-      !this.#isClosed &&
-      this.#deniedSince === undefined &&
-      this.#options.needs().any &&
-      !this.#addresses.connections().some(({ isOpen }) => isOpen)
+    const isCutOff = !this.#isClosed && this.#deniedSince === undefined && this.#options.needs().any && !this.#isConnected
     this.#unreachableTicks = isCutOff ? this.#unreachableTicks + 1 : 0
     if (this.#unreachableTicks !== unreachableTicks) return
     const urls = this.#addresses.all().map(({ url }) => url)

@@ -21,6 +21,15 @@ it('warns when requests wait because no node can be reached, and names the cause
   expect(warnings).toEqual([expect.stringContaining(`no Synod node can be reached at ${node.url}, so requests are waiting (last problem`)])
 })
 
+it.for([false, true])('a timeout says that the connected node is not serving (another node is down: %s)', async (isDown, { world }) => {
+  const [cutOff, other] = await world.nodes(2)
+  cutOff.isServing = other!.isServing = false
+  if (isDown) other!.kill()
+  const client = world.client([cutOff], { appendTimeout: 500 })
+  await client.readAll({ consistency: 'local' })[Symbol.asyncIterator]().next()
+  await expect(client.append('a', event)).rejects.toThrow('no connected node is serving')
+})
+
 it('names the certificate as a possible cause if an https address cannot be reached', async ({ world }) => {
   const [node] = await world.nodes(1)
   node.kill()
