@@ -63,6 +63,11 @@ describe('given events,', () => {
     outcome.thenThrows('there is no seat for ada')
   })
 
+  test('thenThrows refuses undefined, which is what a wrong import gives in CommonJS', () => {
+    const outcome = given<CourseEvent>().when(enrolling('ada'))
+    expect(() => outcome.thenThrows(undefined as never)).toThrow('thenThrows needs')
+  })
+
   test('thenThrows accepts only errors that decide throws', () => {
     const decider = { initialState: () => 0, evolve: () => 0, decide: () => undefined }
     const evolve = (): never => {
