@@ -243,6 +243,8 @@ test('where the log was reclaimed between two backups, the refusal names the nea
     if (number === 113) await backUp(node)
   }
   const whole = await all(node.events)
+  await append(node, 400)
+  const time = new Date()
   for (let number = 401; number <= 440; number++) await append(node, number)
   const hidden = node.events.position()
   for (let stream = 0; stream < 7; stream++) await node.events.retention.setMetadata(`s-${stream}`, { maxCount: 1 })
@@ -256,6 +258,8 @@ test('where the log was reclaimed between two backups, the refusal names the nea
   expect(Number(nearest)).toBeGreaterThan(whole.length - 20)
   expect((await restore({ position: Number(nearest) })).events.slice(0, whole.length)).toEqual(whole.slice(0, Number(nearest)))
   await expect(restore({ position: Number(nearest) + 3 })).rejects.toBeInstanceOf(RestorePointError)
+  // The position at this time is unknown, because the times of the events were reclaimed with them.
+  await expect(restore({ time: time.getTime() })).rejects.toThrow(`the state at ${time.toISOString()} cannot be restored`)
 })
 
 test('what was forgotten before the next backup stays forgotten, and its subject can get new events', async () => {

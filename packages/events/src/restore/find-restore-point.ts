@@ -64,7 +64,8 @@ export async function findRestorePoint(options: FindRestorePointOptions, until?:
   }
   const backups = await History.read(options)
   const position = 'position' in until ? until.position : await backups.positionAt(until.time)
-  return { position, point: await backups.pointAt(position) }
+  const wanted = 'position' in until ? `position ${position}` : `the state at ${new Date(until.time).toISOString()}`
+  return { position, point: await backups.pointAt(position, wanted) }
 }
 
 interface KnownBackup {
@@ -106,7 +107,8 @@ class History {
     return new History(options, backups)
   }
 
-  async pointAt(position: number): Promise<RestorePoint> {
+  /** `wanted` describes what the user asked for, for the error if the log was reclaimed. */
+  async pointAt(position: number, wanted: string): Promise<RestorePoint> {
     const later = this.#backups.find((each) => each.position >= position)
     const newest = this.#backups.at(-1)!
     if (later === undefined) throw new RestorePointError(`the newest backup ends at position ${newest.position}`)
@@ -131,7 +133,7 @@ class History {
       const isBetween = before > (earlier?.position ?? 0)
       const possible = [isBetween ? `"--to-position ${before}"` : earlier && whole(earlier), whole(later)]
       throw new RestorePointError(
-        `position ${position} cannot be restored, because the log before it was reclaimed before the next backup was taken. Use ${possible.filter(Boolean).join(', or ')}`,
+        `${wanted} cannot be restored, because the log before it was reclaimed before the next backup was taken. Use ${possible.filter(Boolean).join(', or ')}`,
         { cause: error },
       )
     }
