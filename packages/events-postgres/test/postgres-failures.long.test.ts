@@ -462,25 +462,15 @@ test('a database that admits no connections for a while is unavailable, and the 
   await expect(side.open('s')).rejects.toMatchObject({ code: 'unavailable' })
 })
 
-test('a read side refuses every node but the first, which can still flush and serve its snapshot', async () => {
+test('a read side that refuses another node names both nodes', async () => {
   const { connectionString } = await testDatabase()
   const sideOf = (node: string) => {
     const side = readSide.create({ options: { connectionString }, node })
     opened.push(side)
     return side
   }
-  const own = sideOf('n1')
-  const mark = await own.open('s')
-  const cells = [{ key: 'key', value: Uint8Array.of(1) }]
-  const flush = { from: mark, to: mark, streams: [], slots: [], keys: [], keysDropped: 0, postings: [], cells }
-  await own.flush(flush)
-  const snapshot = await own.takeSnapshot(async () => {})
-  const refusal = { code: 'other_node', message: expect.stringContaining('belongs to n1, but this is n2') as string }
-  await expect(sideOf('n2').open('s')).rejects.toMatchObject(refusal)
-  await expect(sideOf('n2').restore('one', snapshot.header, 's')).rejects.toMatchObject(refusal)
-  expect(await snapshot.page(0)).not.toHaveLength(0)
-  await own.flush(flush)
-  expect(await sideOf('n1').open('s')).toEqual(mark)
+  await sideOf('n1').open('s')
+  await expect(sideOf('n2').open('s')).rejects.toThrow('belongs to n1, but this is n2')
 })
 
 test('the name of the schema may be a keyword of SQL', async () => {

@@ -1,5 +1,5 @@
 import { readSideConformance } from '@synod/events/conformance'
-import { postgresReadSide } from '@synod/events-postgres'
+import { readSide } from '@synod/events-postgres'
 import { replaceTypeParsers, testDatabase } from '@synod/local-servers'
 import { beforeAll } from 'vitest'
 
@@ -15,5 +15,8 @@ readSideConformance('Postgres', async () => {
   database ??= testDatabase()
   const { connectionString } = await database
   const schema = `events_${++schemas}`
-  return { create: () => postgresReadSide({ connectionString, schema, readConnectionsMax: 2 }), dispose: async () => {} }
+  return {
+    create: (node) => readSide.create({ options: { connectionString, schema, readConnectionsMax: 2 }, node }),
+    dispose: async () => {},
+  }
 })

@@ -1,6 +1,6 @@
 /**
  * The tests that every read side must pass. Call `readSideConformance` in a test file. The suite needs only vitest.
- * `make` provides empty storage for each test.
+ * `make` provides empty storage for each test. Set `isDurable` to false if the storage is lost with the process.
  */
 import { seededDice } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
@@ -8,10 +8,10 @@ import type { EventRow, SlotToFlush } from '../read-side/read-side.ts'
 import { cellsConformance } from './cells-conformance.ts'
 import { postingsConformance } from './postings-conformance.ts'
 import type { SampleFlushes } from './side-under-test.ts'
-import { sampleName, SideUnderTest, type ReadSideUnderTest } from './side-under-test.ts'
+import { sampleName, sampleSettings, SideUnderTest, type ReadSideUnderTest } from './side-under-test.ts'
 import { snapshotConformance } from './snapshot-conformance.ts'
 
-export function readSideConformance(name: string, make: () => Promise<ReadSideUnderTest>): void {
+export function readSideConformance(name: string, make: () => Promise<ReadSideUnderTest>, { isDurable = true } = {}): void {
   describe(`${name} is a ReadSide`, () => {
     snapshotConformance(make)
   })
@@ -20,6 +20,7 @@ export function readSideConformance(name: string, make: () => Promise<ReadSideUn
     postingsConformance(use)
     cellsConformance(use)
     streamListConformance(use)
+    if (isDurable) ownerConformance(use)
 
     test('an empty read side has no rows', async () => {
       expect(await use.side.streamsNamed(['a'])).toEqual([])
@@ -225,6 +226,19 @@ function dense(events: readonly number[], samples: SampleFlushes): number[] {
 
 function row({ slot, firstPosition, count, index }: SlotToFlush): object {
   return { slot, firstPosition, count, index }
+}
+
+function ownerConformance(use: SideUnderTest): void {
+  test('every node but the first is refused, and the first can still flush and serve its snapshot', async () => {
+    await use.flush([[1, 2]])
+    const snapshot = await use.side.takeSnapshot(async () => {})
+    const refusal = { code: 'other_node' }
+    await expect(use.another('n2').open(sampleSettings)).rejects.toMatchObject(refusal)
+    await expect(use.another('n2').restore('one', snapshot.header, sampleSettings)).rejects.toMatchObject(refusal)
+    expect(await snapshot.page(0)).not.toHaveLength(0)
+    await use.flush([[1]])
+    await use.reopen()
+  })
 }
 
 /**

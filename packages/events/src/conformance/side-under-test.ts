@@ -16,9 +16,9 @@ import { termOf, type Term } from '../read-side/terms.ts'
 export interface ReadSideUnderTest {
   /**
    * Creates another read side on the same storage. Once opened, the new read side owns the storage. The previous owner
-   * need not have been closed.
+   * need not have been closed. Pass `node` on to your `ReadSideFactory`.
    */
-  create(): ReadSide
+  create(node: string): ReadSide
   dispose(): Promise<void>
 }
 
@@ -58,8 +58,8 @@ export class SideUnderTest {
   }
 
   /** Creates another read side on the same storage without opening it. */
-  another(): ReadSide {
-    const next = this.#under.create()
+  another(node = 'n1'): ReadSide {
+    const next = this.#under.create(node)
     this.#opened.push(next)
     return next
   }
