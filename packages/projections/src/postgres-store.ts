@@ -19,7 +19,8 @@ export interface PgPool<Connection extends PgConnection> {
 
 const dialect: SqlDialect = {
   now: '(extract(epoch from clock_timestamp()) * 1000)::bigint',
-  lockSchema: `select pg_advisory_xact_lock(hashtext('synod_projection'))`,
+  // The function's result has the type void. It is not selected, because Prisma refuses to read that type.
+  lockSchema: `select 1 from pg_advisory_xact_lock(hashtext('synod_projection'))`,
   // Without this limit, a process that is paused in the middle of a transaction would keep its locks forever.
   idleTimeoutSql: (milliseconds) => `set_config('idle_in_transaction_session_timeout', '${milliseconds}', true)`,
 }

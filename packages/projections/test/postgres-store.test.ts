@@ -64,6 +64,23 @@ test('the error says what to do if the table of positions cannot be created', as
   await pool.end()
 })
 
+test('no statement returns a column of type void, because Prisma refuses to read one', async () => {
+  await using database = await testDatabase()
+  const pool = new Pool({ connectionString: database.connectionString })
+  const columnTypes: number[] = []
+  await postgresStore<Pool>({
+    transaction: (run) => run(pool),
+    async query(db, text, values) {
+      const { rows, fields } = await db.query<Tables[string]>(text, [...values])
+      columnTypes.push(...fields.map(({ dataTypeID }) => dataTypeID))
+      return rows
+    },
+  }).acquire({ name: 'seats', version: 1, leaseMs: 60_000, create: () => undefined })
+  await pool.end()
+  const voidType = 2278
+  expect(columnTypes).not.toContain(voidType)
+})
+
 test.each(['repeatable read', 'serializable'])('an instance can wait for the lease if the default isolation level is %s', async (level) => {
   await using database = await testDatabase()
   await runStatement(database.connectionString, `alter database ${database.database} set default_transaction_isolation = '${level}'`)
