@@ -1,5 +1,5 @@
 /** Reads events from a table in Postgres. */
-import type { Client } from 'pg'
+import type { Client, DatabaseError } from 'pg'
 import { metadataWith, type OldStore } from './copy-events.ts'
 
 export interface EventTable {
@@ -58,15 +58,20 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
 /**
  * Reads the highest position, and then waits for all open transactions that have written to the table. Such a
  * transaction may have inserted an event at a lower position, and the copy would otherwise skip that event. New inserts
- * are blocked during the wait.
+ * are blocked during the wait. Postgres has to limit the wait, because it does not notice if this process is
+ * interrupted meanwhile.
  */
 async function endOf(database: Client, name: string, query: string): Promise<string> {
   const { rows } = await database.query<{ end: string }>(`SELECT coalesce(max(position), 0) AS end FROM (${query}) AS event`)
   try {
-    await database.query(`BEGIN; LOCK TABLE ${name} IN SHARE MODE; COMMIT`)
+    await database.query(`BEGIN; SET LOCAL lock_timeout = '3s'; LOCK TABLE ${name} IN SHARE MODE; COMMIT`)
   } catch (cause) {
-    const advice = 'the lock needs the primary server, and a user who owns the table or has the UPDATE privilege on it'
-    throw new Error(`cannot lock ${name} (${(cause as Error).message}): ${advice}`, { cause })
+    const { code, message } = cause as DatabaseError
+    const advice =
+      code === '55P03'
+        ? 'a long transaction is using the table, so copy again when it has ended'
+        : 'the lock needs the primary server, and a user who owns the table or has the UPDATE privilege on it'
+    throw new Error(`cannot lock ${name} (${message}): ${advice}`, { cause })
   }
   return rows[0]?.end ?? '0'
 }

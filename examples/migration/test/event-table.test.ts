@@ -9,7 +9,7 @@ test('the table is not searched while it is locked, because the old service cann
     return { rows: [] }
   }
   await Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
-  expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'LOCK', 'COMMIT', 'SELECT', 'SELECT'])
+  expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'SET', 'LOCK', 'COMMIT', 'SELECT', 'SELECT'])
 })
 
 test.each([null, Infinity])('an event whose time is %s stops the copy with its position', async (milliseconds) => {
@@ -32,4 +32,13 @@ test('a user who may only read the table is told that the lock needs more', asyn
   }
   const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
   await expect(reading).rejects.toThrow(/cannot lock emt_messages \(permission denied.*UPDATE/)
+})
+
+test('the wait for the lock is limited, because it blocks the old service even after the copy is interrupted', async () => {
+  const query = async (text: string): Promise<object> => {
+    if (/lock_timeout.*LOCK/.test(text)) throw Object.assign(new Error('canceling statement due to lock timeout'), { code: '55P03' })
+    return { rows: [] }
+  }
+  const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
+  await expect(reading).rejects.toThrow(/cannot lock emt_messages .*lock timeout.*copy again/)
 })
