@@ -5,8 +5,8 @@ import { metadataWith, type OldStore } from './copy-events.ts'
 export interface EventTable {
   readonly name: string
   /**
-   * Selects the columns `position`, `id`, `stream`, `type`, `data`, `metadata` and `time`. `position` is a number, 0
-   * or more, that grows with each event. `id` is a UUID, or null.
+   * Selects the columns `position`, `id`, `stream`, `revision`, `type`, `data`, `metadata` and `time`. `position` is a
+   * number, 0 or more, that grows with each event. `revision` grows within a stream. `id` is a UUID, or null.
    */
   readonly query: string
 }
@@ -14,13 +14,14 @@ export interface EventTable {
 /** Change this query to fit your table. */
 export const handMade: EventTable = {
   name: 'events',
-  query: 'SELECT position, id, stream, type, data, metadata, created_at AS time FROM events',
+  query: 'SELECT position, id, stream, revision, type, data, metadata, created_at AS time FROM events',
 }
 
 export const emmett: EventTable = {
   name: 'emt_messages',
-  query: `SELECT global_position AS position, message_id AS id, stream_id AS stream, message_type AS type,
-    message_data AS data, message_metadata AS metadata, created AS time FROM emt_messages WHERE NOT is_archived`,
+  query: `SELECT global_position AS position, message_id AS id, stream_id AS stream, stream_position AS revision,
+    message_type AS type, message_data AS data, message_metadata AS metadata, created AS time
+    FROM emt_messages WHERE NOT is_archived`,
 }
 
 interface Row {
@@ -40,6 +41,7 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
     let from = after
     const end = await endOf(database, name, query)
     await requireUniquePositions(database, query, from, end)
+    await requireOrderedStreams(database, query, from, end)
     for (;;) {
       const page = `SELECT *, (extract(epoch FROM time) * 1000)::float8 AS milliseconds FROM (${query}) AS event
         WHERE position > $1 AND position <= $2 ORDER BY position LIMIT ${pageRows}`
@@ -82,4 +84,17 @@ async function requireUniquePositions(database: Client, query: string, from: str
     WHERE position > $1 AND position <= $2 GROUP BY position HAVING count(*) > 1 LIMIT 1`
   const [row] = (await database.query<Pick<Row, 'position'>>(shared, [from, end])).rows
   if (row !== undefined) throw new Error(`several events have the position ${row.position}: give each its own in the query`)
+}
+
+/** The copy follows the positions, so it would reorder a stream whose revisions do not grow with them. */
+async function requireOrderedStreams(database: Client, query: string, from: string, end: string): Promise<void> {
+  const reversed = `SELECT * FROM (
+      SELECT stream, revision, lag(revision) OVER (PARTITION BY stream ORDER BY position) AS previous
+      FROM (${query}) AS event WHERE position > $1 AND position <= $2
+    ) AS pair WHERE revision < previous LIMIT 1`
+  const [row] = (await database.query<Record<'stream' | 'revision' | 'previous', string>>(reversed, [from, end])).rows
+  if (row !== undefined)
+    throw new Error(
+      `in stream ${JSON.stringify(row.stream)}, revision ${row.revision} has a higher position than revision ${row.previous}: give the events new positions (docs/migrating-from-postgres.md)`,
+    )
 }

@@ -9,11 +9,11 @@ test('the table is not searched while it is locked, because the old service cann
     return { rows: [] }
   }
   await Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
-  expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'SET', 'LOCK', 'COMMIT', 'SELECT', 'SELECT'])
+  expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'SET', 'LOCK', 'COMMIT', 'SELECT', 'SELECT', 'SELECT'])
 })
 
 test.each([null, Infinity])('an event whose time is %s stops the copy with its position', async (milliseconds) => {
-  const query = (text: string): object => ({ rows: text.includes('HAVING') ? [] : [{ position: '7', metadata: {}, milliseconds }] })
+  const query = (text: string): object => ({ rows: /HAVING|OVER/.test(text) ? [] : [{ position: '7', metadata: {}, milliseconds }] })
   const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
   await expect(reading).rejects.toThrow('the event at position 7 has no valid time')
 })

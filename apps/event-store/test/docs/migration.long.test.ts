@@ -43,6 +43,11 @@ test('a table is copied in order and with its ids, also while it grows', { timeo
   await database.query(insert, [2100, 3099])
   await Promise.allSettled([copy('table', connectionString), copy('table', connectionString)])
   expect(await copy('table', connectionString)).toBe('copied 0 events\n')
+  // A sequence with CACHE gives positions that contradict the revisions. The copy would reorder the stream.
+  const reversed = `INSERT INTO events (stream, revision, type, data) VALUES ('cached', 1, 'T', '{}'), ('cached', 0, 'T', '{}')`
+  await database.query(reversed)
+  await expect(copy('table', connectionString)).rejects.toThrow('in stream "cached", revision 0 has a higher position than revision 1')
+  await database.query(`DELETE FROM events WHERE stream = 'cached'`)
   // Copying from another database is refused. The saved position means nothing there, and using it would skip that
   // database's first events.
   await using other = await testDatabase()
@@ -85,8 +90,8 @@ test('the original time depends on neither the date style nor the time zone', as
   await using database = await testDatabase()
   await runStatement(
     database.connectionString,
-    `CREATE TABLE events AS SELECT 1 AS position, null AS id, 'dated-1' AS stream, 'Dated' AS type, '{}'::jsonb AS data,
-      '{}'::jsonb AS metadata, '2020-02-01 12:00:00.123'::timestamp AS created_at`,
+    `CREATE TABLE events AS SELECT 1 AS position, null AS id, 'dated-1' AS stream, 0 AS revision, 'Dated' AS type,
+      '{}'::jsonb AS data, '{}'::jsonb AS metadata, '2020-02-01 12:00:00.123'::timestamp AS created_at`,
   )
   await using client = connect({ nodes: cluster.urls })
   await client.deleteStream('migration')
