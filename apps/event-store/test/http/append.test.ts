@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
+import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { decodeRecord, type Appended } from '@synod/event-record'
 import { EventStoreError, WrongExpectedRevisionError } from '@synod/events'
@@ -168,6 +169,15 @@ describe('an append', () => {
     const [answer] = (await once(socket, 'data')) as [Buffer]
     expect(answer.toString()).toMatch(/^HTTP\/1\.1 413 /)
     socket.destroy()
+  })
+
+  // Python's urllib sends `connection: close`, and reads the answer only after it has sent the whole body.
+  test('a client that asks to close the connection can still send all of a body that is too large', async () => {
+    const socket = connect(served.port, '127.0.0.1')
+    socket.write('POST /streams/s HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\ncontent-length: 16000000\r\n\r\n')
+    socket.write(Buffer.alloc(16_000_000))
+    await once(socket, 'drain')
+    expect(await text(socket)).toMatch(/^HTTP\/1\.1 413 .*too_large/s)
   })
 
   test('a client may disconnect in the middle of a body', async () => {

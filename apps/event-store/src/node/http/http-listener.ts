@@ -333,7 +333,12 @@ function send(response: ServerResponse<IncomingMessage>, error: HttpError): void
     ...((error.status === 408 || unread) && { connection: 'close' }),
   })
   if (unread) endUnread(request, response, body)
-  else response.end(body)
+  else if (request.readableFlowing === true && !request.complete && error.status !== 408) {
+    // The rest of the request is being discarded (read-body.ts). If the client has sent `connection: close`, Node.js
+    // closes the connection when the answer ends. So end the answer only when the client has finished sending.
+    response.write(body)
+    request.once('end', () => response.end())
+  } else response.end(body)
 }
 
 function onUnknownExpectation(request: IncomingMessage, response: ServerResponse<IncomingMessage>): void {
