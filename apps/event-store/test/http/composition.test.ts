@@ -232,6 +232,8 @@ test('without a genesis record, the node keeps running and answers 503 with the 
     })
     expect(body.message).toMatch(/wiped/)
   }
+  // A node that has no log cannot tell whether a checkpoint is from another log.
+  expect((await ask(`${node.url}/events/subscription`, { headers: { 'last-event-id': '1@0c' } })).status).toBe(503)
   expect((await post(`${node.url}/streams/s`, '[{"type":"A","data":1}]')).status).toBe(503)
   expect(await ask(`${node.url}/cluster`)).toMatchObject({
     status: 200,

@@ -58,10 +58,11 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
     // The client may have disconnected while its credential was being checked. If so, stop now: 'close' has already
     // been emitted, so the listener below would never be called.
     if (reply.raw.destroyed) return
+    // Ask for the store before the checkpoint is checked. A node without a store does not know its log's identity.
+    const store = subscribedStore({ node, caller: request.caller })
     const { from: _from, ...followed } = given
     const after = resumption(request, node.log)
     const options = after === undefined ? given : { ...followed, after }
-    const store = subscribedStore({ node, caller: request.caller })
     const controller = subscriptions.open()
     reply.raw.once('close', () => subscriptions.close(controller))
     const messages = store.subscribe({ ...options, room: () => batchBytes, signal: controller.signal })[Symbol.asyncIterator]()
