@@ -1,4 +1,11 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { metrics, type ObservableResult } from '@opentelemetry/api'
+
+/**
+ * A lag that takes longer than this to find is not reported. The SDK holds back all metrics of the service while it
+ * waits, and Prometheus gives up a scrape after ten seconds.
+ */
+const answerMillisecondsMax = 2_000
 
 /**
  * Reports a consumer's lag to OpenTelemetry between `start` and `stop`. `lag` is only called when the process has an
@@ -10,7 +17,10 @@ export class LagMetric {
 
   constructor(consumer: string, lag: () => Promise<number>) {
     const attributes = { 'messaging.system': 'synod', 'messaging.consumer.group.name': consumer }
-    this.#observe = async (result) => result.observe(await lag(), attributes)
+    this.#observe = async (result) => {
+      const events = await Promise.race([lag(), sleep(answerMillisecondsMax, undefined, { ref: false })])
+      if (events !== undefined) result.observe(events, attributes)
+    }
   }
 
   start(): void {

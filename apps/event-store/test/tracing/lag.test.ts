@@ -24,7 +24,7 @@ test('the lag of projections and reactors is a metric while they run', async () 
     return lag?.dataPoints.map(({ attributes, value }) => [attributes['messaging.consumer.group.name'], value]).toSorted()
   }
   await using node = await openSoloNode()
-  await using client = connect({ nodes: [node.url] })
+  await using client = connect({ nodes: [node.url], warn: () => {} })
   const failing = { client, onError: () => {}, handle: () => Promise.reject(new Error('it fails')) }
   const reactor = react({ ...failing, name: 'letters' })
   const projection = project({ ...failing, name: 'seats', store: sqliteStore(new DatabaseSync(':memory:')) })
@@ -39,6 +39,8 @@ test('the lag of projections and reactors is a metric while they run', async () 
     ['letters', 2],
     ['seats_v1', 2],
   ])
+  await node.close()
+  await lags() // the SDK does not wait until the reads time out, so there is no error
   await Promise.all([reactor.stop(), projection.stop()])
   await client.close()
   await lags() // the closed client is not asked any more, so there is no error
