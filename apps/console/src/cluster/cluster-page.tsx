@@ -8,12 +8,13 @@ import { useCluster, type Change } from './cluster-watch.ts'
 import { CommandBuilder } from './command-builder.tsx'
 
 export function ClusterPage(): JSX.Element {
-  const { answer, samples, changes } = useCluster()
+  const { answer, problem, samples, changes } = useCluster()
   if (answer === undefined) return <p class="page nothing-here">Asking the node…</p>
   const times = samples.map(({ time }) => time)
   const ids = answer.nodes.map(({ id }) => id)
   return (
     <div class="page cluster">
+      {problem !== undefined && <p class="problem">This view is out of date, because {answer.id} does not answer.</p>}
       <Facts answer={answer} events={samples.at(-1)?.events} />
       <div class="table">
         <table>

@@ -288,6 +288,15 @@ test('the cluster page shows every node and the leader', async () => {
   await page.close()
 })
 
+test('the cluster page says that it is out of date while its node does not answer', async () => {
+  const page = await open('cluster')
+  await page.getByRole('link', { name: 'See consensus work' }).waitFor()
+  // An empty answer fails like a lost connection, but the browser does not report it as an error.
+  await page.route('**/cluster', (route) => route.fulfill({ body: '' }))
+  await page.getByText('This view is out of date').waitFor({ timeout: 10_000 })
+  await page.close()
+})
+
 test('the chosen command stays the same when a node is added', async () => {
   const page = await open('cluster')
   await page.getByLabel('I want to').selectOption({ label: 'remove n3' })
