@@ -35,7 +35,7 @@ test('the lag of projections and reactors is a metric while they run', async () 
   reactor.start()
   projection.start()
   await expect.poll(async () => (await reactor.progress().catch(() => undefined))?.lag).toBe(2)
-  expect(await lags()).toEqual([
+  await expect.poll(lags, { timeout: 30_000 }).toEqual([
     ['letters', 2],
     ['seats_v1', 2],
   ])
