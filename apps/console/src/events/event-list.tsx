@@ -10,6 +10,7 @@ import { useKeys } from '../parts/use-keys.ts'
 import { useRedraw } from '../parts/use-redraw.ts'
 import { VirtualRows } from '../parts/virtual-rows.tsx'
 import { linkTo, replacePlace, usePlace } from '../place.ts'
+import { client } from '../store.ts'
 import { EventDetail } from './event-detail.tsx'
 import { EventFeed } from './event-feed.ts'
 import { linkToEvents, parsePosition, type EventCriteria } from './event-criteria.ts'
@@ -135,10 +136,12 @@ function FeedState({ feed, criteria, onToggle }: FeedStateProps): JSX.Element {
     )
   }
   const skipped = feed.skipped > 0n ? `, ${formatCount(feed.skipped)} skipped` : ''
-  const state = feed.isFollowing ? `live${feed.rate > 0 ? ` · ${formatCount(feed.rate)}/s` : ''}${skipped}` : 'connecting…'
+  // A subscription stays open while the client reconnects.
+  const isLive = feed.isFollowing && client.status().connections.some(({ state }) => state === 'open')
+  const state = isLive ? `live${feed.rate > 0 ? ` · ${formatCount(feed.rate)}/s` : ''}${skipped}` : 'connecting…'
   return (
     <span class="feed">
-      <span class={`feed-state ${feed.isStill ? '' : 'live'}`} role="status">
+      <span class={`feed-state ${isLive && !feed.isStill ? 'live' : ''}`} role="status">
         {feed.isReading ? 'reading…' : feed.isStill ? `${formatCount(feed.missed)} new` : state}
       </span>
       <button type="button" class={feed.isStill ? 'primary' : ''} title="Space" onClick={onToggle}>
@@ -181,7 +184,7 @@ function Nothing({ criteria, feed }: { readonly criteria: EventCriteria; readonl
   const isFiltered = linkToEvents(criteria) !== linkToEvents(stream === undefined ? {} : { stream })
   return (
     <div class="rows nothing-here">
-      <p>{isFiltered ? 'No event matches.' : 'There are no events yet.'}</p>
+      <p>{isFiltered ? 'No event matches.' : 'There are no events to show.'}</p>
       {!feed.events.isComplete && <SearchButton feed={feed} />}
       {!isFiltered && <a href={linkTo(['append'], { stream })}>Append an event</a>}
     </div>

@@ -13,9 +13,10 @@ export function GroupsPage(): JSX.Element {
   return (
     <div class="page groups">
       {problem !== undefined && <p class="problem">{problem}</p>}
+      {groups === undefined && problem === undefined && <p class="nothing-here">Asking the nodes…</p>}
       {groups?.length === 0 && (
         <div class="nothing-here">
-          <p>There are no consumer groups yet.</p>
+          <p>There are no consumer groups to show.</p>
           <p class="dim">
             Create one with <code>client.groups.put</code>, <code>synod groups create</code> or <code>PUT /groups/name</code>.
           </p>

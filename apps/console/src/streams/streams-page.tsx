@@ -61,7 +61,7 @@ export function StreamsPage({ place: { parameters } }: { readonly place: Place }
       </div>
       {listing.isComplete && listing.streams.length === 0 ? (
         <div class="rows nothing-here">
-          <p>{prefix === '' ? 'There are no streams yet.' : `No stream begins with ${prefix}`}</p>
+          <p>{prefix === '' ? 'There are no streams to show.' : `No stream begins with ${prefix}`}</p>
           <a href="#/append">Append an event</a>
         </div>
       ) : (

@@ -293,7 +293,7 @@ test('the cluster page says that it is out of date while its node does not answe
   await page.getByRole('link', { name: 'See consensus work' }).waitFor()
   // An empty answer fails like a lost connection, but the browser does not report it as an error.
   await page.route('**/cluster', (route) => route.fulfill({ body: '' }))
-  await page.getByText('This view is out of date').waitFor({ timeout: 10_000 })
+  await page.getByText('This view is out of date').waitFor()
   await page.close()
 })
 

@@ -88,3 +88,14 @@ test('the list of streams continues after a page that is too short to scroll', a
   await expect.poll(() => page.getByRole('link', { name: 'order-' }).allInnerTexts()).toEqual(['order-3', 'order-2', 'order-1'])
   await page.close()
 })
+
+test('while no node answers, the events are not called live, and the groups say that they are waiting', async () => {
+  await using open = await openSoloNode()
+  const page = await browser.open(`${open.url}/#/events`)
+  await page.getByText('live', { exact: true }).waitFor()
+  await open.close()
+  await page.getByText('connecting…').waitFor()
+  await page.getByRole('link', { name: 'Groups' }).click()
+  await page.getByText('Asking the nodes…').waitFor()
+  await page.close()
+})
