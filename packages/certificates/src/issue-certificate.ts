@@ -1,9 +1,10 @@
 /** Issues certificates. Each cluster has an authority of its own, which signs the certificates of its nodes. */
 import { createPrivateKey, KeyObject, randomBytes, webcrypto, X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
-import { Integer, OctetString, Utf8String } from 'asn1js'
+import { BitString, Integer, OctetString, Utf8String } from 'asn1js'
 import {
   AttributeTypeAndValue,
+  AuthorityKeyIdentifier,
   BasicConstraints,
   Certificate,
   Extension,
@@ -39,6 +40,8 @@ interface Contents extends Pick<CertificateRequest, 'title' | 'name' | 'hosts'> 
   readonly issuer: RelativeDistinguishedNames
   readonly signer: webcrypto.CryptoKey
   readonly isAuthority: boolean
+  /** The identifier of the signer's key, if the issuer's certificate has one. */
+  readonly signerId?: OctetString | undefined
   readonly until: Date
 }
 
@@ -46,13 +49,18 @@ const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
 const dayMilliseconds = 86_400_000
 /** Certificates are backdated by an hour, because the clocks of the nodes may differ. */
 const backdateMilliseconds = 3_600_000
-/** The X.509 identifiers for the common name, two extensions, and three kinds of alternative name. */
+/** The X.509 identifiers for the common name, five extensions, and three kinds of alternative name. */
 const commonName = '2.5.4.3'
+const subjectKeyId = '2.5.29.14'
+const keyUsage = '2.5.29.15'
 const alternativeNames = '2.5.29.17'
 const basicConstraints = '2.5.29.19'
+const authorityKeyId = '2.5.29.35'
 const dnsName = 2
 const uri = 6
 const ipAddress = 7
+/** The key usage of an authority. Only the bit keyCertSign is set. */
+const signsCertificates = new BitString({ valueHex: Uint8Array.of(0b100), unusedBits: 2 })
 
 /** Creates the authority of a cluster, with a self-signed certificate. */
 export async function createAuthority(cluster: string, days: number): Promise<IssuedCertificate> {
@@ -73,12 +81,14 @@ export async function createAuthority(cluster: string, days: number): Promise<Is
 
 export async function issueCertificate({ authority, title, name, hosts, days }: CertificateRequest): Promise<IssuedCertificate> {
   const issuer = new X509Certificate(authority.certificate)
+  const { subject, extensions } = Certificate.fromBER(issuer.raw)
   const key = createPrivateKey(authority.key).export({ type: 'pkcs8', format: 'der' })
   return issue(await createKeys(), {
     title,
     name,
     hosts,
-    issuer: Certificate.fromBER(issuer.raw).subject,
+    issuer: subject,
+    signerId: extensions?.find(({ extnID }) => extnID === subjectKeyId)?.parsedValue as OctetString | undefined,
     signer: await webcrypto.subtle.importKey('pkcs8', key, algorithm, false, ['sign']),
     isAuthority: false,
     until: new Date(Math.min(inDays(days).getTime(), Date.parse(issuer.validTo))),
@@ -87,7 +97,7 @@ export async function issueCertificate({ authority, title, name, hosts, days }: 
 
 async function issue(
   keys: webcrypto.CryptoKeyPair,
-  { title, name, hosts, issuer, signer, isAuthority, until }: Contents,
+  { title, name, hosts, issuer, signer, signerId, isAuthority, until }: Contents,
 ): Promise<IssuedCertificate> {
   const certificate = new Certificate({
     version: 2, // means X.509 v3
@@ -109,6 +119,12 @@ async function issue(
   certificate.notBefore = timeOf(new Date(Date.now() - backdateMilliseconds))
   certificate.notAfter = timeOf(until)
   await certificate.subjectPublicKeyInfo.importKey(keys.publicKey)
+  // Strict verifiers, such as that of Python 3.13, refuse certificates without the following extensions.
+  const add = (extnID: string, value: { toBER(): ArrayBuffer }, critical = false): void =>
+    void certificate.extensions?.push(new Extension({ extnID, critical, extnValue: value.toBER() }))
+  add(subjectKeyId, new OctetString({ valueHex: await certificate.getKeyHash() }))
+  if (signerId !== undefined) add(authorityKeyId, new AuthorityKeyIdentifier({ keyIdentifier: signerId }).toSchema())
+  if (isAuthority) add(keyUsage, signsCertificates, true)
   await certificate.sign(signer, 'SHA-256')
   return {
     certificate: new X509Certificate(Buffer.from(certificate.toSchema(true).toBER())).toString(),

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect, createServer } from 'node:tls'
 import { CertificateError, CertificateFiles, CertificateFolder, clientNameIn } from '@synod/certificates'
-import { Certificate, Extension, ExtKeyUsage, RelativeDistinguishedNames } from 'pkijs'
+import { AuthorityKeyIdentifier, Certificate, Extension, ExtKeyUsage, RelativeDistinguishedNames } from 'pkijs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { issueCertificate } from '../src/issue-certificate.ts'
 
@@ -139,6 +139,26 @@ test('a certificate is valid for the hosts of its node', async () => {
   expect(certificate.checkHost('db.example')).toBe('db.example')
   for (const address of ['10.0.0.1', 'fe80::7:0:1']) expect(certificate.checkIP(address)).toBe(address)
   expect(certificate.checkIP('10.0.0.2')).toBeUndefined()
+})
+
+test('certificates have the extensions that a strict verifier requires, such as that of Python 3.13', () => {
+  const [authority, node] = [certificates.authority, certificates.pathOf('n1')].map((path) => {
+    const { extensions = [] } = Certificate.fromBER(new X509Certificate(readFileSync(path)).raw)
+    return new Map(extensions.map(({ extnID, extnValue }) => [extnID, Buffer.from(extnValue.getValue())]))
+  })
+  const [subjectKeyId, keyUsage, authorityKeyId] = ['2.5.29.14', '2.5.29.15', '2.5.29.35']
+  // The key usage is a bit string in which only keyCertSign is set.
+  expect(authority!.get(keyUsage)?.toString('hex')).toBe('03020204')
+  const { keyIdentifier } = AuthorityKeyIdentifier.fromBER(node!.get(authorityKeyId)!)
+  // The first two bytes of the extension are its type and its length.
+  expect(Buffer.from(keyIdentifier!.getValue())).toEqual(authority!.get(subjectKeyId)?.subarray(2))
+})
+
+test('an older authority without a key identifier still issues certificates', async () => {
+  const root = readFileSync(certificates.authority, 'utf8')
+  writeFileSync(certificates.authority, await changed(root, (copy) => copy.extensions?.splice(2)))
+  await certificates.issue('n1', 40)
+  await expect(handshake(open())).resolves.toBeUndefined()
 })
 
 test.each(['orders', "Ann's shop", 'a, "b" \\ é/%41 (c)*!~'])('the certificate of the client %j names that client', async (client) => {
