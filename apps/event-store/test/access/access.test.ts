@@ -1,5 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { get, type IncomingMessage } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unauthenticatedCode } from '@synod/client-protocol'
@@ -74,6 +75,11 @@ test('a request without a credential is refused, except for what a load balancer
   expect(await append('order-1')).toMatchObject({ status: 401 })
   expect(await ask(`${node.url}/events`, { headers: bearer('of-nobody') })).toMatchObject({ status: 401 })
   expect(await ask(`${node.url}/health/ready`)).toMatchObject({ status: 200 })
+})
+
+test('each way to authenticate has its own header, because Java’s HttpClient reads only the start of a header', async () => {
+  const response = await new Promise<IncomingMessage>((resolve) => get(`${node.url}/events`, { agent: false }, resolve))
+  expect(response.resume().headersDistinct['www-authenticate']).toEqual(['Bearer', 'Basic realm="synod"'])
 })
 
 test('a client connection without a credential is closed with the reason', async () => {

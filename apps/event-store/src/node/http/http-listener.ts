@@ -326,8 +326,9 @@ function send(response: ServerResponse<IncomingMessage>, error: HttpError): void
     'content-type': 'application/json; charset=utf-8',
     'content-length': Buffer.byteLength(body),
     ...(error.status === 503 && { 'retry-after': '1' }),
-    // This header makes browsers prompt for a user name and a password. The password can be a token.
-    ...(error.status === 401 && { 'www-authenticate': 'Bearer, Basic realm="synod"' }),
+    // This header makes browsers prompt for a user name and a password. The password can be a token. Each scheme gets
+    // its own header line, because Java's HttpClient reads only the first scheme of a line.
+    ...(error.status === 401 && { 'www-authenticate': ['Bearer', 'Basic realm="synod"'] }),
     ...(error.status === 405 && { allow: String(error.details.allow) }),
     // The rest of the body may still arrive, so the connection cannot be reused.
     ...((error.status === 408 || unread) && { connection: 'close' }),
