@@ -299,6 +299,13 @@ describe('the document', () => {
     expect(endless.toSorted()).toEqual(['/connection', '/events/subscription', '/streams/:stream/subscription'])
   })
 
+  test('says how to send a token, and that a node may not need one', () => {
+    expect(document).toMatchObject({
+      security: [{ token: [] }, {}],
+      components: { securitySchemes: { token: { type: 'http', scheme: 'bearer' } } },
+    })
+  })
+
   test('has every error code of docs/http.md', () => {
     const page = readFileSync(join(import.meta.dirname, '../../../../docs/http.md'), 'utf8')
     const codes = [...page.matchAll(/^\| [45]\d\d \| `(\w+)`/gm)].map(([, code]) => code)

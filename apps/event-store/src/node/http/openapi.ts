@@ -132,7 +132,9 @@ function documentOf(routes: readonly RouteOptions[]): string {
     },
     servers: [{ url: '/', description: 'This node.' }],
     paths,
-    components: { schemas },
+    // The empty alternative makes the token optional, because a node without an access file needs none.
+    security: [{ token: [] }, {}],
+    components: { schemas, securitySchemes: { token: { type: 'http', scheme: 'bearer' } } },
   }
   return JSON.stringify(document).replaceAll('"#/$defs/', '"#/components/schemas/')
 }
