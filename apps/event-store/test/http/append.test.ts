@@ -117,7 +117,7 @@ describe('an append', () => {
     ['[{"type":"A","dataBase64":"","contentType":"\\ud800/x"}]', { event: 0, field: 'contentType' }],
     ['[{"type":"A","data":"AP8=","contentType":"image/png"}]', { event: 0, field: 'contentType' }],
     ['[{"type":"A","data":1,"metadataContentType":"image/png"}]', { event: 0, field: 'metadataContentType' }],
-    ['\uFEFF[{"type":"A","data":1}]', {}],
+    ['\uFEFF[{"type":"A","data":1}]', { message: expect.stringContaining('byte order mark') as unknown }],
   ])('refuses the body %j', async (text, details) => {
     const { status, body } = await append(text)
     expect(status).toBe(400)

@@ -62,6 +62,7 @@ export class JsonParts {
  */
 export function jsonProblem(bytes: Bytes, depthMax: number, parts = new JsonParts()): string | undefined {
   if (!isUtf8(bytes)) return 'is not UTF-8'
+  if (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf) return 'begins with a byte order mark: use UTF-8 without one'
   const isCounted = bytes.length > Math.min(depthMax, numberLengthMax)
   /** The byte that closes the innermost open object or array. `outer` has the closing bytes of the enclosing levels. */
   let closer: number | undefined
