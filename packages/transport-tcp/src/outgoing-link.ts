@@ -290,7 +290,7 @@ export class OutgoingLink implements Link<Address> {
       otherCluster: `${there} belongs to another cluster: correct the address of ${peer} in the config of ${self}`,
       notYou: `${there} is connected to another process that is ${self}, so this process is running on a copy of ${self}'s database. Stop this process, or give it addresses that lead only to its own peers`,
       unproven: `${there} does not accept the certificate of ${self}, and its log says why`,
-      notFound: `${there} cannot reach ${self} at its known address: correct the address of ${self} in the config of ${there}`,
+      notFound: `${there} cannot reach ${self} at its known address. If this continues, correct the address of ${self} in the config of ${there}`,
     } as const
     const { verdict } = answer
     this.#refuse(
