@@ -92,6 +92,14 @@ test('a client connection without a credential is closed with the reason', async
   await known.close()
 })
 
+test('a client connection uses its own token, not a password that the browser remembers', async () => {
+  const headers = { authorization: `Basic ${btoa(':of-admin')}` }
+  await using client = await FrameClient.connect(node.port, { token: 'of-orders', headers })
+  client.send(call(1, 'streamInfo', { stream: 'invoice-1', consistency: 'local' }))
+  await expect.poll(() => client.messages).toContainEqual(expect.objectContaining({ code: 'forbidden' }))
+  expect(await ask(`${node.url}/streams/invoice-1`, { headers })).toMatchObject({ status: 200 })
+})
+
 test('somebody with rights on some streams sees nothing of the others', async () => {
   const orders = bearer('of-orders')
   const streamsOf = ({ body }: Answer): unknown => (body.events as { stream: string }[]).map(({ stream }) => stream)

@@ -12,9 +12,10 @@ import { tokenSubprotocol } from '@synod/client-protocol'
 export function tokenOf({ headers }: Pick<IncomingMessage, 'headers'>): string | undefined {
   const [, scheme = '', value = ''] = /^(bearer|basic) +(\S+) *$/i.exec(headers.authorization ?? '') ?? []
   if (scheme.toLowerCase() === 'bearer') return value
-  if (scheme !== '') return /:(.+)$/s.exec(Buffer.from(value, 'base64').toString())?.[1]
   const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim())
-  return offered.find((name) => name.startsWith(tokenSubprotocol))?.slice(tokenSubprotocol.length)
+  const token = offered.find((name) => name.startsWith(tokenSubprotocol))?.slice(tokenSubprotocol.length)
+  // The password comes last. A browser remembers a password, and sends it even if the page has another token.
+  return token ?? /:(.+)$/s.exec(Buffer.from(value, 'base64').toString())?.[1]
 }
 
 /** Returns the name in the certificate that a client has presented, if this cluster's authority signed it. */
