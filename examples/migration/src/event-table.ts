@@ -95,6 +95,6 @@ async function requireOrderedStreams(database: Client, query: string, from: stri
   const [row] = (await database.query<Record<'stream' | 'revision' | 'previous', string>>(reversed, [from, end])).rows
   if (row !== undefined)
     throw new Error(
-      `in stream ${JSON.stringify(row.stream)}, revision ${row.revision} has a higher position than revision ${row.previous}: give the events new positions (docs/migrating-from-postgres.md)`,
+      `in stream ${JSON.stringify(row.stream)}, revision ${row.revision} has a higher position than revision ${row.previous}: give the events new positions, and copy them to an empty cluster (docs/migrating-from-postgres.md)`,
     )
 }
