@@ -60,8 +60,8 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
 /**
  * Reads the highest position, and then waits for all open transactions that have written to the table. Such a
  * transaction may have inserted an event at a lower position, and the copy would otherwise skip that event. New inserts
- * are blocked during the wait. Postgres has to limit the wait, because it does not notice if this process is
- * interrupted meanwhile.
+ * are blocked during the wait. The time limit is set in Postgres, because Postgres keeps waiting for the lock even if
+ * this process is interrupted.
  */
 async function endOf(database: Client, name: string, query: string): Promise<string> {
   const { rows } = await database.query<{ end: string }>(`SELECT coalesce(max(position), 0) AS end FROM (${query}) AS event`)
