@@ -42,9 +42,3 @@ test('the wait for the lock is limited, because it blocks the old service even a
   const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
   await expect(reading).rejects.toThrow(/cannot lock emt_messages .*lock timeout.*copy again/)
 })
-
-test('new positions need a new copy, because the saved progress refers to the old positions', async () => {
-  const query = (text: string): object => ({ rows: text.includes('OVER') ? [{ stream: 'a', revision: '0', previous: '1' }] : [] })
-  const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)('41'))
-  await expect(reading).rejects.toThrow('new positions, and copy them to an empty cluster')
-})

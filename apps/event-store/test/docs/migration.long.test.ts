@@ -46,7 +46,9 @@ test('a table is copied in order and with its ids, also while it grows', { timeo
   // A sequence with CACHE gives positions that contradict the revisions. The copy would reorder the stream.
   const reversed = `INSERT INTO events (stream, revision, type, data) VALUES ('cached', 1, 'T', '{}'), ('cached', 0, 'T', '{}')`
   await database.query(reversed)
-  await expect(copy('table', connectionString)).rejects.toThrow('in stream "cached", revision 0 has a higher position than revision 1')
+  await expect(copy('table', connectionString)).rejects.toThrow(
+    'in stream "cached", revision 0 has a higher position than revision 1: give the events new positions, and copy them to an empty cluster',
+  )
   await database.query(`DELETE FROM events WHERE stream = 'cached'`)
   // Copying from another database is refused. The saved position means nothing there, and using it would skip that
   // database's first events.
