@@ -40,6 +40,16 @@ test('a cluster starts in a test that runs with node --watch', { timeout: 180_00
   expect(cluster.urls).toHaveLength(1)
 })
 
+test('a cluster starts in a test that runs in Bun or Deno, which cannot run its nodes', { timeout: 180_000 }, async () => {
+  const code = `
+    import { startCluster } from '@synod/testing'
+    process.versions.bun = '1.5.0'
+    process.execPath = '/usr/bin/false'
+    await (await startCluster({ nodes: 1 })).stop()`
+  const child = spawn(process.execPath, ['--input-type=module', '--eval', code], { cwd: import.meta.dirname })
+  expect(await text(child.stderr)).toBe('')
+})
+
 test('a cluster ends with the process that started it, even if its whole process group is killed', { timeout: 180_000 }, async () => {
   const temporary = mkdtempSync(join(tmpdir(), 'synod-killed-'))
   chmodSync(temporary, 0o711) // if this is root, Postgres runs as another user

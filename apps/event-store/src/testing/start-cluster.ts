@@ -1,4 +1,4 @@
-import { fork } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { extname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -39,8 +39,10 @@ export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Pro
     throw new RangeError(`nodes must be a whole number from 1 to ${votersMax}, not ${inspect(nodes)}`)
   // `node --watch` sets this variable. It would make the child report every module that it loads through our channel.
   const env = { ...process.env, WATCH_REPORT_DEPENDENCIES: undefined }
+  // The cluster runs only in Node, even if the test runs in Bun or Deno.
+  const node = 'bun' in process.versions || 'deno' in process.versions ? 'node' : process.execPath
   // The child gets its own process group, so that it can still clean up if the test's whole group is killed.
-  const child = fork(program, [String(nodes)], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], execArgv: [], env, detached: true })
+  const child = spawn(node, [program, String(nodes)], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], env, detached: true })
   const ended = once(child, 'exit')
   const stop = async (): Promise<void> => {
     child.ref()
@@ -53,9 +55,9 @@ export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Pro
     await stop()
     throw new Error(`the cluster did not start:\n${message.failure}`)
   }
-  // Let this process exit even if a test forgets to stop the cluster.
+  // Let this process exit even if a test forgets to stop the cluster. Bun's channel has no `unref`.
   child.unref()
-  child.channel?.unref()
+  child.channel?.unref?.()
   const { urls } = message
   return { urls, killLeader: () => killLeader(urls, () => child.connected), stop, [Symbol.asyncDispose]: stop }
 }
