@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { connect } from '@synod/client'
@@ -45,9 +45,15 @@ test('a cluster starts in a test that runs in Bun or Deno, which cannot run its 
     import { startCluster } from '@synod/testing'
     process.versions.bun = '1.5.0'
     process.execPath = '/usr/bin/false'
-    await (await startCluster({ nodes: 1 })).stop()`
-  const child = spawn(process.execPath, ['--input-type=module', '--eval', code], { cwd: import.meta.dirname })
-  expect(await text(child.stderr)).toBe('')
+    await using cluster = await startCluster({ nodes: 1 })
+    console.log(cluster.urls[0])`
+  const env = { ...process.env, PATH: `${dirname(process.execPath)}${delimiter}${process.env['PATH']}` }
+  const child = spawn(process.execPath, ['--input-type=module', '--eval', code], {
+    cwd: import.meta.dirname,
+    env,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  expect(await text(child.stdout)).toMatch(/^http:/)
 })
 
 test('a cluster ends with the process that started it, even if its whole process group is killed', { timeout: 180_000 }, async () => {
