@@ -346,6 +346,10 @@ describe('the completion of bash', () => {
     expect(await text(bash.stdout)).toBe('certificates\nnode --config certificates/\n')
   })
 
+  test('the script for zsh loads the completion system if the startup file has not done so', async () => {
+    expect((await runSynodHere(['completion', 'zsh'], nowhere)).out).toMatch(/&& compinit.*\ncompdef /)
+  })
+
   test('the scripts of the other shells have the same words', async () => {
     for (const shell of ['zsh', 'fish']) {
       const { code, out } = await runSynodHere(['completion', shell], nowhere)

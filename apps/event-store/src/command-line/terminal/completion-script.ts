@@ -165,6 +165,8 @@ ${described(outer)}
 ${cases.join('\n')}
   esac
 }
+# Without a startup file that calls compinit, zsh has no compdef.
+(( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
 compdef _${name} ${name}
 `
 }
