@@ -91,6 +91,11 @@ test('all images have an exact version, and Node is the one that the tests use',
   expect([...new Set(images)]).toEqual(expected)
 })
 
+test('the dashboard counts 0 nodes if all of them are down, because Grafana would otherwise show the last count', () => {
+  const { panels } = JSON.parse(text('grafana/synod.json')) as { panels: { title: string; targets: { expr: string }[] }[] }
+  expect(panels.find(({ title }) => title === 'Nodes that accept appends')?.targets[0]?.expr).toMatch(/ or vector\(0\)$/)
+})
+
 describe('a node accepts its configuration', () => {
   test('with systemd', () => {
     const environment = { ...(parseEnv(text('systemd/synod.env')) as Variables), SYNOD_CLUSTER: cluster }
