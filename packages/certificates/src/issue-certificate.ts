@@ -104,27 +104,19 @@ async function issue(
     serialNumber: new Integer({ valueHex: serialNumber() }),
     issuer,
     subject: distinguishedName(title),
-    extensions: [
-      new Extension({
-        extnID: basicConstraints,
-        critical: true,
-        extnValue: new BasicConstraints({ cA: isAuthority }).toSchema().toBER(),
-      }),
-      new Extension({
-        extnID: alternativeNames,
-        extnValue: new GeneralNames({ names: [new GeneralName({ type: uri, value: name }), ...hosts.map(hostName)] }).toSchema().toBER(),
-      }),
-    ],
   })
   certificate.notBefore = timeOf(new Date(Date.now() - backdateMilliseconds))
   certificate.notAfter = timeOf(until)
   await certificate.subjectPublicKeyInfo.importKey(keys.publicKey)
-  // Strict verifiers, such as that of Python 3.13, refuse certificates without the following extensions.
-  const add = (extnID: string, value: { toBER(): ArrayBuffer }, critical = false): void =>
-    void certificate.extensions?.push(new Extension({ extnID, critical, extnValue: value.toBER() }))
-  add(subjectKeyId, new OctetString({ valueHex: await certificate.getKeyHash() }))
-  if (signerId !== undefined) add(authorityKeyId, new AuthorityKeyIdentifier({ keyIdentifier: signerId }).toSchema())
-  if (isAuthority) add(keyUsage, signsCertificates, true)
+  const names = [new GeneralName({ type: uri, value: name }), ...hosts.map(hostName)]
+  certificate.extensions = [
+    extension(basicConstraints, new BasicConstraints({ cA: isAuthority }).toSchema(), { critical: true }),
+    extension(alternativeNames, new GeneralNames({ names }).toSchema()),
+    // Strict verifiers, such as that of Python 3.13, refuse certificates without the following extensions.
+    extension(subjectKeyId, new OctetString({ valueHex: await certificate.getKeyHash() })),
+    ...(signerId === undefined ? [] : [extension(authorityKeyId, new AuthorityKeyIdentifier({ keyIdentifier: signerId }).toSchema())]),
+    ...(isAuthority ? [extension(keyUsage, signsCertificates, { critical: true })] : []),
+  ]
   await certificate.sign(signer, 'SHA-256')
   return {
     certificate: new X509Certificate(Buffer.from(certificate.toSchema(true).toBER())).toString(),
@@ -155,6 +147,10 @@ function timeOf(date: Date): Time {
 function distinguishedName(text: string): RelativeDistinguishedNames {
   const value = new Utf8String({ value: text })
   return new RelativeDistinguishedNames({ typesAndValues: [new AttributeTypeAndValue({ type: commonName, value })] })
+}
+
+function extension(extnID: string, value: { toBER(): ArrayBuffer }, { critical = false } = {}): Extension {
+  return new Extension({ extnID, critical, extnValue: value.toBER() })
 }
 
 function hostName(host: string): GeneralName {
