@@ -26,6 +26,7 @@ it.for([false, true])('a timeout says that the connected node is not serving (an
   cutOff.isServing = other!.isServing = false
   if (isDown) other!.kill()
   const client = world.client([cutOff], { appendTimeout: 500 })
+  // A local read succeeds here. It connects the client before the append's short timeout starts.
   await client.readAll({ consistency: 'local' })[Symbol.asyncIterator]().next()
   await expect(client.append('a', event)).rejects.toThrow('no connected node is serving')
 })
