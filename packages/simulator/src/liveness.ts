@@ -105,7 +105,10 @@ function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): bo
  * that case, the data can no longer be read, and the nodes stall while they wait for the keys.
  */
 export function hasLostKeys({ nodes, asked }: Run): boolean {
-  return nodes.some(({ disk }) => disk.keys.wasEmptied) && asked.nodes.every(({ disk }) => disk.keys.contents.size === 0)
+  // A disk that is not empty may have only a tree of keys that the log did not choose.
+  const lacksKeys = ({ disk, serving }: SimNode): boolean =>
+    disk.keys.contents.size === 0 || serving?.machine?.counters()['missingKeys'] === 1
+  return nodes.some(({ disk }) => disk.keys.wasEmptied) && asked.nodes.every(lacksKeys)
 }
 
 function clientsOf({ clients, boundaryClients, retentionClients, subjectClients }: Run) {

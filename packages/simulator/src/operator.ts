@@ -5,13 +5,15 @@
  */
 import type { Change } from '@synod/log'
 import { cores } from './cores/index.ts'
-import { requireServing, isMember, healNodes } from './liveness.ts'
+import { requireServing, isMember, hasLostKeys, healNodes } from './liveness.ts'
 import { logReadMs, type Run } from './run.ts'
 import type { Dice } from './world/dice.ts'
 import { changeText } from './world/reconfigurer.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 const changeMsMax = 20_000
+/** How long a joining node waits for keys that no other node has. This is `fetchTimeoutMs` in node-keys.ts. */
+const lostKeysMs = 15_000
 
 export async function operate(run: Run): Promise<void> {
   const { plan, asked, reconfigurer, violations } = run
@@ -64,7 +66,7 @@ export function admit(run: Run, dice: Dice, node: SimNode): Change {
  */
 export async function requireChange(run: Run, dice: Dice, change: Change): Promise<void> {
   const { world, asked, reconfigurer, tally, onViolation } = run
-  const msMax = changeMsMax + copyMs(run, change)
+  const msMax = changeMsMax + joinMs(run, change)
   const until = world.now + msMax
   let isDone = false
   const ask = async (): Promise<void> => {
@@ -83,12 +85,13 @@ export async function requireChange(run: Run, dice: Dice, change: Change): Promi
 }
 
 /**
- * Returns how long a slow disk may need to read the log for a node that joins. The sender reads each page of a snapshot
- * twice: first to hash it, and then to send it. The estimate assumes one read per slot, because with tiny pieces, a
- * page contains only one or two slots.
+ * Returns the additional time for a node that joins. A slow disk may have to read the log for it. The sender reads each
+ * page of a snapshot twice: first to hash it, and then to send it. The estimate assumes one read per slot, because with
+ * tiny pieces, a page contains only one or two slots. If the keys for personal data are lost, the node also waits for
+ * them in vain.
  */
-function copyMs(run: Run, { kind }: Change): number {
-  return kind === 'add' || kind === 'replace' ? 2 * logReadMs(run) : 0
+function joinMs(run: Run, { kind }: Change): number {
+  return kind === 'add' || kind === 'replace' ? 2 * logReadMs(run) + (hasLostKeys(run) ? lostKeysMs : 0) : 0
 }
 
 /**

@@ -104,6 +104,7 @@ describe('simulation', () => {
     ['raft', 73041, 'the operator adds a node whose late removal has overtaken its replacement'],
     ['basic', 74916, 'the final checks end although the log grows while a slow disk is read'],
     ['basic', 50687, 'a node has enough time to join although a slow disk has to read a long log for it'],
+    ['jetstream', 245830, 'a node has enough time to join although it waits for keys that no node has'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])
   })

@@ -22,6 +22,8 @@ export interface Serving extends RetentionJobs {
   readonly log: OrderedLog<Verdict>
   /** Undefined if the store was wiped. */
   readonly events?: EventStore
+  /** Undefined if the store was wiped. */
+  readonly machine?: Pick<EventMachine, 'counters'>
 }
 
 /** The time limit for a clean stop. */
@@ -268,7 +270,7 @@ export class SimNode {
       role = text
     })
     const options = { self: this.id, nonce, simProcess, log: opened, machine, wall: this.#wall }
-    this.#serving = { simProcess, log: opened, events, ...startRetentionJobs(this.#environment, options) }
+    this.#serving = { simProcess, log: opened, events, machine, ...startRetentionJobs(this.#environment, options) }
     this.#environment.onOpened(this)
   }
 
