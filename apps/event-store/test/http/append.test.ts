@@ -180,6 +180,15 @@ describe('an append', () => {
     expect(await text(socket)).toMatch(/^HTTP\/1\.1 413 .*too_large/s)
   })
 
+  test('the listener can close while it waits for the rest of a body that is too large', async () => {
+    const other = await serve({ bodyBytesMax: 100_000 })
+    const socket = connect(other.port, '127.0.0.1')
+    socket.write('POST /streams/s HTTP/1.1\r\nhost: localhost\r\ncontent-length: 16000000\r\n\r\n[')
+    await once(socket, 'readable')
+    await other.close()
+    expect(await text(socket)).toMatch(/^HTTP\/1\.1 413 .*too_large.*\}$/s)
+  })
+
   test('a client may disconnect in the middle of a body', async () => {
     const socket = connect(served.port, '127.0.0.1')
     socket.write('POST /streams/s HTTP/1.1\r\nhost: localhost\r\ncontent-length: 100\r\n\r\n[{')

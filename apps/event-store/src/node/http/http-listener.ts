@@ -35,7 +35,7 @@ import { limitPipelinedRequests } from './pipelined-requests.ts'
 import { parseQuery } from './query.ts'
 import { toHttpError } from './to-http-error.ts'
 import { UnreadAnswers } from './unread-answers.ts'
-import { endUnread, hasBody, isUnread } from './unread-body.ts'
+import { endUnread, hasBody, isBodyWanted } from './unread-body.ts'
 import { hostRefusal, originRefusal } from './web-page-protection.ts'
 
 /** Lets routes declare their parameters as zod shapes, in `schema.params` and `schema.querystring`. */
@@ -321,7 +321,7 @@ function send(response: ServerResponse<IncomingMessage>, error: HttpError): void
   if (response.headersSent || response.destroyed) return void response.destroy()
   const body = JSON.stringify({ code: error.code, message: error.message, ...error.details })
   const { req: request } = response
-  const unread = isUnread(request)
+  const isArriving = hasBody(request) && !request.complete
   response.writeHead(error.status, {
     'content-type': 'application/json; charset=utf-8',
     'content-length': Buffer.byteLength(body),
@@ -330,16 +330,11 @@ function send(response: ServerResponse<IncomingMessage>, error: HttpError): void
     // its own header line, because Java's HttpClient reads only the first scheme of a line.
     ...(error.status === 401 && { 'www-authenticate': ['Bearer', 'Basic realm="synod"'] }),
     ...(error.status === 405 && { allow: String(error.details.allow) }),
-    // The rest of the body may still arrive, so the connection cannot be reused.
-    ...((error.status === 408 || unread) && { connection: 'close' }),
+    // The rest of the body may never be read, so the connection cannot be reused.
+    ...((error.status === 408 || (isArriving && !isBodyWanted(request))) && { connection: 'close' }),
   })
-  if (unread) endUnread(request, response, body)
-  else if (request.readableFlowing === true && !request.complete && error.status !== 408) {
-    // The rest of the request is being discarded (read-body.ts). If the client has sent `connection: close`, Node.js
-    // closes the connection when the answer ends. So end the answer only when the client has finished sending.
-    response.write(body)
-    request.once('end', () => response.end())
-  } else response.end(body)
+  if (isArriving && error.status !== 408) endUnread(request, response, body)
+  else response.end(body)
 }
 
 function onUnknownExpectation(request: IncomingMessage, response: ServerResponse<IncomingMessage>): void {

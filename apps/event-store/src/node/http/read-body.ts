@@ -1,16 +1,12 @@
 /**
  * Reads request bodies and counts their bytes as they arrive. A body that is too large is refused as soon as that is
- * known. The rest of it is read and discarded, up to a limit, so that the client can read the answer instead of seeing
- * a broken connection.
+ * known. The rest of it is then discarded (unread-body.ts).
  */
 import type { IncomingMessage } from 'node:http'
 import type { Bytes } from '@synod/codec'
 import type { HttpLimits } from '../../config/node-config.ts'
 import { tooMuchInFlight, type BytesInFlight } from './bytes-in-flight.ts'
 import { busy, HttpError, invalidArgument, tooLarge } from './http-error.ts'
-
-const discardedBytesMax = 67_108_864
-const discardMillisecondsMax = 2_000
 
 /**
  * Reads the request bodies for one server. A body's bytes count towards a shared limit until its request is answered. A
@@ -32,8 +28,10 @@ export class BodyReader {
    */
   async withBody<T>(request: IncomingMessage, use: (body: Bytes) => Promise<T>): Promise<T> {
     const { bodyBytesMax, bodyStallMillisecondsMax } = this.#limits
+    // This marks the body as wanted, even if it is refused below (`isBodyWanted`).
+    request.resume()
     const encoding = request.headers['content-encoding'] ?? 'identity'
-    if (encoding.trim().toLowerCase() !== 'identity') throw discard(request, encodedAs(encoding))
+    if (encoding.trim().toLowerCase() !== 'identity') throw encodedAs(encoding)
     let held = 0
     const refusalOf = (bytes: number): HttpError | undefined => {
       if (held + bytes > bodyBytesMax) return tooLarge(`the body is larger than ${bodyBytesMax} bytes: split the append`)
@@ -48,7 +46,7 @@ export class BodyReader {
       return undefined
     }
     const earlyRefusal = refusalOf(Number(request.headers['content-length'] ?? 0))
-    if (earlyRefusal !== undefined) throw discard(request, earlyRefusal)
+    if (earlyRefusal !== undefined) throw earlyRefusal
     try {
       return await use(await collect(request, take, bodyStallMillisecondsMax))
     } finally {
@@ -94,7 +92,7 @@ function collect(request: IncomingMessage, take: (bytes: number) => HttpError | 
     }
     const refuse = (why: HttpError): void => {
       stop()
-      reject(discard(request, why))
+      reject(why)
     }
     const onData = (chunk: Buffer): void => {
       const refusal = take(chunk.length)
@@ -124,18 +122,4 @@ function encodedAs(encoding: string): HttpError {
 
 function tooSlow(milliseconds: number): HttpError {
   return new HttpError(408, 'invalid_argument', `the request body stalled for ${milliseconds} ms: send the request again`)
-}
-
-function discard(request: IncomingMessage, why: HttpError): HttpError {
-  let left = discardedBytesMax
-  const stop = (): void => void request.socket.destroy()
-  const timer = setTimeout(stop, discardMillisecondsMax)
-  request.on('data', (chunk: Buffer) => {
-    left -= chunk.length
-    if (left < 0) stop()
-  })
-  request.on('close', () => clearTimeout(timer))
-  request.on('end', () => clearTimeout(timer))
-  request.resume()
-  return why
 }

@@ -1,15 +1,14 @@
 /**
- * Ends requests whose body was never read. Otherwise, Node.js would read and discard the rest of the body, which costs
- * CPU time for as long as the client keeps sending.
+ * Ends a refused request whose body is still arriving. The rest of the body is read and discarded, so that the client
+ * gets the answer instead of a broken connection. This has limits, because it costs CPU time for as long as the client
+ * keeps sending.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
-/**
- * How many more bytes of the request body are read after the answer has been sent. This lets the client read the answer
- * before the connection closes.
- */
-const unreadBytesMax = 65_536
-const unreadMillisecondsMax = 1_000
+/** The limits for a body that no route has asked for. Anyone can send one, even without a credential. */
+const unwanted = { bytesMax: 65_536, millisecondsMax: 1_000 }
+/** The limits for a body that a route has asked for. Many clients read the answer only after sending all of it. */
+const wanted = { bytesMax: 67_108_864, millisecondsMax: 2_000 }
 /** Each chunk counts as at least this many bytes, because a small chunk takes as long to handle as a larger one. */
 const chunkBytesMin = 1_024
 
@@ -17,17 +16,19 @@ export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean 
   return headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > 0
 }
 
-/** Whether part of the body has yet to arrive, and nothing has started reading the body. */
-export function isUnread(request: IncomingMessage): boolean {
-  return !request.complete && request.readableFlowing === null && hasBody(request)
+/** Whether a route has asked for the body. It then reads the request (read-body.ts). */
+export function isBodyWanted(request: IncomingMessage): boolean {
+  return request.readableFlowing !== null
 }
 
 /**
- * Sends `body` as the response immediately, and closes the connection when the request ends or a short timeout expires.
+ * Sends `body` as the response immediately, but ends the response only when the request ends. Otherwise, Node.js might
+ * close the connection while the client is still sending. If the request does not end in time, the connection is closed.
  */
 export function endUnread(request: IncomingMessage, response: ServerResponse, body: string): void {
-  let left = unreadBytesMax
-  const cut = setTimeout(() => request.socket.destroy(), unreadMillisecondsMax)
+  const { bytesMax, millisecondsMax } = isBodyWanted(request) ? wanted : unwanted
+  let left = bytesMax
+  const cut = setTimeout(() => request.socket.destroy(), millisecondsMax)
   response.once('close', () => clearTimeout(cut))
   response.flushHeaders()
   response.write(body)
