@@ -469,8 +469,11 @@ test('a read side that refuses another node names both nodes', async () => {
     opened.push(side)
     return side
   }
-  await sideOf('n1').open('s')
+  const own = sideOf('n1')
+  await own.open('s')
+  const { header } = await own.takeSnapshot(async () => {})
   await expect(sideOf('n2').open('s')).rejects.toThrow('belongs to n1, but this is n2')
+  await expect(sideOf('n2').restore('one', header, 's')).rejects.toThrow('belongs to n1, but this is n2')
 })
 
 test('the name of the schema may be a keyword of SQL', async () => {
