@@ -98,6 +98,17 @@ describe('a read', () => {
     socket.destroy()
   })
 
+  // curl sends a query as it was typed.
+  test('a URL that is not percent-encoded gets the advice to encode it', async () => {
+    const socket = connect(served.port, '127.0.0.1')
+    socket.write('GET /streams?prefix=ü HTTP/1.1\r\nhost: localhost\r\n\r\n')
+    const [answer] = (await once(socket, 'data')) as [Buffer]
+    socket.destroy()
+    expect(answer.toString()).toMatch(/^HTTP\/1\.1 400 .*must be percent-encoded/s)
+    expect((await ask(`${served.url}/streams/a/b`)).body.message).toContain('%2F')
+    expect((await ask(`${served.url}/events/a/b`)).body.message).not.toContain('%2F')
+  })
+
   test('data that is not HTTP gets 400, and the server keeps running', async () => {
     const socket = connect(served.port, '127.0.0.1')
     socket.write('\u0000\u0001 nonsense\r\n\r\n')

@@ -3,7 +3,7 @@
  * and a shutdown that lets requests in progress finish. Each listener adds its own routes.
  */
 import { constants } from 'node:crypto'
-import { maxHeaderSize, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import { maxHeaderSize, STATUS_CODES, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import type { Server as TlsServer } from 'node:tls'
@@ -183,7 +183,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     const allowed = allowedAt(request.url)
     if (allowed !== undefined)
       throw new HttpError(405, 'method_not_allowed', `${request.method} is not allowed here: use ${allowed.join(', ')}`, { allow: allowed })
-    throw new HttpError(404, 'not_found', `there is no ${request.method} ${request.url.slice(0, 200)}: see docs/http.md`)
+    const advice = /^\/(streams|groups)\/[^/?]+\/[^?]/.test(request.url) ? 'write a / in a name as %2F, or see' : 'see'
+    throw new HttpError(404, 'not_found', `there is no ${request.method} ${request.url.slice(0, 200)}: ${advice} docs/http.md`)
   })
   app.decorateRequest('caller')
   app.addHook('onRequest', async (request, reply) => {
@@ -347,22 +348,26 @@ function onUnknownExpectation(request: IncomingMessage, response: ServerResponse
   )
 }
 
+/** The statuses and messages for errors of Node's HTTP parser, by error code. */
+const clientErrors: Readonly<Record<string, readonly [status: number, message: string]>> = {
+  HPE_HEADER_OVERFLOW: [
+    431,
+    `the URL and the headers together exceed ${maxHeaderSize} bytes: shorten them, for example by splitting a filter`,
+  ],
+  HPE_INVALID_URL: [400, 'the URL is not valid: characters outside ASCII must be percent-encoded, for example ü as %C3%BC'],
+  ERR_HTTP_REQUEST_TIMEOUT: [408, 'the request did not arrive in time: send the request again'],
+}
+
 /** Sends an error response to a client whose data is not a valid HTTP request, and closes the connection. */
 function onClientError(error: Error & { code?: string }, socket: Socket): void {
   // After a TLS error there is no working connection, so the client could not read an answer.
   const isTlsError = /^ERR_(SSL|TLS)_/.test(error.code ?? '')
   if (error.code === 'ECONNRESET' || isTlsError || socket.destroyed || !socket.writable) return void socket.destroy()
-  const tooLong = `the URL and the headers together exceed ${maxHeaderSize} bytes: shorten them, for example by splitting a filter`
-  const [status, reason, what] =
-    error.code === 'HPE_HEADER_OVERFLOW'
-      ? [431, 'Request Header Fields Too Large', tooLong]
-      : error.code === 'ERR_HTTP_REQUEST_TIMEOUT'
-        ? [408, 'Request Timeout', 'the request did not arrive in time: send the request again']
-        : [400, 'Bad Request', 'this is not a valid HTTP request']
+  const [status, what] = clientErrors[error.code ?? ''] ?? [400, 'this is not a valid HTTP request']
   const code = status === 431 ? 'too_large' : 'invalid_argument'
   const body = JSON.stringify({ code, message: `${what} (${error.code ?? error.message})` })
   socket.write(
-    `HTTP/1.1 ${status} ${reason}\r\ncontent-type: application/json; charset=utf-8\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
+    `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\ncontent-type: application/json; charset=utf-8\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
   )
   // Destroy the socket, because the client might never close its side of the connection.
   socket.destroySoon()
