@@ -35,6 +35,8 @@ interface ValidCertificates extends Certificates {
 const readMilliseconds = 1_000
 /** The extended key usages `serverAuth` and `clientAuth`. A node needs both, as it accepts and opens connections. */
 const neededUsages = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']
+/** The key types and curves that work both in TLS 1.3 and in the JSON web tokens that nodes show to each other. */
+const usableKeys = new Set(['rsa', 'ed25519', 'prime256v1', 'secp384r1', 'secp521r1'])
 const renewalAdvice = 'make a new one with "synod certificates node"'
 /**
  * Maps a system error code to advice for the operator. Codes that are not listed get no advice, because they may have
@@ -114,7 +116,13 @@ export class CertificateFiles implements Credentials {
     const [own, ...chain] = parse(certificate, cert)
     if (/^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(key))
       throw new CertificateError(`${keyFile} has an encrypted key, and a node takes no passphrase: decrypt the key with "openssl pkey"`)
-    if (!own!.checkPrivateKey(orExplain(keyFile, () => createPrivateKey(key))))
+    const secret = orExplain(keyFile, () => createPrivateKey(key))
+    const keyType = String(secret.asymmetricKeyDetails?.namedCurve ?? secret.asymmetricKeyType)
+    if (!usableKeys.has(keyType))
+      throw new CertificateError(
+        `${keyFile} has a key of the type ${keyType}, which a node cannot use: get a certificate for an RSA, Ed25519, P-256, P-384 or P-521 key`,
+      )
+    if (!own!.checkPrivateKey(secret))
       throw new CertificateError(
         `${keyFile} is not the key of the first certificate in ${certificate}: copy both again, or put the node's certificate first`,
       )

@@ -1,4 +1,4 @@
-import { createPrivateKey, webcrypto, X509Certificate } from 'node:crypto'
+import { createPrivateKey, generateKeyPairSync, webcrypto, X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
 import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, statSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
@@ -269,5 +269,13 @@ test('an encrypted key is refused with the command that decrypts it', () => {
     const key = createPrivateKey(own).export({ type, format: 'pem', cipher: 'aes-256-cbc', passphrase: 'secret' })
     writeFileSync(certificates.pathOf('n1'), new X509Certificate(own).toString() + key.toString())
     expect(() => open()).toThrow(/node-n1.pem has an encrypted key.*openssl pkey/)
+  }
+})
+
+test('a key that TLS or the passes of a node cannot use is refused, and the error lists the keys that work', () => {
+  const own = new X509Certificate(readFileSync(certificates.pathOf('n1'))).toString()
+  for (const { privateKey } of [generateKeyPairSync('ec', { namedCurve: 'secp256k1' }), generateKeyPairSync('ed448')]) {
+    writeFileSync(certificates.pathOf('n1'), own + privateKey.export({ type: 'pkcs8', format: 'pem' }).toString())
+    expect(() => open()).toThrow(/node-n1.pem has a key of the type (secp256k1|ed448), .*P-256/)
   }
 })
