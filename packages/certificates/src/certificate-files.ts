@@ -134,6 +134,10 @@ export class CertificateFiles implements Credentials {
       throw new CertificateError(
         `${certificate} was not issued by the authority in ${authority}: copy both from the same folder. With your own authority, ${authority} must contain the root, and the intermediate authorities must follow the certificate in ${certificate}`,
       )
+    if (path.slice(1, -1).some((issuer) => !issuer.ca))
+      throw new CertificateError(
+        `${certificate} has an intermediate authority that may not issue certificates: create that authority with basicConstraints=CA:TRUE`,
+      )
     // Node.js calls the extended key usages `keyUsage`. A certificate without them may be used for anything.
     const usages = path.map(({ keyUsage }): readonly string[] | undefined => keyUsage)
     if (neededUsages.some((needed) => usages.some((given) => given?.includes(needed) === false)))

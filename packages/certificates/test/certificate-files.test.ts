@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect, createServer } from 'node:tls'
 import { CertificateError, CertificateFiles, CertificateFolder, clientNameIn } from '@synod/certificates'
-import { AuthorityKeyIdentifier, Certificate, Extension, ExtKeyUsage, RelativeDistinguishedNames } from 'pkijs'
+import { AuthorityKeyIdentifier, BasicConstraints, Certificate, Extension, ExtKeyUsage, RelativeDistinguishedNames } from 'pkijs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { issueCertificate } from '../src/issue-certificate.ts'
+import { issueCertificate, type IssuedCertificate } from '../src/issue-certificate.ts'
 
 const cluster = '5e'.repeat(16)
 const dayMilliseconds = 86_400_000
@@ -49,6 +49,14 @@ async function changed(pem: string, change: (copy: Certificate) => void): Promis
   const key = createPrivateKey(readFileSync(certificates.authorityKey)).export({ type: 'pkcs8', format: 'der' })
   await copy.sign(await webcrypto.subtle.importKey('pkcs8', key, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign']), 'SHA-256')
   return new X509Certificate(Buffer.from(copy.toSchema(true).toBER())).toString()
+}
+
+/** Returns an intermediate authority, which `synod certificates` does not create. */
+async function createIntermediate({ cA = true } = {}): Promise<IssuedCertificate> {
+  const authority = { certificate: readFileSync(certificates.authority, 'utf8'), key: readFileSync(certificates.authorityKey, 'utf8') }
+  const { certificate, key } = await issueCertificate({ authority, title: 'between', name: 'synod://between', hosts: [], days: 50 })
+  const constraints = new Extension({ extnID: '2.5.29.19', extnValue: new BasicConstraints({ cA }).toSchema().toBER() })
+  return { certificate: await changed(certificate, (copy) => copy.extensions?.splice(0, 1, constraints)), key }
 }
 
 test('a node has a certificate with its name, and only the owner can read the keys', () => {
@@ -187,9 +195,7 @@ test('an expired authority issues no certificates', async () => {
 })
 
 test('a certificate that comes with its issuer must still lead to the authority', async () => {
-  const authority = { certificate: readFileSync(certificates.authority, 'utf8'), key: readFileSync(certificates.authorityKey, 'utf8') }
-  // This certificate stands in for an intermediate authority, which `synod certificates` does not create.
-  const between = await issueCertificate({ authority, title: 'between', name: 'synod://between', hosts: [], days: 50 })
+  const between = await createIntermediate()
   const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
   writeFileSync(certificates.pathOf('n1'), own.certificate + between.certificate + own.key)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
@@ -198,16 +204,23 @@ test('a certificate that comes with its issuer must still lead to the authority'
   expect(() => open({ authority: other.authority })).toThrow(/node-n1.pem was not issued by the authority in .*other/)
 })
 
+test('an intermediate authority is refused without CA:TRUE, because peers would refuse it', async () => {
+  const between = await createIntermediate({ cA: false })
+  const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
+  writeFileSync(certificates.pathOf('n1'), own.certificate + between.certificate + own.key)
+  expect(() => open()).toThrow(/node-n1.pem.*CA:TRUE/)
+})
+
 test('an intermediate authority is refused without its root, because TLS would accept no certificate', async () => {
-  const authority = { certificate: readFileSync(certificates.authority, 'utf8'), key: readFileSync(certificates.authorityKey, 'utf8') }
-  const between = await issueCertificate({ authority, title: 'between', name: 'synod://between', hosts: [], days: 50 })
+  const root = readFileSync(certificates.authority, 'utf8')
+  const between = await createIntermediate()
   const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
   writeFileSync(certificates.pathOf('n1'), own.certificate + own.key)
   writeFileSync(certificates.authority, between.certificate)
   expect(() => open()).toThrow(/authority.pem must contain the root/)
-  writeFileSync(certificates.authority, authority.certificate)
+  writeFileSync(certificates.authority, root)
   expect(() => open()).toThrow(/intermediate authorities must follow the certificate in .*node-n1.pem/)
-  writeFileSync(certificates.authority, between.certificate + authority.certificate)
+  writeFileSync(certificates.authority, between.certificate + root)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
 })
 
@@ -238,9 +251,8 @@ test('a renewed certificate is not used before it is valid', async () => {
 test('a renewed certificate is not used before its issuer is valid', async () => {
   const files = open()
   const former = files.current()
-  const authority = { certificate: readFileSync(certificates.authority, 'utf8'), key: readFileSync(certificates.authorityKey, 'utf8') }
   vi.useFakeTimers({ now: Date.now() + dayMilliseconds, toFake: ['Date'] })
-  const between = await issueCertificate({ authority, title: 'between', name: 'synod://between', hosts: [], days: 50 })
+  const between = await createIntermediate()
   vi.useRealTimers()
   const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
   writeFileSync(certificates.pathOf('n1'), own.certificate + between.certificate + own.key)
