@@ -3,8 +3,9 @@
  * are read again while the node runs, so that the certificates can be renewed. If the new files cannot be used, the
  * previous ones stay in use, and a warning tells the operator.
  */
-import { createPrivateKey, type X509Certificate } from 'node:crypto'
+import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { isIP } from 'node:net'
 import { createSecureContext } from 'node:tls'
 import type { NodeId } from '@synod/codec'
 import { WarningThrottle, type Certificates, type Credentials } from '@synod/transport'
@@ -20,6 +21,8 @@ export interface CertificateFilesOptions {
   readonly authority: string
   readonly certificate: string
   readonly key: string
+  /** The URL at which clients are shown the certificate, if any. A renewal must not drop the host of this URL. */
+  readonly url?: string | undefined
   readonly isRequired: boolean
   readonly warn: (message: string) => void
 }
@@ -90,6 +93,12 @@ export class CertificateFiles implements Credentials {
       if (renewed.startsAt.getTime() > Date.now())
         throw new CertificateError(
           `${this.#with.certificate}, or its authority, is not valid before ${renewed.startsAt.toISOString()}: wait, or correct the clocks`,
+        )
+      // The host is not required at the start, because it may belong to a proxy that has a certificate of its own.
+      const host = URL.parse(this.#with.url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
+      if (host !== undefined && namesHost(cert, host) && !namesHost(renewed.cert, host))
+        throw new CertificateError(
+          `${this.#with.certificate} does not name the host ${host}, so clients would refuse it: get a certificate for this host, or restart the node if its URL has changed`,
         )
       this.#current = renewed
     } catch (error) {
@@ -179,6 +188,11 @@ function pathToAuthority(
     if (rest !== undefined) return [certificate, ...rest]
   }
   return undefined
+}
+
+function namesHost(pem: string, host: string): boolean {
+  const certificate = new X509Certificate(pem)
+  return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined
 }
 
 /** Returns all certificates in a file. There is at least one. */

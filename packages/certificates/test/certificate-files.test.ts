@@ -28,9 +28,9 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-function open({ node = 'n1', of = 'n1', authority = certificates.authority } = {}): CertificateFiles {
+function open({ node = 'n1', of = 'n1', authority = certificates.authority, url = '' } = {}): CertificateFiles {
   const path = certificates.pathOf(of)
-  return new CertificateFiles({ cluster, node, authority, certificate: path, key: path, isRequired: true, warn })
+  return new CertificateFiles({ cluster, node, authority, certificate: path, key: path, url, isRequired: true, warn })
 }
 
 /** Resolves if TLS trusts a node with these files. Only the chain is checked, not the name. */
@@ -232,6 +232,21 @@ test.each<[string, (copy: Certificate) => void]>([
   writeFileSync(certificates.authority, (await changed(root, change)) + root)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
   await expect(handshake(open())).resolves.toBeUndefined()
+})
+
+test.each(['db.example', '10.0.0.1', '::1'])('a renewed certificate is not used if it has lost the host %s of the URL', async (host) => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  const files = open({ url: `https://${host.includes(':') ? `[${host}]` : host}:2113` })
+  const isUsed = async (hosts: readonly string[]): Promise<boolean> => {
+    await certificates.issue('n1', 40, hosts)
+    vi.advanceTimersByTime(2000)
+    return files.current().cert === readFileSync(certificates.pathOf('n1'), 'utf8')
+  }
+  // Behind a proxy, the certificate may never have had the host.
+  expect(await isUsed([])).toBe(true)
+  expect(await isUsed([host])).toBe(true)
+  expect(await isUsed(['localhost'])).toBe(false)
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`does not name the host ${host}`))
 })
 
 test('a renewed certificate is not used before it is valid', async () => {

@@ -37,7 +37,7 @@ function authorityFile({ cluster, tls }: Pick<NodeConfig, 'cluster' | 'tls'>, co
  * @throws ConfigError
  */
 export function openCertificates(
-  { id, cluster, tls }: Pick<NodeConfig, 'id' | 'cluster' | 'tls'>,
+  { id, cluster, tls, http, peers }: Pick<NodeConfig, 'id' | 'cluster' | 'tls'> & Partial<Pick<NodeConfig, 'http' | 'peers'>>,
   configFile: string,
   warn: (message: string) => void,
 ): CertificateFiles | undefined {
@@ -53,6 +53,7 @@ export function openCertificates(
       authority: authorityFile({ cluster, tls }, configFile),
       certificate,
       key: path(tls.key, certificate),
+      url: http?.tls === true ? peers?.[id]?.url : undefined,
       isRequired: tls.mode === 'require',
       warn,
     })
