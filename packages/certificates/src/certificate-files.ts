@@ -40,7 +40,7 @@ const readMilliseconds = 1_000
 const neededUsages = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']
 /** The key types and curves that work both in TLS 1.3 and in the JSON web tokens that nodes show to each other. */
 const usableKeys = new Set(['rsa', 'ed25519', 'prime256v1', 'secp384r1', 'secp521r1'])
-const renewalAdvice = 'make a new one with "synod certificates node"'
+const renewalAdvice = 'make a new one with "synod certificates node" or with your own authority'
 /**
  * Maps a system error code to advice for the operator. Codes that are not listed get no advice, because they may have
  * nothing to do with the file. For example, the process may have too many open files.

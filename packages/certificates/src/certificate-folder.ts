@@ -69,16 +69,18 @@ export class CertificateFolder {
 
   async #issue(path: string, request: Omit<CertificateRequest, 'authority'>): Promise<void> {
     const { cluster } = this.#with
-    const authority = {
-      certificate: this.#readAuthority(),
-      key: read(this.authorityKey, 'copy it back from where you keep it', createPrivateKey),
-    }
-    const certificate = new X509Certificate(authority.certificate)
+    const pem = this.#readAuthority()
+    const certificate = new X509Certificate(pem)
     const name = certificate.subjectAltName
+    if (!name?.startsWith(`URI:${authorityName('')}`))
+      throw new CertificateError(
+        `${this.authority} is your own authority, which this command cannot use: get the certificate from that authority (docs/security.md)`,
+      )
     if (name !== `URI:${authorityName(cluster)}`)
       throw new CertificateError(
         `${this.authority} is the authority of ${name}, not of ${authorityName(cluster)}: move the old files away, and create a new authority`,
       )
+    const authority = { certificate: pem, key: read(this.authorityKey, 'copy it back from where you keep it', createPrivateKey) }
     if (!certificate.checkPrivateKey(createPrivateKey(authority.key)))
       throw new CertificateError(`${this.authorityKey} is not the key of ${this.authority}: use the two files that were created together`)
     const expiresAt = new Date(certificate.validTo)

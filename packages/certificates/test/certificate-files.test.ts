@@ -94,6 +94,14 @@ test('an existing authority is not replaced, and the authority of another cluste
   await expect(other.issue('n1', 1)).rejects.toThrow(/authority.pem is the authority of URI:synod:\/\/5e5e/)
 })
 
+test('the user of an own authority is sent to that authority, and is not told to replace it', async () => {
+  const root = readFileSync(certificates.authority, 'utf8')
+  writeFileSync(certificates.authority, await changed(root, (copy) => copy.extensions?.splice(1, 1)))
+  rmSync(certificates.authorityKey)
+  await expect(certificates.issue('n1', 1)).rejects.toThrow(/authority.pem is your own authority.*get the certificate from that authority/)
+  expect(() => open({ of: 'n2' })).toThrow(/"synod certificates node" or with your own authority/)
+})
+
 test('a temporarily inaccessible authority is not replaced', async () => {
   rmSync(certificates.authority)
   symlinkSync(join(folder, 'not-mounted', 'authority.pem'), certificates.authority)

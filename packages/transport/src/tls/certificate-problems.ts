@@ -17,7 +17,7 @@ export function nameProblem(alternativeNames: string | undefined, expected: stri
 export function issuerProblem(code: string): string {
   if (code === 'CERT_NOT_YET_VALID')
     return `its certificate is not valid yet (${code}). Correct the clock of the node that refuses it, or of the machine that made it`
-  return `its certificate has expired, or is not from the authority of this cluster (${code}). Make a new one with "synod certificates node"`
+  return `its certificate has expired, or is not from the authority of this cluster (${code}). Make a new one with "synod certificates node" or with your own authority`
 }
 
 /**

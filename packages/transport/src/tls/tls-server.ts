@@ -65,6 +65,6 @@ function identityCheckOf(socket: TLSSocket, credentials: Credentials): IdentityC
   return (from) => {
     if (!socket.authorized) return issuerProblem(String(socket.authorizationError))
     const problem = nameProblem(socket.getPeerCertificate().subjectaltname, credentials.nameOf(from))
-    return problem && `${problem}. Give ${from} its own certificate, with "synod certificates node"`
+    return problem && `${problem}. Give ${from} its own certificate, with "synod certificates node" or with your own authority`
   }
 }
