@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { TestCertificates } from '@synod/certificates/testing'
 import { SignJWT } from 'jose'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { hashOfToken } from '../../src/node/access/token.ts'
 import { NodePasses } from '../../src/node/access/node-passes.ts'
 import { askNode } from '../../src/node/ask-node.ts'
@@ -62,4 +62,14 @@ test('a pass with the certificate of another is refused, because the key is miss
     expect(await asked(`${forged}.${payload}.`)).toBe(401)
     expect(await asked(`${forged}.${payload}.${'A'.repeat(43)}`)).toBe(401)
   }
+})
+
+test.each([-3, 3])('the clocks are blamed for the pass of a node whose clock is %i days off', async (days) => {
+  const passes = new NodePasses('n2', certificates.of('n2'))
+  vi.useFakeTimers({ now: Date.now() + days * 86_400_000, toFake: ['Date'] })
+  const pass = await passes.issue('n1').finally(() => vi.useRealTimers())
+  expect(await ask(`${node.url}/node`, { headers: { authorization: `Bearer ${pass}` } })).toMatchObject({
+    status: 401,
+    body: { message: expect.stringContaining('synchronize the clocks') },
+  })
 })

@@ -9,6 +9,7 @@ import { isTrusted, parseCertificates } from '@synod/certificates'
 import { isNodeId, type NodeId } from '@synod/codec'
 import type { Credentials } from '@synod/transport'
 import { nameProblem } from '@synod/transport/tls'
+import { unauthenticated } from '../http/http-error.ts'
 
 const validSeconds = 60
 /**
@@ -42,7 +43,10 @@ export class NodePasses {
       .sign(secret)
   }
 
-  /** Returns the node that issued the pass. Undefined if the text is not a valid pass for requests to this node. */
+  /**
+   * Returns the node that issued the pass. Undefined if the text is not a valid pass for requests to this node.
+   * @throws HttpError if the pass is genuine, but its time is too far from this node's clock
+   */
   async holderOf(pass: string): Promise<NodeId | undefined> {
     const { decodeProtectedHeader, errors, jwtVerify } = await jose()
     try {
@@ -60,6 +64,10 @@ export class NodePasses {
         ? iss
         : undefined
     } catch (error) {
+      if (error instanceof errors.JWTExpired || (error instanceof errors.JWTClaimValidationFailed && error.claim === 'iat'))
+        throw unauthenticated(
+          `the clock of the node that asks is more than ${clockSecondsMax / 60} minutes away from the clock of ${this.#self}: synchronize the clocks`,
+        )
       if (error instanceof errors.JOSEError || error instanceof TypeError) return undefined
       throw error
     }
