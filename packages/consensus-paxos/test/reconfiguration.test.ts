@@ -296,7 +296,10 @@ describe('changing the members', () => {
       await cluster.scheduler.run(1500)
       expect(send).not.toThrow()
       stop.abort()
-      await expect(cluster.wait(changed)).rejects.toMatchObject({ code: 'unavailable' })
+      await expect(cluster.wait(changed)).rejects.toMatchObject({
+        code: 'unavailable',
+        message: expect.stringMatching(/its log says why/) as string,
+      })
     }
     expect(send).toThrow(/has no address here/)
     await cluster.scheduler.run(10_000)

@@ -299,7 +299,7 @@ export class Reconfiguration {
       } catch (error) {
         if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
         if (!(error instanceof LogError && error.code === 'unavailable')) throw error
-        said = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right?`
+        said = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right? If it has exited, its log says why`
       }
     }
   }
