@@ -228,6 +228,7 @@ describe('changing the members', () => {
     await cluster.scheduler.run(5000)
     expect(cluster.node('n1').log.status()).toMatchObject({ state: 'serving', epoch: 1 })
     await cluster.wait(cluster.start('n4'))
+    expect(cluster.node('n4').log.status().why).toMatch(/as far as it knows.*being added.*wait/)
     expect(await cluster.wait(added)).toMatchObject({ epoch: 2 })
   })
 

@@ -351,7 +351,8 @@ export class Epochs {
     if (halted !== undefined) return halted
     // @fault removed-node-counts-own-vote
     const own = voters.find(({ node }) => node === self)
-    if (own === undefined) return `${self} is not a member of the cluster: add it with "synod members add", or stop it`
+    if (own === undefined)
+      return `${self} is not a member, as far as it knows: if it is being added or replaced, wait. Otherwise, add it with "synod members add", or stop it`
     if (own.incarnation !== incarnation && setBack !== undefined)
       return `the store of ${self} was set back (${setBack}): it is catching up with the other nodes, and will then get its vote back`
     // @fault learner-votes
