@@ -18,7 +18,7 @@ test('a forced end keeps very many slots that no survivor has applied', async ()
 const header = Uint8Array.of(1)
 const cutOff = new Uint8Array(0)
 const pageWith = (header: Bytes): Bytes => encode(slotsShape, [{ index: 1, header, entry: Uint8Array.of(0) }])
-const unreadable = { code: 'refused', message: expect.stringMatching(/cannot read the slots of b.*--without b/) as string }
+const unreadable = { code: 'refused', message: expect.stringMatching(/cannot read the slots of b.*add b to --without/) as string }
 const tooFar = { code: 'unavailable', message: expect.stringContaining('a is too far behind b') as string }
 
 test.for([

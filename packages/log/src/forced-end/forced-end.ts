@@ -143,12 +143,12 @@ export class ForcedEnd {
     if (state?.incarnation !== incarnation)
       throw new LogError(
         'refused',
-        `${node} ${state === undefined ? 'does not answer' : 'has lost its store'}: start it with its old store, or abandon it (--without ${node}) and lose any events that only it has`,
+        `${node} ${state === undefined ? 'does not answer' : 'has lost its store'}: start it with its old store, or abandon it (add ${node} to --without) and lose any events that only it has`,
       )
     if (state.isAvailable)
       throw new LogError(
         'refused',
-        `${node} accepts appends: the epoch is still running there, so the appends that it acknowledges would be lost. Find out why ${self} is not taking part in that epoch. Abandon ${node} (--without ${node}) only if its history is the damaged one`,
+        `${node} accepts appends: the epoch is still running there, so the appends that it acknowledges would be lost. Find out why ${self} is not taking part in that epoch. Abandon ${node} (add ${node} to --without) only if its history is the damaged one`,
       )
     return state
   }

@@ -167,7 +167,7 @@ class HeldPages {
     if (value !== undefined) return value
     throw new LogError(
       'refused',
-      `${this.#options.self} cannot read the slots of ${node}: run the same build on all nodes, and try again. Abandon ${node} (--without ${node}) only if its store is damaged`,
+      `${this.#options.self} cannot read the slots of ${node}: run the same build on all nodes, and try again. Abandon ${node} (add ${node} to --without) only if its store is damaged`,
     )
   }
 }
