@@ -30,6 +30,7 @@ function remedyFor({ code = '', syscall, message }: NodeJS.ErrnoException): stri
   if (code === '53300') return 'raise max_connections, or the connection limit of the role or the database'
   if (code === '25006' || message.includes('hot standby')) return 'connect to the primary server, because this server is read-only'
   if (code === '42P05' || code === '26000') return 'connect to it directly, or through a pooler in session mode'
+  if (code === '42703') return 'install the build that created its tables'
   if (code === '55P03') return 'wait for the session that has locked its tables, such as pg_dump, or end that session'
   if (message.includes('pg_hba.conf'))
     return 'check that pg_hba.conf admits this host, user and database, and set sslmode=verify-full if it requires TLS'

@@ -80,6 +80,7 @@ describe.for(
     ['a standby', '25006', 'cannot execute SELECT FOR UPDATE in a read-only transaction', 'primary'],
     ['a standby whose default isolation level is serializable', '0A000', 'cannot use serializable mode in a hot standby', 'primary'],
     ['a pooler in transaction mode', '42P05', 'prepared statement "synod_write_m" already exists', 'session mode'],
+    ['the tables of another build', '42703', 'column "node" does not exist', 'the build that created its tables'],
     ['a wrong password at a pooler', '08P01', 'SASL authentication failed', 'the user, the password and the database'],
     ['an unknown database at a pooler', '08P01', 'no such database: d', 'the user, the password and the database'],
   ] as const)('says what to do about %s', async ([, code, message, advice]) => {
