@@ -27,7 +27,8 @@ export function groupFindings({ groups, nodes }: ObservedCluster, site: Site): r
         name: 'groupWithoutConsumer',
         about: group,
         what: `The group ${group} has no consumer, and is ${counted(lag, 'position')} behind.`,
-        meaning: 'The service that handles its events is not running, or cannot reach the cluster. No event is lost.',
+        meaning:
+          'The service that handles its events is not running, or cannot reach the cluster. The events wait for it, unless retention hides them first.',
         steps: [
           { what: 'Start that service. Then check that the group has consumers:', commands: [site.synod(`groups show ${name}`)] },
           { what: 'If no service needs the group any more, delete it:', commands: [site.synod(`groups delete ${name}`)] },

@@ -184,6 +184,10 @@ test('the doctor blames the URLs, and not the peers, if the only node that it re
   expect(await foundWith([...linksTo('n1', {}), ...linksTo('n2', {})])).toEqual(['noQuorum all'])
 })
 
+test('the doctor warns that retention does not wait for a group without a consumer', () => {
+  expect(diagnose(cluster({}, [group('mail', { consumers: [] })]))[0]?.meaning).toContain('retention')
+})
+
 test('the doctor does not restart the other nodes because of a node that is stopping, and is still connected to them', async () => {
   const view = cluster({ n3: down('n3') })
   const observed = await observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
