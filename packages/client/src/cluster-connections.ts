@@ -240,6 +240,8 @@ export class ClusterConnections implements ConnectionOwner {
     if (this.#isConnected) return
     const addresses = this.#addresses.all()
     this.#deniedSince ??= this.#ticker.now
+    // A node that refuses the token can be reached. So the wait for a warning begins only when the next attempt is due.
+    this.#unreachableTicks = -backoffTicksMax
     if (addresses.some(({ failures }) => failures === 0)) return
     const hasToken = this.#options.token !== undefined
     const waitTicks = addresses.some(({ connection }) => connection) ? 3 * denialTicks : hasToken ? denialTicks : 0
@@ -288,7 +290,7 @@ export class ClusterConnections implements ConnectionOwner {
   }
 
   #warnIfUnreachable(): void {
-    const isCutOff = !this.#isClosed && this.#deniedSince === undefined && this.#options.needs().any && !this.#isConnected
+    const isCutOff = !this.#isClosed && this.#options.needs().any && !this.#isConnected
     this.#unreachableTicks = isCutOff ? this.#unreachableTicks + 1 : 0
     if (this.#unreachableTicks !== unreachableTicks) return
     const urls = this.#addresses.all().map(({ url }) => url)

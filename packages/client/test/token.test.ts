@@ -92,6 +92,20 @@ describe('a token', { concurrent: true }, () => {
     }
   })
 
+  it('that has expired and cannot be renewed makes the client warn', async ({ world }) => {
+    const [node] = await world.nodes(1)
+    const warn = vi.fn<(message: string) => void>()
+    const token = (): Promise<string> => (node.tokens ? Promise.reject(new Error('the provider is down')) : Promise.resolve('old'))
+    const client = world.client([node], { token, warn })
+    const events = takeEvents(client.subscribe(), 1)
+    await vi.waitFor(() => expect(node.messages('subscribe')).toHaveLength(1), 10_000)
+    node.replaceTokens()
+    await vi.waitFor(() => expect(warn).toHaveBeenCalledWith(expect.stringContaining('the provider is down')), 10_000)
+    node.tokens = undefined
+    await client.append('a', event)
+    expect(await events).toHaveLength(1)
+  })
+
   it('function may reject with a value that cannot be turned into text', async ({ world }) => {
     const client = world.client(await world.nodes(1), { token: () => Promise.reject(Object.create(null) as Error), appendTimeout: 500 })
     expect(String(await rejection(client.append('a', event)))).toContain('the token function failed: object')
