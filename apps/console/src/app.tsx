@@ -20,7 +20,7 @@ const views = ['events', 'streams', 'groups', 'cluster'] as const
 
 export function App(): JSX.Element {
   const place = usePlace()
-  const { answer, isSignInNeeded } = useCluster()
+  const { answer, problem, isSignInNeeded } = useCluster()
   const [view = 'events', name] = place.path
   // The frame is re-rendered whenever a new cluster status arrives. The view inside the frame must not be re-rendered,
   // because that would undo what the user is typing into its fields.
@@ -56,9 +56,10 @@ export function App(): JSX.Element {
       </header>
       <main>
         {isSignInNeeded ? (
-          <SignIn />
+          <SignIn problem={problem} />
         ) : (
           <>
+            {answer === undefined && problem !== undefined && <p class="problem">{problem}</p>}
             {name === undefined && <RightsNote view={view} caller={answer?.caller} />}
             {shown}
           </>

@@ -3,7 +3,7 @@ import type { JSX } from 'preact'
 import { formText } from './parts/form-text.ts'
 import { signIn, token } from './session.ts'
 
-export function SignIn(): JSX.Element {
+export function SignIn({ problem }: { readonly problem: string | undefined }): JSX.Element {
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
     signIn(formText(new FormData(event.currentTarget as HTMLFormElement), 'token').trim())
@@ -28,7 +28,7 @@ export function SignIn(): JSX.Element {
       </button>
       {token !== undefined && (
         <p class="problem" role="alert">
-          The node does not accept this token. It may have been replaced.
+          The node does not accept this token ({problem}).
         </p>
       )}
       <p class="dim">

@@ -56,7 +56,7 @@ class ClusterWatch {
   answer: ClusterAnswer | undefined
   /** Whether the user must sign in: the node requires a token, and the page's token is missing or invalid. */
   isSignInNeeded = false
-  /** Set while the node that served the page is not answering. Says what went wrong. */
+  /** Set while the node that served the page refuses the page's requests or does not answer. Says what went wrong. */
   problem: string | undefined
   samples: readonly Sample[] = []
   changes: readonly Change[] = []
@@ -101,7 +101,11 @@ class ClusterWatch {
         signal: AbortSignal.timeout(answerMillisecondsMax),
       })
       this.isSignInNeeded = response.status === 401
-      if (!response.ok) throw new Error(`the node responded with status ${response.status}`)
+      if (!response.ok) {
+        // A node explains its refusal in JSON, but a proxy may send anything.
+        const refusal = (await response.json().catch(() => null)) as { readonly message?: string } | null
+        throw new Error(refusal?.message ?? `the node responded with status ${response.status}`)
+      }
       const answer = (await response.json()) as ClusterAnswer
       this.problem = undefined
       return answer
