@@ -161,7 +161,9 @@ export class NodeFacade implements NodeView {
       )
     if (change.kind === 'force' && this.#node !== undefined) {
       const { log } = this.#node
-      return this.#described(await log.reconfigure(await completeChange(change, log.configuration()), { signal }))
+      const now = await log.reconfigure(await completeChange(change, log.configuration()), { signal })
+      requireForced(change, now)
+      return this.#described(now)
     }
     const node = await this.#servingNode(signal)
     for (;;) {
@@ -282,4 +284,17 @@ function membersOf({ voters }: Pick<Configuration, 'voters'>, peers: NodeConfig[
   return voters
     .map(({ node, url }) => ({ id: node, url: url ?? peers[node]?.url ?? '' }))
     .toSorted((a, b) => place(a.id) - place(b.id) || a.id.localeCompare(b.id, 'en', { numeric: true }))
+}
+
+/**
+ * Throws if a request to end an epoch by force did not get the members or the protocol that it asked for. The log does
+ * not end an epoch that has a quorum. If that counted as success, the operator would go on to empty the stores of nodes
+ * that still vote.
+ */
+function requireForced({ without = [], to }: Extract<Change, { kind: 'force' }>, { voters, protocol }: Configuration): void {
+  const why = 'the cluster has a quorum, so nothing was forced'
+  const kept = voters.find(({ node }) => without.includes(node))?.node
+  if (kept !== undefined) throw new LogError('refused', `${why}, and ${kept} is still a member: use "synod members replace" or "remove"`)
+  if (to !== undefined && to.protocol !== protocol)
+    throw new LogError('refused', `${why}, and it still runs ${protocol}: use "synod switch"`)
 }

@@ -55,4 +55,14 @@ test('a fourth node is added and one of the first is removed, and both requests 
   expect((await cluster.describe('n1')).nodes.map(({ id }) => id)).toEqual(['n1', 'n2', 'n4'])
   const refused = await runSynod(['members', 'replace', 'n9'], cluster.urls)
   expect(refused).toMatchObject({ code: 3, err: expect.stringMatching(/n9 is not a member: add it/) as string })
+  // An operator who is told that this worked goes on to empty the stores of a majority.
+  for (const wish of [
+    ['--without', 'n2', 'n4'],
+    ['--consensus', '@synod/consensus-raft'],
+  ]) {
+    const needless = await runSynod(['members', 'force', 'n1', ...wish], cluster.urls)
+    expect(needless).toMatchObject({ code: 3, err: expect.stringContaining('nothing was forced') as string })
+  }
+  // A request whose result is already in place succeeds, so that it can be repeated.
+  expect(await runSynod(['members', 'force', 'n1', '--without', 'n3'], cluster.urls)).toMatchObject({ code: 0 })
 })
