@@ -77,8 +77,9 @@ test('a token is refused with the reason', async () => {
   }
   expect(await refused({ seconds: -60 })).toContain('expired')
   expect(await refused({ nbf: Math.floor(Date.now() / 1000) + 600 })).toMatch(/not valid yet.*clocks/)
-  expect(await refused({ iss: 'https://other.example' })).toContain('"iss"')
-  expect(await refused({ aud: 'account' })).toContain('"aud"')
+  expect(await refused({ iss: 'https://other.example' })).toContain('"iss" is "https://other.example", which is not the issuer')
+  expect(await refused({ aud: 'account' })).toContain('"aud" is "account", which is not the audience')
+  expect(await refused({ sub: '' })).toContain('no name in the claim "sub"')
   expect(await refused({ sub: 'stranger' })).toContain('none of its names: stranger')
   expect(await refused({ key: (await generateKeyPair('RS256')).privateKey })).toContain('signature')
   // A token that was signed with the public key as a secret.
@@ -205,6 +206,10 @@ test.for(['https://ada:hunter2@id', 'https://ada:hunter/2@id', 'https:/ada:hunte
     expect(() => providerShape.parse({ ...jwt, keys })).toThrow('no user name or password')
   },
 )
+
+test('a discovery document is not mistaken for the keys', () => {
+  expect(() => providerShape.parse({ ...jwt, keys: `${issuer}/.well-known/openid-configuration` })).toThrow('jwks_uri')
+})
 
 test.for(['hunter2', '{"keys":[{"kty":"oct","k":hunter2}]}'])('the error for the key file %s does not quote it', (text) => {
   const path = join(folder, 'damaged.json')

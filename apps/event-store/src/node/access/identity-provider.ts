@@ -23,6 +23,7 @@ const keysShape = z
     const url = URL.parse(text)
     return !isUrl(text) || (url?.username === '' && url.password === '')
   }, 'must be a valid URL with no user name or password')
+  .refine((text) => !text.endsWith('/.well-known/openid-configuration'), 'must be the jwks_uri that this document lists')
 
 export const providerShape = z.strictObject({
   /** The `iss` and the `aud` that every token must have. */
@@ -103,15 +104,24 @@ export class IdentityProvider {
         clockTolerance: clockSecondsMax,
       })
       const found = claimOf(payload, claim)
+      const names = [found].flat().filter((name): name is string => typeof name === 'string' && name !== '')
+      if (names.length === 0) throw unauthenticated(`the token is valid, but has no name in the claim "${claim}"`)
       return {
-        names: [found].flat().filter((name) => typeof name === 'string'),
+        names,
         person: Array.isArray(found) ? payload.sub : undefined,
         expiresAt: (payload.exp! + clockSecondsMax) * 1000,
       }
     } catch (error) {
       if (error instanceof errors.JWTExpired) throw unauthenticated('the token has expired: get a new one')
-      if (error instanceof errors.JWTClaimValidationFailed && error.claim === 'nbf' && error.reason === 'check_failed')
-        throw unauthenticated('the token is not valid yet: compare the clocks of this node and the identity provider')
+      if (error instanceof errors.JWTClaimValidationFailed && error.reason === 'check_failed') {
+        if (error.claim === 'nbf')
+          throw unauthenticated('the token is not valid yet: compare the clocks of this node and the identity provider')
+        if (error.claim === 'iss' || error.claim === 'aud') {
+          const given = JSON.stringify(error.payload[error.claim]).slice(0, 256)
+          const key = error.claim === 'iss' ? 'issuer' : 'audience'
+          throw unauthenticated(`the token's "${error.claim}" is ${given}, which is not the ${key} in the access file`)
+        }
+      }
       // A TypeError means that the token names a key that jose refuses to use, such as a short RSA key.
       if (error instanceof errors.JOSEError || error instanceof TypeError) throw unauthenticated(`the token was refused: ${error.message}`)
       throw error
