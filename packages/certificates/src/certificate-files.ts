@@ -21,7 +21,7 @@ export interface CertificateFilesOptions {
   readonly authority: string
   readonly certificate: string
   readonly key: string
-  /** The URL at which clients are shown the certificate, if any. A renewal must not drop the host of this URL. */
+  /** The node's URL, if it serves HTTPS with this certificate. A renewal must not drop the host of this URL. */
   readonly url?: string | undefined
   readonly isRequired: boolean
   readonly warn: (message: string) => void

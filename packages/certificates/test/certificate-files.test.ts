@@ -94,7 +94,7 @@ test('an existing authority is not replaced, and the authority of another cluste
   await expect(other.issue('n1', 1)).rejects.toThrow(/authority.pem is the authority of URI:synod:\/\/5e5e/)
 })
 
-test('the user of an own authority is sent to that authority, and is not told to replace it', async () => {
+test('users who have their own authority are sent to it, and are not told to replace it', async () => {
   const root = readFileSync(certificates.authority, 'utf8')
   writeFileSync(certificates.authority, await changed(root, (copy) => copy.extensions?.splice(1, 1)))
   rmSync(certificates.authorityKey)
