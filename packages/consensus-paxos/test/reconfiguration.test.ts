@@ -429,6 +429,17 @@ describe('changing the members', () => {
     })
   })
 
+  test('a removal can be repeated, but a misspelt name is refused', async () => {
+    await open()
+    const remove = (node: string) => cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'remove', node }))
+    const force = (...without: string[]) => cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without }))
+    await change('n1', { kind: 'remove', node: 'n3' })
+    expect([await remove('n3'), await force('n3')]).toMatchObject([{ epoch: 2 }, { epoch: 2 }])
+    const refusal = { code: 'refused', message: expect.stringContaining('n22 has never been a member') as string }
+    await expect(remove('n22')).rejects.toMatchObject(refusal)
+    await expect(force('n3', 'n22')).rejects.toMatchObject(refusal)
+  })
+
   test('a majority that lost its stores is given up: the remaining node continues, and the others learn from it', async () => {
     await open()
     for (let sequence = 1; sequence <= 5; sequence++) await cluster.propose('n1', `${sequence}`)

@@ -108,8 +108,12 @@ export class EpochChain {
 
   /** Whether the node was a voter in an earlier epoch, but is not a voter in the current one. */
   hasRemoved(node: NodeId): boolean {
-    const isVoter = ({ configuration }: EpochRecord): boolean => configuration.voters.some((voter) => voter.node === node)
-    return !isVoter(this.current) && this.#records.some(isVoter)
+    return this.current.configuration.voters.every((voter) => voter.node !== node) && this.hasEverHad(node)
+  }
+
+  /** Whether the node is a voter in any epoch. */
+  hasEverHad(node: NodeId): boolean {
+    return this.#records.some(({ configuration }) => configuration.voters.some((voter) => voter.node === node))
   }
 
   /** Whether one of the two chains is a prefix of the other. */

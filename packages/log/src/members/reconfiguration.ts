@@ -121,6 +121,8 @@ export class Reconfiguration {
       const next = change.kind === 'raiseFormats' ? await this.#withCommonFormats(configuration) : wanted(configuration, change, admitted)
       if (next === undefined) {
         await this.#options.read(signal)
+        if (change.kind === 'remove' && !epochs.chain.hasEverHad(change.node))
+          throw new LogError('refused', `${change.node} has never been a member, so nothing was removed: check the name`)
         if (hasCaughtUp || epochs.running.record.configuration === configuration) return epochs.running.record.configuration
         // The read has shown that `configuration` was outdated, so the change may be needed after all. Check again, but
         // only once. Otherwise, two opposite requests could keep undoing each other.
