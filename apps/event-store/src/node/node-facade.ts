@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import type { Member } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
 import { firstFormats, LogError, type Change, type Configuration, type InstallProgress } from '@synod/log'
@@ -291,10 +292,12 @@ function membersOf({ voters }: Pick<Configuration, 'voters'>, peers: NodeConfig[
  * not end an epoch that has a quorum. If that counted as success, the operator would go on to empty the stores of nodes
  * that still vote.
  */
-function requireForced({ without = [], to }: Extract<Change, { kind: 'force' }>, { voters, protocol }: Configuration): void {
+function requireForced({ without = [], to }: Extract<Change, { kind: 'force' }>, now: Configuration): void {
+  const { voters, protocol, protocolOptions } = now
   const why = 'the cluster has a quorum, so nothing was forced'
   const kept = voters.find(({ node }) => without.includes(node))?.node
   if (kept !== undefined) throw new LogError('refused', `${why}, and ${kept} is still a member: use "synod members replace" or "remove"`)
-  if (to !== undefined && to.protocol !== protocol)
-    throw new LogError('refused', `${why}, and it still runs ${protocol}: use "synod switch"`)
+  if (to === undefined) return
+  if (to.protocol !== protocol || !isDeepStrictEqual(JSON.parse(to.protocolOptions ?? protocolOptions), JSON.parse(protocolOptions)))
+    throw new LogError('refused', `${why}, and it still runs ${protocol} ${protocolOptions}: use "synod switch"`)
 }

@@ -43,3 +43,12 @@ test('the options of a switch are compared with the newest configuration', async
   await life.reconfigure({ kind: 'switch', protocol: 'new', protocolOptions: '{"b":2,"a":1}' }, new AbortController().signal)
   expect(changes).toMatchObject([{ protocolOptions: '{"a":1,"b":2}' }])
 })
+
+test('a forced end that has not changed the options of the protocol is refused', async () => {
+  const configuration = { protocol: 'same', protocolOptions: '{"a":1,"b":2}', voters: [] }
+  const life = lifeWith({ configuration: () => configuration, reconfigure: async () => configuration })
+  const force = (protocolOptions: string) =>
+    life.reconfigure({ kind: 'force', to: { protocol: 'same', protocolOptions } }, new AbortController().signal)
+  await expect(force('{"a":2}')).rejects.toMatchObject({ code: 'refused' })
+  expect(await force('{"b":2,"a":1}')).toMatchObject({ options: { a: 1, b: 2 } })
+})
