@@ -118,6 +118,12 @@ describe('a stream', () => {
     expect(served.store.retention.asked).toEqual([['delete', 's', options]])
   })
 
+  test('DELETE refuses a body instead of ignoring its options', async () => {
+    const answer = await ask(`${served.url}/streams/s`, { method: 'DELETE', body: '{"hard": true, "expected": 7}' })
+    expect(answer).toMatchObject({ status: 400, body: { code: 'invalid_argument' } })
+    expect(served.store.retention.asked).toEqual([])
+  })
+
   test('at a node that does not serve, only local reads are possible', async () => {
     served.state = 'unavailable'
     expect((await destroy('/streams/s')).status).toBe(503)

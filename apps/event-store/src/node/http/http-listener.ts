@@ -200,6 +200,10 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     const { isOpen = false, right } = request.routeOptions.schema ?? {}
     request.caller = isOpen ? anyone : await access.identify(request.raw)
     if (right !== undefined) request.caller.require(right)
+    // If the body were ignored, a stream would be deleted without the check that the body asks for. `hasBody` is not
+    // used here, because some proxies send a request without a body in chunked encoding.
+    if (request.method === 'DELETE' && !request.is404 && Number(request.headers['content-length']) > 0)
+      throw invalidArgument('DELETE takes no body: put any options into the URL, for example ?hard=true&expected=7')
   })
   app.addHook('preHandler', (request, _reply, done) => {
     // The request is logged before it runs, because a change may complete after a 503, or after its client has gone.
