@@ -123,4 +123,10 @@ export function testStreamCommands({ folder, url, synod: run, started }: Command
     expect((await synod('groups replay mailer')).out).toBe('0 parked events will be delivered again\n')
     expect((await synod('groups delete mailer')).out).toBe('deleted mailer\n')
   })
+
+  test('forgetting warns about a subject that no event has', async () => {
+    await synod('append person-1 Registered 1 --subject person-1')
+    expect(await synod('subjects forget person1')).toMatchObject({ code: 0, err: expect.stringContaining('check its spelling') as string })
+    expect(await synod('subjects forget person-1')).toMatchObject({ code: 0, err: '' })
+  })
 }

@@ -3,10 +3,15 @@ import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions } from '../run-command.ts'
 
 export function forgetSubject(subject: string, options: ClusterOptions): Promise<number> {
-  return runCommand(options, async ({ client, output, signal }) => {
+  return runCommand(options, async ({ client, output, signal, note }) => {
     const forgotten = await client.forgetSubject(subject, { signal })
     await output.line(
       options.json ? toJsonText(forgotten) : `the data of ${printable(subject)} is forgotten, up to position ${forgotten.position}`,
     )
+    // The cluster forgets any name, so a misspelt one succeeds too. This check may fail, for example without the right
+    // to read. Its failure is ignored, because the subject is already forgotten.
+    const found = client.readAll({ filter: { items: [{ tags: [subject] }] }, limit: 1, signal })
+    const events = await Array.fromAsync(found).catch(() => undefined)
+    if (events?.length === 0) note(`warning: no event that you can read has the subject ${printable(subject)}: check its spelling`)
   })
 }
