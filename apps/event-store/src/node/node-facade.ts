@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { isDeepStrictEqual } from 'node:util'
 import type { Member } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
 import { firstFormats, LogError, type Change, type Configuration, type InstallProgress } from '@synod/log'
@@ -162,8 +161,9 @@ export class NodeFacade implements NodeView {
       )
     if (change.kind === 'force' && this.#node !== undefined) {
       const { log } = this.#node
-      const now = await log.reconfigure(await completeChange(change, log.configuration()), { signal })
-      requireForced(change, now)
+      const asked = await completeChange(change, log.configuration())
+      const now = await log.reconfigure(asked, { signal })
+      if (asked.kind === 'force') requireForced(asked, now)
       return this.#described(now)
     }
     const node = await this.#servingNode(signal)
@@ -298,6 +298,6 @@ function requireForced({ without = [], to }: Extract<Change, { kind: 'force' }>,
   const kept = voters.find(({ node }) => without.includes(node))?.node
   if (kept !== undefined) throw new LogError('refused', `${why}, and ${kept} is still a member: use "synod members replace" or "remove"`)
   if (to === undefined) return
-  if (to.protocol !== protocol || !isDeepStrictEqual(JSON.parse(to.protocolOptions ?? protocolOptions), JSON.parse(protocolOptions)))
+  if (to.protocol !== protocol || (to.protocolOptions ?? protocolOptions) !== protocolOptions)
     throw new LogError('refused', `${why}, and it still runs ${protocol} ${protocolOptions}: use "synod switch"`)
 }

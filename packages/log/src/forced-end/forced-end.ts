@@ -88,9 +88,10 @@ export class ForcedEnd {
       await until(scheduler, () => epochs.running.loglet.status().available, electionMs)
     }
     await read(signal)
-    // An unknown name is no mistake if the epoch was forced, because this node may have missed that member's addition.
+    // After a forced end, an unknown name may be correct, because this node may have missed that member's addition.
+    const wasForced = epochs.running.record.taken !== undefined
     const stranger = without.find((node) => !epochs.chain.hasEverHad(node))
-    if (stranger !== undefined && epochs.running.record.taken === undefined)
+    if (stranger !== undefined && !wasForced)
       throw new LogError('refused', `the cluster has a quorum, so nothing was forced, and ${stranger} has never been a member`)
     return epochs.running.record.configuration
   }
