@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { decodeRecord, type Appended } from '@synod/event-record'
 import { EventStoreError, WrongExpectedRevisionError } from '@synod/events'
@@ -178,6 +179,16 @@ describe('an append', () => {
     socket.write(Buffer.alloc(16_000_000))
     await once(socket, 'drain')
     expect(await text(socket)).toMatch(/^HTTP\/1\.1 413 .*too_large/s)
+  })
+
+  test('a refused body that has arrived does not cut off a slow append before it on the same connection', async () => {
+    await using other = await serve()
+    other.store.onAppend = () => sleep(1200, appendedAt(2, 1))
+    const socket = connect(other.port, '127.0.0.1')
+    const body = '[{"type":"T","data":1}]'
+    for (const path of ['/streams/s', '/nowhere'])
+      socket.write(`POST ${path} HTTP/1.1\r\nhost: localhost\r\ncontent-length: ${body.length}\r\n\r\n${body}`)
+    expect(await text(socket)).toMatch(/^HTTP\/1\.1 201 .*HTTP\/1\.1 404 /s)
   })
 
   test('the listener can close while it waits for the rest of a body that is too large', async () => {

@@ -33,7 +33,11 @@ export function endUnread(request: IncomingMessage, response: ServerResponse, bo
   response.flushHeaders()
   response.write(body)
   request.on('error', () => {}) // 'close' follows
-  request.on('end', () => response.end())
+  request.on('end', () => {
+    // The response may stay open for longer, because it waits for the answers to earlier requests on its connection.
+    clearTimeout(cut)
+    response.end()
+  })
   request.on('data', (chunk: Buffer) => {
     left -= Math.max(chunk.length, chunkBytesMin)
     if (left < 0) request.pause()
