@@ -191,6 +191,13 @@ describe('an append', () => {
     expect(await text(socket)).toMatch(/^HTTP\/1\.1 201 .*HTTP\/1\.1 404 /s)
   })
 
+  test('a client can still send all of a body that is too large if its chunks are small', async () => {
+    const socket = connect(served.port, '127.0.0.1')
+    socket.write('POST /streams/s HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\ntransfer-encoding: chunked\r\n\r\n')
+    socket.write(`${`64\r\n${' '.repeat(100)}\r\n`.repeat(70_000)}0\r\n\r\n`)
+    expect(await text(socket)).toMatch(/^HTTP\/1\.1 413 .*too_large/s)
+  })
+
   test('the listener can close while it waits for the rest of a body that is too large', async () => {
     const other = await serve({ bodyBytesMax: 100_000 })
     const socket = connect(other.port, '127.0.0.1')

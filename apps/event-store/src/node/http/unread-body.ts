@@ -5,12 +5,13 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
-/** The limits for a body that no route has asked for. Anyone can send one, even without a credential. */
-const unwanted = { bytesMax: 65_536, millisecondsMax: 1_000 }
+/**
+ * The limits for a body that no route has asked for. Anyone can send one, even without a credential. Each chunk counts
+ * as at least `chunkBytesMin` bytes, because a small chunk takes as long to handle as a larger one.
+ */
+const unwanted = { bytesMax: 65_536, chunkBytesMin: 1_024, millisecondsMax: 1_000 }
 /** The limits for a body that a route has asked for. Many clients read the answer only after sending all of it. */
-const wanted = { bytesMax: 67_108_864, millisecondsMax: 2_000 }
-/** Each chunk counts as at least this many bytes, because a small chunk takes as long to handle as a larger one. */
-const chunkBytesMin = 1_024
+const wanted = { bytesMax: 67_108_864, chunkBytesMin: 0, millisecondsMax: 2_000 }
 
 export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean {
   return headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > 0
@@ -26,7 +27,7 @@ export function isBodyWanted(request: IncomingMessage): boolean {
  * close the connection while the client is still sending. If the request does not end in time, the connection is closed.
  */
 export function endUnread(request: IncomingMessage, response: ServerResponse, body: string): void {
-  const { bytesMax, millisecondsMax } = isBodyWanted(request) ? wanted : unwanted
+  const { bytesMax, chunkBytesMin, millisecondsMax } = isBodyWanted(request) ? wanted : unwanted
   let left = bytesMax
   const cut = setTimeout(() => request.socket.destroy(), millisecondsMax)
   response.once('close', () => clearTimeout(cut))
