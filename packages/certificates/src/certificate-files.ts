@@ -11,6 +11,7 @@ import type { NodeId } from '@synod/codec'
 import { WarningThrottle, type Certificates, type Credentials } from '@synod/transport'
 import { nameProblem } from '@synod/transport/tls'
 import { CertificateError } from './certificate-error.ts'
+import { isTrusted } from './is-trusted.ts'
 import { nodeName } from './names.ts'
 import { parseCertificates } from './parse-certificates.ts'
 
@@ -96,7 +97,9 @@ export class CertificateFiles implements Credentials {
         )
       // The host is not required at the start, because it may belong to a proxy that has a certificate of its own.
       const host = URL.parse(this.#with.url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
-      if (host !== undefined && namesHost(cert, host) && !namesHost(renewed.cert, host))
+      const losesHost = host !== undefined && namesHost(cert, host) && !namesHost(renewed.cert, host)
+      // Keep the previous certificate only as long as peers accept it. Otherwise, the node would lose its peers too.
+      if (losesHost && isTrusted(parseCertificates(cert), parseCertificates(renewed.ca)))
         throw new CertificateError(
           `${this.#with.certificate} does not name the host ${host}, so clients would refuse it: get a certificate for this host, or restart the node if its URL has changed`,
         )

@@ -257,6 +257,25 @@ test.each(['db.example', '10.0.0.1', '::1'])('a renewed certificate is not used 
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`does not name the host ${host}`))
 })
 
+test.each<[string, () => unknown]>([
+  ['has expired', () => vi.advanceTimersByTime(41 * dayMilliseconds)],
+  [
+    'is from an authority that was removed',
+    () => {
+      rmSync(certificates.authority)
+      return certificates.createAuthority(100)
+    },
+  ],
+])('a renewed certificate without the host of the URL is used if the previous one %s', async (_, invalidate) => {
+  vi.useFakeTimers({ toFake: ['performance', 'Date'] })
+  await certificates.issue('n1', 40, ['db.example'])
+  const files = open({ url: 'https://db.example' })
+  await invalidate()
+  await certificates.issue('n1', 40)
+  vi.advanceTimersByTime(2000)
+  expect(files.current().cert).toBe(readFileSync(certificates.pathOf('n1'), 'utf8'))
+})
+
 test('a renewed certificate is not used before it is valid', async () => {
   const files = open()
   const former = files.current()
