@@ -39,7 +39,7 @@ interface ValidCertificates extends Certificates {
 const readMilliseconds = 1_000
 /** The extended key usages `serverAuth` and `clientAuth`. A node needs both, as it accepts and opens connections. */
 const neededUsages = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']
-/** The key types and curves that work both in TLS 1.3 and in the JSON web tokens that nodes show to each other. */
+/** The key types and curves that work both in TLS 1.3 and for the JSON web tokens that nodes send to each other. */
 const usableKeys = new Set(['rsa', 'ed25519', 'prime256v1', 'secp384r1', 'secp521r1'])
 const renewalAdvice = 'make a new one with "synod certificates node" or with your own authority'
 /**
@@ -95,7 +95,7 @@ export class CertificateFiles implements Credentials {
         throw new CertificateError(
           `${this.#with.certificate}, or its authority, is not valid before ${renewed.startsAt.toISOString()}: wait, or correct the clocks`,
         )
-      // The host is not required at the start, because it may belong to a proxy that has a certificate of its own.
+      // Require the host only if the previous certificate names it, because the host may belong to a proxy.
       const host = URL.parse(this.#with.url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
       const losesHost = host !== undefined && namesHost(cert, host) && !namesHost(renewed.cert, host)
       // Keep the previous certificate only as long as peers accept it. Otherwise, the node would lose its peers too.

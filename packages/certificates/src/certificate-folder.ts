@@ -74,7 +74,7 @@ export class CertificateFolder {
     const name = certificate.subjectAltName
     if (!name?.startsWith(`URI:${authorityName('')}`))
       throw new CertificateError(
-        `${this.authority} is your own authority, which this command cannot use: get the certificate from that authority (docs/security.md)`,
+        `${this.authority} is your own authority, and this command cannot issue certificates for it: get the certificate from that authority (docs/security.md)`,
       )
     if (name !== `URI:${authorityName(cluster)}`)
       throw new CertificateError(

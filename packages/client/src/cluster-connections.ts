@@ -240,7 +240,7 @@ export class ClusterConnections implements ConnectionOwner {
     if (this.#isConnected) return
     const addresses = this.#addresses.all()
     this.#deniedSince ??= this.#ticker.now
-    // A node that refuses the token can be reached. So the wait for a warning begins only when the next attempt is due.
+    // The node has answered, so it is reachable. Do not count the pause before the next attempt towards the warning.
     this.#unreachableTicks = -backoffTicksMax
     if (addresses.some(({ failures }) => failures === 0)) return
     const hasToken = this.#options.token !== undefined

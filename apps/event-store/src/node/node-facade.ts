@@ -288,15 +288,16 @@ function membersOf({ voters }: Pick<Configuration, 'voters'>, peers: NodeConfig[
 }
 
 /**
- * Throws if a request to end an epoch by force did not get the members or the protocol that it asked for. The log does
- * not end an epoch that has a quorum. If that counted as success, the operator would go on to empty the stores of nodes
- * that still vote.
+ * Throws if a forced end did not result in the requested members or protocol. This happens if the epoch has a quorum,
+ * because the log then leaves it running. If the request succeeded anyway, the operator would go on to empty the
+ * stores of nodes that still vote.
  */
 function requireForced({ without = [], to }: Extract<Change, { kind: 'force' }>, now: Configuration): void {
   const { voters, protocol, protocolOptions } = now
   const why = 'the cluster has a quorum, so nothing was forced'
   const kept = voters.find(({ node }) => without.includes(node))?.node
-  if (kept !== undefined) throw new LogError('refused', `${why}, and ${kept} is still a member: use "synod members replace" or "remove"`)
+  if (kept !== undefined)
+    throw new LogError('refused', `${why}, and ${kept} is still a member: use "synod members replace" or "synod members remove"`)
   if (to === undefined) return
   if (to.protocol !== protocol || (to.protocolOptions ?? protocolOptions) !== protocolOptions)
     throw new LogError('refused', `${why}, and it still runs ${protocol} ${protocolOptions}: use "synod switch"`)

@@ -23,7 +23,10 @@ const keysShape = z
     const url = URL.parse(text)
     return !isUrl(text) || (url?.username === '' && url.password === '')
   }, 'must be a valid URL with no user name or password')
-  .refine((text) => !text.endsWith('/.well-known/openid-configuration'), 'must be the jwks_uri that this document lists')
+  .refine(
+    (text) => !text.endsWith('/.well-known/openid-configuration'),
+    'must be the jwks_uri from the discovery document, not the URL of that document',
+  )
 
 export const providerShape = z.strictObject({
   /** The `iss` and the `aud` that every token must have. */

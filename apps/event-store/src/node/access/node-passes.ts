@@ -45,7 +45,7 @@ export class NodePasses {
 
   /**
    * Returns the node that issued the pass. Undefined if the text is not a valid pass for requests to this node.
-   * @throws HttpError if the pass is genuine, but its time is too far from this node's clock
+   * @throws HttpError if the pass is genuine, but the clocks of the two nodes differ too much
    */
   async holderOf(pass: string): Promise<NodeId | undefined> {
     const { decodeProtectedHeader, errors, jwtVerify } = await jose()
@@ -66,7 +66,7 @@ export class NodePasses {
     } catch (error) {
       if (error instanceof errors.JWTExpired || (error instanceof errors.JWTClaimValidationFailed && error.claim === 'iat'))
         throw unauthenticated(
-          `the clock of the node that asks is more than ${clockSecondsMax / 60} minutes away from the clock of ${this.#self}: synchronize the clocks`,
+          `the clocks of ${this.#self} and the requesting node differ by more than ${clockSecondsMax / 60} minutes: synchronize the clocks`,
         )
       if (error instanceof errors.JOSEError || error instanceof TypeError) return undefined
       throw error

@@ -17,7 +17,7 @@ export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean 
   return headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > 0
 }
 
-/** Whether a route has asked for the body. It then reads the request (read-body.ts). */
+/** Whether a route has asked for the body. If so, read-body.ts has started to read the request. */
 export function isBodyWanted(request: IncomingMessage): boolean {
   return request.readableFlowing !== null
 }
