@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { decodeRecord, type Appended } from '@synod/event-record'
 import { EventStoreError, WrongExpectedRevisionError } from '@synod/events'
 import { appendedAt, ask, post, ScriptedStore, serve, type Served } from './served.ts'
@@ -192,6 +192,9 @@ describe('an append', () => {
   })
 
   test('a client can still send all of a body that is too large if its chunks are small', async () => {
+    // This tests the limit on bytes. On a busy machine, the time limit might be reached first.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
     const socket = connect(served.port, '127.0.0.1')
     socket.write('POST /streams/s HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\ntransfer-encoding: chunked\r\n\r\n')
     socket.write(`${`64\r\n${' '.repeat(100)}\r\n`.repeat(70_000)}0\r\n\r\n`)

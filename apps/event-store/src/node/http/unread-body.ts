@@ -24,7 +24,8 @@ export function isBodyWanted(request: IncomingMessage): boolean {
 
 /**
  * Sends `body` as the response immediately, but ends the response only when the request ends. Otherwise, Node.js might
- * close the connection while the client is still sending. If the request does not end in time, the connection is closed.
+ * close the connection while the client is still sending. If the request does not end in time, the connection is
+ * closed.
  */
 export function endUnread(request: IncomingMessage, response: ServerResponse, body: string): void {
   const { bytesMax, chunkBytesMin, millisecondsMax } = isBodyWanted(request) ? wanted : unwanted
