@@ -3,7 +3,7 @@
  * server does not answer or cannot reach the stream's leader, and is reopened whenever it is lost.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createInbox, PermissionViolationError, type Msg, type NatsConnection } from '@nats-io/transport-node'
+import { createInbox, PermissionViolationError, type Msg, type NatsConnection, type Subscription } from '@nats-io/transport-node'
 import { messageOf, type Bytes } from '@synod/codec'
 import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
@@ -39,6 +39,8 @@ interface Link {
    */
   readonly published: Map<string, (why: string) => void>
   readonly inbox: string
+  /** The subscription to the server's answers. It is closed if this node's NATS user lacks the permission for it. */
+  answers?: Subscription
   /** When requests on this connection started failing to reach the stream's leader. */
   leaderlessSince?: number | undefined
 }
@@ -116,6 +118,12 @@ class JetstreamSequencer implements Sequencer {
   publish(messages: readonly Bytes[], onRefused: (why: string) => void): boolean {
     const link = this.#link
     if (link === undefined || link.connection.isClosed()) return false
+    // Subscribe again after an error, because the permission may have been granted since then. The error itself is
+    // ignored here, because `newest` reports the missing permission.
+    if (link.answers?.isClosed() ?? true)
+      link.answers = link.connection.subscribe(`${link.inbox}.*`, {
+        callback: (error, message) => (error === null ? this.#onAnswer(link.published, message) : undefined),
+      })
     let isRefused = false
     const refuse = (why: string): void => {
       if (isRefused) return
@@ -176,12 +184,8 @@ class JetstreamSequencer implements Sequencer {
   #onOpen(connection: NatsConnection): boolean {
     this.#counters.natsConnectionsOpened++
     const { replicas, answerMsMax } = this.#options
-    const inbox = createInbox()
-    const published: Link['published'] = new Map()
-    // Ignore errors here. An error means that this node's NATS user is not allowed to subscribe to answers, and
-    // `newest` reports that problem.
-    connection.subscribe(`${inbox}.*`, { callback: (error, message) => (error === null ? this.#onAnswer(published, message) : undefined) })
-    this.#link = { connection, stream: new JetstreamStream(connection, this.#name, replicas, answerMsMax), published, inbox }
+    const stream = new JetstreamStream(connection, this.#name, replicas, answerMsMax)
+    this.#link = { connection, stream, published: new Map(), inbox: createInbox() }
     return true
   }
 

@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'
 import { jetstreamManager, type JetStreamManager } from '@nats-io/jetstream'
@@ -385,6 +387,26 @@ describe('one NATS server', () => {
     await expect
       .poll(() => n1.offer(new Uint8Array(1)).then(() => n1.status().why ?? ''))
       .toMatch(/the stream refuses messages: Permissions Violation for Publish to "synod-/)
+  })
+
+  test('that grants the permission for answers while the node is connected has its refusals reported', async () => {
+    const credentials = { user: 'u', password: 'p', subjects: ['$JS.>', '*'] }
+    await using strict = await startNats({ name: 'strict', jetstream: true, credentials })
+    vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)
+    nodes = new LogletNodes(loglet({ replicas: 1 }), 1)
+    await nodes.start()
+    const { loglet: n1 } = nodes.node('n1')
+    await expect.poll(() => n1.status().why).toMatch(/Permissions Violation for Subscription/)
+    // The server reloads the file only if it repeats the name and the folder from the command line.
+    const unchanged = `server_name: strict, jetstream: { store_dir: "${strict.dataDir}" }`
+    writeFileSync(join(strict.dataDir, 'nats.conf'), `${unchanged}, authorization: { users: [{ user: u, password: p }] }`)
+    process.kill(strict.pid, 'SIGHUP')
+    await nodes.available()
+    // A sealed stream refuses every message, as a full one does.
+    await using admin = await connect({ servers: strict.url, user: 'u', pass: 'p' })
+    await (await jetstreamManager(admin)).streams.update(streamName(nodes.configuration), { sealed: true })
+    await n1.offer(new Uint8Array(1))
+    await expect.poll(() => n1.status().why).toMatch(/the stream refuses messages: .*sealed/)
   })
 
   test('that does not let the user answer flow control is reported with the missing permission', async () => {
