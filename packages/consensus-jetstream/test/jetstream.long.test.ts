@@ -404,7 +404,10 @@ describe('one NATS server', () => {
     await nodes.available()
     // A sealed stream refuses every message, as a full one does.
     await using admin = await connect({ servers: strict.url, user: 'u', pass: 'p' })
-    await (await jetstreamManager(admin)).streams.update(streamName(nodes.configuration), { sealed: true })
+    const { streams } = await jetstreamManager(admin)
+    const { config } = await streams.info(streamName(nodes.configuration))
+    config.sealed = true
+    await streams.update(config.name, config)
     await n1.offer(new Uint8Array(1))
     await expect.poll(() => n1.status().why).toMatch(/the stream refuses messages: .*sealed/)
   })
