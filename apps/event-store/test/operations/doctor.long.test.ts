@@ -5,7 +5,7 @@
 import { connect } from '@synod/client'
 import { testDatabase, type TestDatabase } from '@synod/local-servers'
 import { Client } from 'pg'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { runSynod } from '../command-line/run-synod.ts'
 import { describeCluster } from '../../src/command-line/describe-cluster.ts'
 import { diagnose } from '../../src/doctor/diagnose.ts'
@@ -15,12 +15,19 @@ import { main, root, ThreeMachines } from './three-machines.ts'
 
 /** A node that loads this has a clock that is 90 s behind. */
 const lateClock = 'data:text/javascript,const { now } = Date; Date.now = () => now() - 90_000'
+/** A node that loads this sees a disk that is half full. Otherwise the doctor would report this machine's own disk. */
+const halfFullDisk = `data:text/javascript,${encodeURIComponent(`
+  import files from 'node:fs/promises'
+  import { syncBuiltinESMExports } from 'node:module'
+  files.statfs = async () => ({ bsize: 2 ** 30, blocks: 100, bfree: 50, bavail: 50 })
+  syncBuiltinESMExports()`)}`
 const nextBuild = `${root}/apps/event-store/test/fixtures/next-build.ts`
 
 let machines: ThreeMachines
 let urls: readonly string[]
 const databases: TestDatabase[] = []
 beforeAll(async () => {
+  vi.stubEnv('NODE_OPTIONS', `${process.env.NODE_OPTIONS ?? ''} --import ${halfFullDisk}`)
   machines = await ThreeMachines.prepare(async () => {
     const database = await testDatabase()
     databases.push(database)

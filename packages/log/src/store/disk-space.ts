@@ -34,9 +34,11 @@ export class DiskSpace {
     try {
       const folder = await this.#folder()
       if (folder === undefined) return void (this.#space = undefined)
-      const { blocks, bavail, bsize } = await statfs(folder)
+      const { blocks, bfree, bavail, bsize } = await statfs(folder)
+      // Leave out the free blocks that the file system reserves, as `df` does when it computes its percentage.
+      const usable = blocks - bfree + bavail
       // Show no value for a file system that reports zero blocks, such as /proc.
-      this.#space = blocks === 0 ? undefined : { bytes: blocks * bsize, freeBytes: bavail * bsize }
+      this.#space = usable === 0 ? undefined : { bytes: usable * bsize, freeBytes: bavail * bsize }
     } catch {
       this.#space = undefined
     }
