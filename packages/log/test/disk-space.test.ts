@@ -1,11 +1,9 @@
-import { expect, test, vi } from 'vitest'
-import { DiskSpace } from '../src/store/disk-space.ts'
+import { expect, test } from 'vitest'
+import { spaceOf } from '../src/store/disk-space.ts'
+
+const gibibyte = 2 ** 30
 
 // These figures are from a real disk, which `df` showed as 78 % full. The file system reserved 149 GiB of it.
-vi.mock('node:fs/promises', () => ({ statfs: async () => ({ bsize: 2 ** 30, blocks: 252, bfree: 173, bavail: 24 }) }))
-
-test('reserved blocks do not make a disk look full', async () => {
-  const disk = new DiskSpace(() => '/journal')
-  await disk.measure()
-  expect(disk.space).toEqual({ bytes: (79 + 24) * 2 ** 30, freeBytes: 24 * 2 ** 30 })
+test('reserved blocks do not make a disk look full', () => {
+  expect(spaceOf({ bsize: gibibyte, blocks: 252, bfree: 173, bavail: 24 })).toEqual({ bytes: 103 * gibibyte, freeBytes: 24 * gibibyte })
 })

@@ -1,13 +1,19 @@
+import type { StatsFs } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 
 /** The space is measured again once the last measurement is this old. */
 const ageMs = 10_000
 
+interface Space {
+  readonly bytes: number
+  readonly freeBytes: number
+}
+
 /** Measures how much space is left on the disk of a store. */
 export class DiskSpace {
   readonly #folder: () => Promise<string | undefined> | string | undefined
   #measuredAt = -Infinity
-  #space: { readonly bytes: number; readonly freeBytes: number } | undefined
+  #space: Space | undefined
 
   /**
    * `folder` returns the path of the folder to measure, or undefined if the folder is unknown or on another machine.
@@ -20,7 +26,7 @@ export class DiskSpace {
    * Returns the last measurement, and starts a new one in the background if the last one is old. Returns undefined if
    * there is no measurement.
    */
-  get space(): { readonly bytes: number; readonly freeBytes: number } | undefined {
+  get space(): Space | undefined {
     if (performance.now() - this.#measuredAt > ageMs) void this.measure()
     return this.#space
   }
@@ -34,13 +40,18 @@ export class DiskSpace {
     try {
       const folder = await this.#folder()
       if (folder === undefined) return void (this.#space = undefined)
-      const { blocks, bfree, bavail, bsize } = await statfs(folder)
-      // Leave out the free blocks that the file system reserves, as `df` does when it computes its percentage.
-      const usable = blocks - bfree + bavail
-      // Show no value for a file system that reports zero blocks, such as /proc.
-      this.#space = usable === 0 ? undefined : { bytes: usable * bsize, freeBytes: bavail * bsize }
+      this.#space = spaceOf(await statfs(folder))
     } catch {
       this.#space = undefined
     }
   }
+}
+
+/**
+ * Returns the size and the free space of a file system, or undefined if it has no blocks, such as /proc. Free blocks
+ * that the file system reserves are left out, as they are in the percentage that `df` shows.
+ */
+export function spaceOf({ blocks, bfree, bavail, bsize }: Pick<StatsFs, 'blocks' | 'bfree' | 'bavail' | 'bsize'>): Space | undefined {
+  const usable = blocks - bfree + bavail
+  return usable === 0 ? undefined : { bytes: usable * bsize, freeBytes: bavail * bsize }
 }
