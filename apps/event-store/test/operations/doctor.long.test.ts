@@ -39,7 +39,10 @@ beforeAll(async () => {
   for (const id of machines.ids) machines.start(id)
   await machines.ready(...machines.ids)
 }, 60_000)
-afterAll(() => machines?.[Symbol.asyncDispose]())
+afterAll(async () => {
+  vi.unstubAllEnvs()
+  await machines?.[Symbol.asyncDispose]()
+})
 
 async function findings(): Promise<readonly Finding[]> {
   const { signal } = new AbortController()
