@@ -252,7 +252,7 @@ test('an epoch is not ended by force during an election, so nothing that the dea
   expect(await cluster.propose(leader, 'acknowledged')).toMatchObject({ fate: 'answered' })
   await cluster.crash(leader)
   await cluster.until(() => cluster.node(one!).log.status().leader === undefined && cluster.node(other!).log.status().leader === undefined)
-  await cluster.wait(cluster.node(one!).log.reconfigure({ kind: 'force', without: [leader] }))
+  await expect(cluster.wait(cluster.node(one!).log.reconfigure({ kind: 'force', without: [leader] }))).rejects.toThrow('nothing was forced')
   expect(await cluster.propose(one!, 'on')).toMatchObject({ fate: 'answered', output: 2 })
 })
 
@@ -278,7 +278,9 @@ test('an epoch is not ended by force during an election that a restarted node ha
   // The messages that are still on their way are lost, because all nodes are down.
   await cluster.scheduler.run(50)
   for (const id of [follower, former]) await cluster.start(id)
-  await cluster.wait(cluster.node(former).log.reconfigure({ kind: 'force', without: [leader] }))
+  await expect(cluster.wait(cluster.node(former).log.reconfigure({ kind: 'force', without: [leader] }))).rejects.toThrow(
+    'nothing was forced',
+  )
   expect(await cluster.propose(follower, 'on')).toMatchObject({ fate: 'answered' })
   expect(cluster.node(follower).list).toContain('acknowledged')
 })

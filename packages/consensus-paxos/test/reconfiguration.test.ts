@@ -440,6 +440,25 @@ describe('changing the members', () => {
     await expect(force('n3', 'n22')).rejects.toMatchObject(refusal)
   })
 
+  test('a forced end is refused if the cluster has a quorum, unless the requested result is in place', async () => {
+    await open()
+    const force = (wanted: Omit<Extract<Change, { kind: 'force' }>, 'kind'>) =>
+      cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', ...wanted }))
+    const notForced = (why: string) => ({ code: 'refused', message: expect.stringContaining(`nothing was forced, and ${why}`) as string })
+    await expect(force({ without: ['n2', 'n3'] })).rejects.toMatchObject(notForced('n2 is still a member'))
+    await expect(force({ to: { protocol: 'trio' } })).rejects.toMatchObject(notForced('it still runs paxos multi'))
+    await expect(force({ to: { protocol: 'paxos', protocolOptions: 'basic' } })).rejects.toMatchObject(notForced('it still runs'))
+    expect(await force({ to: { protocol: 'paxos' } })).toMatchObject({ epoch: 1 })
+
+    await cluster.wipe('n2')
+    await cluster.wipe('n3')
+    await cluster.until(() => cluster.node('n1').log.status().state === 'unavailable')
+    // n1 has never heard of n4, but it may have missed the addition of n4. The request can be repeated.
+    const lost = { without: ['n2', 'n3', 'n4'] }
+    expect([await force(lost), await force(lost)]).toMatchObject([{ epoch: 2 }, { epoch: 2 }])
+    await expect(force({ without: ['n11'] })).rejects.toMatchObject(notForced('n11 has never been a member'))
+  })
+
   test('a majority that lost its stores is given up: the remaining node continues, and the others learn from it', async () => {
     await open()
     for (let sequence = 1; sequence <= 5; sequence++) await cluster.propose('n1', `${sequence}`)

@@ -161,10 +161,7 @@ export class NodeFacade implements NodeView {
       )
     if (change.kind === 'force' && this.#node !== undefined) {
       const { log } = this.#node
-      const asked = await completeChange(change, log.configuration())
-      const now = await log.reconfigure(asked, { signal })
-      if (asked.kind === 'force') requireForced(asked, now)
-      return this.#described(now)
+      return this.#described(await log.reconfigure(await completeChange(change, log.configuration()), { signal }))
     }
     const node = await this.#servingNode(signal)
     for (;;) {
@@ -285,20 +282,4 @@ function membersOf({ voters }: Pick<Configuration, 'voters'>, peers: NodeConfig[
   return voters
     .map(({ node, url }) => ({ id: node, url: url ?? peers[node]?.url ?? '' }))
     .toSorted((a, b) => place(a.id) - place(b.id) || a.id.localeCompare(b.id, 'en', { numeric: true }))
-}
-
-/**
- * Throws if a forced end did not result in the requested members or protocol. This happens if the epoch has a quorum,
- * because the log then leaves it running. If the request succeeded anyway, the operator would go on to empty the
- * stores of nodes that still vote.
- */
-function requireForced({ without = [], to }: Extract<Change, { kind: 'force' }>, now: Configuration): void {
-  const { voters, protocol, protocolOptions } = now
-  const why = 'the cluster has a quorum, so nothing was forced'
-  const kept = voters.find(({ node }) => without.includes(node))?.node
-  if (kept !== undefined)
-    throw new LogError('refused', `${why}, and ${kept} is still a member: use "synod members replace" or "synod members remove"`)
-  if (to === undefined) return
-  if (to.protocol !== protocol || (to.protocolOptions ?? protocolOptions) !== protocolOptions)
-    throw new LogError('refused', `${why}, and it still runs ${protocol} ${protocolOptions}: use "synod switch"`)
 }

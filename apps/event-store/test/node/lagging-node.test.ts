@@ -44,11 +44,13 @@ test('the options of a switch are compared with the newest configuration', async
   expect(changes).toMatchObject([{ protocolOptions: '{"a":1,"b":2}' }])
 })
 
-test('a forced end that has not changed the options of the protocol is refused', async () => {
+test('the order of the keys does not matter in the options of a forced end', async () => {
   const configuration = { protocol: 'same', protocolOptions: '{"a":1,"b":2}', voters: [] }
-  const life = lifeWith({ configuration: () => configuration, reconfigure: async () => configuration })
-  const force = (protocolOptions: string) =>
-    life.reconfigure({ kind: 'force', to: { protocol: 'same', protocolOptions } }, new AbortController().signal)
-  await expect(force('{"a":2}')).rejects.toMatchObject({ code: 'refused' })
-  expect(await force('{"b":2,"a":1}')).toMatchObject({ options: { a: 1, b: 2 } })
+  const changes: Change[] = []
+  const life = lifeWith({
+    configuration: () => configuration,
+    reconfigure: async (change: Change) => (changes.push(change), configuration),
+  })
+  await life.reconfigure({ kind: 'force', to: { protocol: 'same', protocolOptions: '{"b":2,"a":1}' } }, new AbortController().signal)
+  expect(changes).toMatchObject([{ to: { protocolOptions: '{"a":1,"b":2}' } }])
 })

@@ -78,7 +78,8 @@ export class ForcedEnd {
     // recovers every acknowledged entry from the voters' stores.
     await until(scheduler, () => epochs.running.loglet.status().available || isUnavailable(), electionMs)
     if (this.#isForcing) throw new LogError('unavailable', 'the epoch is already being ended by force: try again')
-    if (isUnavailable()) {
+    const isNeeded = isUnavailable()
+    if (isNeeded) {
       this.#isForcing = true
       try {
         await this.#endByForce(without, to)
@@ -88,12 +89,29 @@ export class ForcedEnd {
       await until(scheduler, () => epochs.running.loglet.status().available, electionMs)
     }
     await read(signal)
-    // After a forced end, an unknown name may be correct, because this node may have missed that member's addition.
-    const wasForced = epochs.running.record.taken !== undefined
-    const stranger = without.find((node) => !epochs.chain.hasEverHad(node))
-    if (stranger !== undefined && !wasForced)
-      throw new LogError('refused', `the cluster has a quorum, so nothing was forced, and ${stranger} has never been a member`)
+    // A request that has had no effect must fail. Otherwise, the operator would go on to empty the stores of nodes that
+    // still vote.
+    const difference = isNeeded ? undefined : this.#differenceFrom(without, to)
+    if (difference !== undefined) throw new LogError('refused', `the cluster has a quorum, so nothing was forced, and ${difference}`)
     return epochs.running.record.configuration
+  }
+
+  /** Says how the running epoch differs from the requested one. Undefined if the requested result is in place. */
+  #differenceFrom(without: readonly NodeId[], to: WantedProtocol | undefined): string | undefined {
+    const { chain, running } = this.#options.epochs
+    const { configuration, taken } = running.record
+    const isNamed = ({ node }: Voter): boolean => without.includes(node)
+    const kept = configuration.voters.find(isNamed)
+    if (kept !== undefined) return `${kept.node} is still a member: use "synod members replace" or "synod members remove"`
+    // A forced end may name a node whose addition this node has missed, and such a request can be repeated.
+    const isRepeated = taken !== undefined && chain.of(configuration.epoch - 1)?.configuration.voters.some(isNamed) === true
+    const stranger = without.find((node) => !chain.hasEverHad(node))
+    if (stranger !== undefined && !isRepeated) return `${stranger} has never been a member`
+    const { protocol, protocolOptions } = configuration
+    const wanted = withProtocol(configuration, to ?? configuration)
+    if (wanted.protocol !== protocol || wanted.protocolOptions !== protocolOptions)
+      return `it still runs ${protocol} ${protocolOptions}: use "synod switch"`
+    return undefined
   }
 
   async #endByForce(without: readonly NodeId[], to: WantedProtocol | undefined): Promise<void> {
