@@ -25,7 +25,7 @@ export const storeMetrics: readonly SampledMetric[] = [
   ),
   {
     name: 'synod_disk_bytes',
-    help: 'Size of the disk that holds the journal or the store. Absent if the node cannot measure it.',
+    help: 'Size of the disk that holds the journal or the store, without reserved space. Absent if the node cannot measure it.',
     type: 'gauge',
     ...byLabel('of', [
       ['journal', 'store', 'journal_disk_bytes'],
