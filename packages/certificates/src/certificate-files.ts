@@ -14,6 +14,7 @@ import { CertificateError } from './certificate-error.ts'
 import { isTrusted } from './is-trusted.ts'
 import { nodeName } from './names.ts'
 import { parseCertificates } from './parse-certificates.ts'
+import { keyType, signatureAlgorithm } from './signature-algorithm.ts'
 
 export interface CertificateFilesOptions {
   readonly cluster: string
@@ -39,8 +40,6 @@ interface ValidCertificates extends Certificates {
 const readMilliseconds = 1_000
 /** The extended key usages `serverAuth` and `clientAuth`. A node needs both, as it accepts and opens connections. */
 const neededUsages = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']
-/** The key types and curves that work both in TLS 1.3 and for the JSON web tokens that nodes send to each other. */
-const usableKeys = new Set(['rsa', 'ed25519', 'prime256v1', 'secp384r1', 'secp521r1'])
 const renewalAdvice = 'make a new one with "synod certificates node" or with your own authority'
 /**
  * Maps a system error code to advice for the operator. Codes that are not listed get no advice, because they may have
@@ -129,10 +128,9 @@ export class CertificateFiles implements Credentials {
     if (/^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(key))
       throw new CertificateError(`${keyFile} has an encrypted key, and a node takes no passphrase: decrypt the key with "openssl pkey"`)
     const secret = orExplain(keyFile, () => createPrivateKey(key))
-    const keyType = String(secret.asymmetricKeyDetails?.namedCurve ?? secret.asymmetricKeyType)
-    if (!usableKeys.has(keyType))
+    if (signatureAlgorithm(secret) === undefined)
       throw new CertificateError(
-        `${keyFile} has a key of the type ${keyType}, which a node cannot use: get a certificate for an RSA, Ed25519, P-256, P-384 or P-521 key`,
+        `${keyFile} has a key of the type ${keyType(secret)}, which a node cannot use: get a certificate for an RSA, Ed25519, P-256, P-384 or P-521 key`,
       )
     if (!own!.checkPrivateKey(secret))
       throw new CertificateError(

@@ -4,8 +4,8 @@
  * certificate, a pass also works if the target node has no HTTPS or is behind a proxy. A pass is valid for one target
  * node and for a short time, and grants no rights. So it is only good for requests such as `GET /node`.
  */
-import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
-import { isTrusted, parseCertificates } from '@synod/certificates'
+import { createPrivateKey, X509Certificate } from 'node:crypto'
+import { isTrusted, parseCertificates, signatureAlgorithm } from '@synod/certificates'
 import { isNodeId, type NodeId } from '@synod/codec'
 import type { Credentials } from '@synod/transport'
 import { nameProblem } from '@synod/transport/tls'
@@ -34,8 +34,9 @@ export class NodePasses {
     const { cert, key } = this.#credentials.current()
     const secret = createPrivateKey(key)
     const x5c = parseCertificates(cert).map(({ raw }) => raw.toString('base64'))
+    // The node has refused its certificate files unless their key has an algorithm.
     return new SignJWT()
-      .setProtectedHeader({ alg: algorithmOf(secret), x5c })
+      .setProtectedHeader({ alg: signatureAlgorithm(secret)!, x5c })
       .setIssuer(this.#self)
       .setAudience(this.#credentials.nameOf(to))
       .setIssuedAt()
@@ -53,8 +54,10 @@ export class NodePasses {
       const chain = chainIn(decodeProtectedHeader(pass).x5c)
       const [own] = chain
       if (own === undefined || !isTrusted(chain, parseCertificates(this.#credentials.current().ca))) return undefined
+      const algorithm = signatureAlgorithm(own.publicKey)
+      if (algorithm === undefined) return undefined
       const { payload } = await jwtVerify(pass, own.publicKey, {
-        algorithms: [algorithmOf(own.publicKey)],
+        algorithms: [algorithm],
         audience: this.#credentials.nameOf(this.#self),
         maxTokenAge: validSeconds,
         clockTolerance: clockSecondsMax,
@@ -84,11 +87,4 @@ function chainIn(x5c: unknown): readonly X509Certificate[] {
   } catch {
     return [] // what OpenSSL cannot read is not a certificate
   }
-}
-
-/** Returns the algorithm of RFC 7518 for this kind of key. */
-function algorithmOf({ asymmetricKeyType, asymmetricKeyDetails }: KeyObject): string {
-  if (asymmetricKeyType === 'rsa') return 'PS256'
-  if (asymmetricKeyType === 'ed25519') return 'EdDSA'
-  return { prime256v1: 'ES256', secp384r1: 'ES384' }[asymmetricKeyDetails?.namedCurve ?? ''] ?? 'ES512'
 }
