@@ -471,6 +471,8 @@ describe('changing the members', () => {
     await cluster.until(() => cluster.node('n1').log.status().state === 'unavailable')
     await expect(force('n1')).rejects.toMatchObject({ code: 'refused', message: expect.stringMatching(/n2 does not answer/) as string })
     await expect(force('n1', ['n2'])).rejects.toThrow('add n3 to --without')
+    const hasNoLog = { code: 'refused', message: expect.stringContaining('a member that still has its store') as string }
+    await expect(force('n2', ['n1', 'n3'])).rejects.toMatchObject(hasNoLog)
     expect(await force('n1', ['n2', 'n3'])).toMatchObject({ epoch: 2, voters: [{ node: 'n1' }] })
     expect(await cluster.propose('n1', '6')).toMatchObject({ fate: 'answered', output: 6 })
     for (const node of ['n2', 'n3']) await change('n1', { kind: 'add', node, address: node, url: `http://${node}` })

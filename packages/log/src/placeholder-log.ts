@@ -10,6 +10,7 @@
  * `founding`, such nodes can also found a new cluster (found-together.ts).
  */
 import { bytesEqual, type Bytes, decode, encode } from '@synod/codec'
+import type { Change } from './members/change.ts'
 import { configurationShape, hasVote, type Configuration } from './members/configuration.ts'
 import { firstFormats, knownFormats } from './formats.ts'
 import { founderShape, foundTogether, planShape, requireSamePlan, type Founding } from './members/found-together.ts'
@@ -117,8 +118,11 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
     return Promise.reject(this.#error())
   }
 
-  reconfigure(): Promise<Configuration> {
-    return Promise.reject(this.#error())
+  reconfigure({ kind }: Change): Promise<Configuration> {
+    if (kind !== 'force') return Promise.reject(this.#error())
+    // Other changes can be repeated at another node. A forced end is meant for this node, so waiting would not help.
+    const why = `${this.#options.self} is ${this.#state}, so it has no log to continue: name a member that still has its store`
+    return Promise.reject(new LogError('refused', why))
   }
 
   configuration(): undefined {}
