@@ -38,6 +38,8 @@ export class ThreeMachines implements AsyncDisposable {
   readonly #folder = mkdtempSync(join(tmpdir(), 'synod-machines-'))
   readonly #environments = new Map<string, NodeJS.ProcessEnv>()
   readonly #processes = new Map<string, ChildProcess>()
+  /** The earlier processes of nodes that were started again. They may still be running if a test has failed. */
+  readonly #replaced: ChildProcess[] = []
   readonly #logs = new Map<string, LogLine[]>()
   #copyUrl = ''
   readonly #operatingPorts = new Map<string, number>()
@@ -195,6 +197,8 @@ export class ThreeMachines implements AsyncDisposable {
 
   start(id: string, ...given: readonly string[]): void {
     const child = this.#run(id, ['node', '--config', this.#file(id), '--lock', join(this.#folder, `${id}.lock`), ...given])
+    const previous = this.#processes.get(id)
+    if (previous !== undefined) this.#replaced.push(previous)
     this.#processes.set(id, child)
     const log = this.#logs.get(id) ?? []
     this.#logs.set(id, log)
@@ -252,6 +256,7 @@ export class ThreeMachines implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    for (const child of this.#replaced) child.kill('SIGKILL')
     await Promise.all([...this.#processes.keys()].map((id) => this.stop(id)))
     rmSync(this.#folder, { recursive: true, force: true })
   }
