@@ -9,7 +9,7 @@ export type CourseEvent =
   | { readonly type: 'StudentEnrolled'; readonly data: { readonly course: string; readonly student: string } }
   | { readonly type: 'StudentWithdrew'; readonly data: { readonly course: string; readonly student: string } }
 
-/** The category of all these streams, which is the part of their names before the first `-`. */
+/** The category of the course streams. A stream's category is the part of its name before the first `-`. */
 export const category = 'course'
 
 export function streamOf(course: string): string {

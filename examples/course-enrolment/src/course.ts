@@ -65,8 +65,8 @@ export function evolveEnrolment(before: Enrolment, event: CourseEvent): Enrolmen
 }
 
 /**
- * Enforces two rules that span streams: a course has a limited number of seats, and a student can have a seat in only
- * one course.
+ * Enforces two rules: a course has a limited number of seats, and a student can have a seat in only one course. The
+ * second rule spans streams.
  */
 export function enrol({ course, student, seats, taken, seatedIn }: Enrolment): CourseEvent[] {
   if (seats === undefined) throw new CourseRefusal('not_opened', 'there is no such course')

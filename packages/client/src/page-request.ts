@@ -1,4 +1,4 @@
-/** A request for one page of events. A read changes nothing, so it is retried until a node answers. */
+/** A request for one page of events. A read changes nothing, so it is retried until it gets a result or times out. */
 import type { ClientMessage, Page, PageParameters } from '@synod/client-protocol'
 import type { ClientCounters } from './client-status.ts'
 import { BusyError, UnavailableError, type ClientError } from './client-error.ts'

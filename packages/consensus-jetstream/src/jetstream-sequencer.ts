@@ -27,7 +27,7 @@ const prepareMsMax = 5000
  * about ten seconds, and do not create streams until then.
  */
 const electionMsMax = 30_000
-/** A node tries the next server if it has not reached the stream's leader through the current one for this long. */
+/** If requests through one server fail to reach the stream's leader for this long, the node tries the next server. */
 const leaderlessMsMax = 5000
 
 interface Link {

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks'
 import type { Played } from './page.tsx'
 
-/** How long each change stays on the screen for visitors who prefer reduced motion. */
+/** How long each change stays on the screen at normal speed, for visitors who prefer reduced motion. */
 const stillMs = 900
 /**
  * The maximum elapsed time that is counted for a single frame. With this cap, the scene continues where it left off

@@ -1,9 +1,9 @@
 /**
  * Holds the terms of the newest events (hashes of their types and tags, see read-side/terms.ts), so that an append's
  * condition can be checked against the events that were appended after the condition was looked up. A term is
- * represented by its first 32 bits, which are called its *short hash*. Every node holds the same positions with the
- * same short hashes, even after a restart, because the short hashes are also in the read side (slot-index.ts). So a
- * comparison has the same result on every node.
+ * represented by its first 32 bits, which are called its *short hash*. On every node, the window covers the same
+ * events and has the same short hashes for them. This holds after a restart too, because the short hashes are also in
+ * the read side (slot-index.ts). So a comparison has the same result on every node.
  *
  * Two terms may have the same short hash. This does no harm, because a match only means that the condition has to be
  * looked up again.
@@ -11,8 +11,8 @@
  * A slot may hold a thousand conditions, so checking a condition must not visit every event in the window. Positions
  * are therefore grouped in blocks of 32. For each short hash and block, a hash table has a 32-bit mask that says which
  * events of the block have the short hash. A check takes about one step per block for each short hash of the condition.
- * Each process chooses its hash function at random, so that a client cannot choose tags that all land in one bucket.
- * The choice does not affect the result of a check.
+ * The function that maps a short hash to a bucket is chosen at random in each process, so that a client cannot choose
+ * tags that all land in one bucket. The choice does not affect the result of a check.
  */
 import { doubled } from '../machine/recent-keys.ts'
 import type { Term } from '../read-side/terms.ts'

@@ -4,8 +4,8 @@ import type { Caller } from './caller.ts'
 import { covers, coversFilter, type Rights } from './rights.ts'
 
 /**
- * Restricts the consumer groups to the caller's rights. The caller may use a group only if it has a right to the
- * group's name and may read everything that the group delivers.
+ * Wraps the consumer groups with access checks. The caller may use a group only if its `groups` right covers the
+ * group's name, and its `read` right covers everything that the group delivers.
  */
 export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: Rights): ConsumerGroups {
   const requireGroup = (group: string): void => {
