@@ -69,11 +69,11 @@ groups:
         annotations: { summary: '1 % of the commits on {{ $labels.instance }} take more than 100 ms' }
       - alert: SynodAppendsRefused
         expr: >-
-          sum by (instance) (rate(synod_append_seconds_count{outcome=~"unavailable|busy"}[5m]))
+          sum by (instance) (rate(synod_append_seconds_count{outcome=~"unavailable|busy|aborted"}[5m]))
           / sum by (instance) (rate(synod_append_seconds_count[5m])) > 0.01
         for: 2m
         labels: { severity: page }
-        annotations: { summary: 'More than 1 % of the appends on {{ $labels.instance }} fail with unavailable or busy' }
+        annotations: { summary: 'More than 1 % of the appends on {{ $labels.instance }} time out, or fail with unavailable or busy' }
       - alert: SynodAppendsSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(synod_append_seconds_bucket{outcome="appended"}[5m]))) > 0.5
         for: 5m

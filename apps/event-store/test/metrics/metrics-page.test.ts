@@ -69,6 +69,7 @@ describe('the page of metrics', async () => {
     'synod_append_seconds_count{outcome="appended"}',
     'synod_append_seconds_count{outcome="busy"}',
     'synod_append_seconds_count{outcome="unavailable"}',
+    'synod_append_seconds_count{outcome="aborted"}',
     'synod_refused_total{code="busy"}',
     'synod_refused_total{code="unavailable"}',
   ])('%s begins at 0, because Prometheus does not count the first value of a series as an increase', (sample) => {

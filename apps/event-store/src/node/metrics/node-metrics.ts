@@ -41,7 +41,7 @@ export class NodeMetrics {
   })
   readonly #reads = new Histogram({
     name: 'synod_read_seconds',
-    help: 'Seconds from a read’s arrival at the store until its page is ready. what is stream or all; outcome is ok or the error code.',
+    help: 'Seconds from a read’s arrival at the store until its page is ready. what is stream or all; outcome is ok, aborted or the error code.',
     labelNames: ['what', 'consistency', 'outcome'],
     buckets: answerSeconds,
     registers: [this.#registry],
@@ -94,7 +94,7 @@ export class NodeMetrics {
     for (const metric of sampledMetrics) this.#register(metric)
     // Prometheus does not count the first value of a series as an increase. If these series did not begin at 0, the
     // alert SynodAppendsRefused and the dashboard would miss the first burst of failures after each start.
-    for (const outcome of ['appended', 'busy', 'unavailable']) this.#appends.zero({ outcome })
+    for (const outcome of ['appended', 'busy', 'unavailable', 'aborted']) this.#appends.zero({ outcome })
     for (const code of ['busy', 'unavailable']) this.#refused.inc({ code }, 0)
     if (process) collectDefaultMetrics({ register: this.#registry })
   }
