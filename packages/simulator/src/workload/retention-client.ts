@@ -117,10 +117,16 @@ export class RetentionClient {
     trace.add(world.now, name, 'append', `${identity} ${stream} ${expected}`)
     const reply = await this.#call((store, signal) => store.append(asked, { signal }))
     const answer = this.#answerOf(reply, { what: `append ${identity}`, call, streams: [{ stream, expected }] })
-    trace.add(world.now, name, answer === undefined ? 'unknown' : 'appended', `${identity} ${answer?.position ?? ''}`)
+    const isRefused = reply.kind === 'error' && !isTemporary(reply.error)
+    trace.add(
+      world.now,
+      name,
+      isRefused ? 'refused' : answer === undefined ? 'unknown' : 'appended',
+      `${identity} ${answer?.position ?? ''}`,
+    )
     // Do not record a refused append. If the append turns up in the log anyway, the checks report that no client
     // requested it.
-    if (reply.kind === 'error' && !isTemporary(reply.error)) return
+    if (isRefused) return
     const of = { kind: 'append', client: name, call, identity, stream, expected, count: 1, contents: events.map(contentOf) } as const
     if (answer === undefined || reply.kind === 'none') {
       history.operations.push({ ...of, returned: Infinity, outcome: { kind: 'unknown' } })
