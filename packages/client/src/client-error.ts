@@ -148,10 +148,7 @@ export class TooLargeError extends ClientError {
   readonly code = 'too_large'
 }
 
-/**
- * A different append has already written some of the event ids to the stream, or this append uses an id twice in one
- * stream. Nothing was written.
- */
+/** A different append has already written some of the event ids to the stream. Nothing was written. */
 export class EventIdConflictError extends ClientError {
   readonly code = 'event_id_conflict'
 }

@@ -1,7 +1,7 @@
 /**
- * Runs a short end-to-end test with every protocol and both transports: append, conflict, read, subscribe, kill, catch
- * up. One cluster is switched from protocol to protocol. The choice of transport is not stored, so a restart is enough
- * to change it.
+ * Runs a short end-to-end test: append, conflict, read, subscribe, kill, catch up. Every protocol runs over TCP, and
+ * the two Paxos modes also run over NATS. One cluster is switched from protocol to protocol. The choice of transport is
+ * not stored, so a restart is enough to change it.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
