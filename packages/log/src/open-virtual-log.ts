@@ -74,17 +74,20 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   const flushed = await machine.open().catch((error: unknown) => continueAtNextStart(options.store, error))
   try {
     const state = recoverState(recovered, flushed)
-    refuseReclaimed(self, recovered, chain, state.slot, flushed)
+    const reclaimed = lastReclaimedSlot(recovered, chain)
+    // The state machine would never see the events in the reclaimed slots.
+    if (state.slot < reclaimed)
+      throw new LogError(
+        'invalid_configuration',
+        `${self} would have to apply the log again, starting at slot ${state.slot + 1}, but slots up to ${reclaimed} were reclaimed. Its read side is at slot ${flushed}, so it was dropped, emptied, or restored from an older copy. Restore the read side as it was, or replace the node.`,
+      )
     const why = hasVote(chain.current.configuration, genesis)
       ? ((await whyBehindMachine(options, recovered, chain, state)) ?? (await whyIrreparable(store, recovered, chain, flushed)))
       : undefined
     // @fault set-back-store-votes-opening
     if (why !== undefined) {
       await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
-      const advice =
-        options.keepsHistory === true
-          ? 'to keep its history, drop its read side (the schema synod_events), and start it with --keep-history again'
-          : 'start it again, and it will catch up with the other nodes'
+      const advice = options.keepsHistory === true ? historyAdvice(reclaimed) : 'start it again, and it will catch up with the other nodes'
       throw new LogError('restart', `the store of ${self} was set back (${why}): ${advice}`)
     }
     const log = new VirtualLog(
@@ -135,20 +138,19 @@ async function continueAtNextStart(store: LogStore, error: unknown): Promise<nev
   throw error
 }
 
-/**
- * Throws a StoreError if this start would have to reapply slots that have been reclaimed. The state machine would never
- * see the events in those slots.
- */
-function refuseReclaimed(self: string, { epochs }: Recovered, chain: EpochChain, saved: Slot, flushed: Slot): void {
+/** Returns 0 if nothing was reclaimed. */
+function lastReclaimedSlot({ epochs }: Recovered, chain: EpochChain): Slot {
   const reclaimed = epochs.map(({ epoch, reclaimedThrough = 0 }) =>
     reclaimedThrough > 0 ? (chain.of(epoch)?.base ?? 0) + reclaimedThrough : 0,
   )
-  const through = reclaimed.reduce((highest, slot) => Math.max(highest, slot), 0)
-  if (saved >= through) return
-  throw new StoreError(
-    'reclaimed',
-    `${self} would have to apply the log again, starting at slot ${saved + 1}, but slots up to ${through} were reclaimed. Its read side is at slot ${flushed}, so it was dropped, emptied, or restored from an older copy. Restore the read side as it was, or replace the node.`,
-  )
+  return reclaimed.reduce((highest, slot) => Math.max(highest, slot), 0)
+}
+
+/** Says what to do if the operator wants to keep the history of a node whose read side is ahead of its log. */
+function historyAdvice(reclaimed: Slot): string {
+  return reclaimed === 0
+    ? 'to keep its history, drop its read side (the schema synod_events), and start it with --keep-history again'
+    : `use --keep-history on another node, or restore this node's log and read side from the same copy. Do not drop its read side: slots up to ${reclaimed} were reclaimed, so it cannot be rebuilt`
 }
 
 function savedChain(recovered: Recovered): EpochChain | undefined {

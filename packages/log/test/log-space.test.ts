@@ -94,8 +94,8 @@ it('after a crash that loses everything the machine had not synced, the log stil
   expect(second.log.status()).toMatchObject({ applied, hash })
 })
 
-it('if a lost read side cannot be rebuilt from the log, the start fails and says what to do', async () => {
-  const sequencer = new Sequencer()
+/** Returns the disks of a stopped node that has reclaimed its first piece. */
+async function partlyReclaimed(sequencer: Sequencer): Promise<NodeDisks> {
   const disks = smallPieces()
   const first = await openNode(sequencer, disks, { limits })
   await propose(first, 40)
@@ -104,11 +104,28 @@ it('if a lost read side cannot be rebuilt from the log, the start fails and says
   const [piece] = second.log.space.pieces(second.log.space.reclaimableThrough())
   await second.log.space.reclaim(piece!, nothing())
   await second.log.close()
+  return disks
+}
+
+it('if a lost read side cannot be rebuilt from the log, the start fails and says what to do', async () => {
+  const sequencer = new Sequencer()
+  const disks = await partlyReclaimed(sequencer)
   const emptied = { log: disks.log, list: emptyDisks().list }
   await expect(openNode(sequencer, emptied, { limits })).rejects.toMatchObject({
-    name: 'StoreError',
-    code: 'reclaimed',
+    name: 'LogError',
+    code: 'invalid_configuration',
     message: expect.stringMatching(/read side is at slot 0.*replace the node/s) as string,
   })
   await start(sequencer, disks)
+})
+
+it('the operator is not told to drop a read side that cannot be rebuilt', async () => {
+  const sequencer = new Sequencer()
+  const disks = await partlyReclaimed(sequencer)
+  const older = disks.log.copy()
+  const node = await openNode(sequencer, disks, { limits })
+  await propose(node, 5)
+  await node.log.close()
+  disks.log.setBack(older)
+  await expect(openNode(sequencer, disks, { limits, keepsHistory: true })).rejects.toThrow(/was set back.*Do not drop its read side/)
 })

@@ -41,7 +41,13 @@ export async function openNode(
     limits = {},
     founded = true,
     cluster,
-  }: { readonly limits?: Partial<VirtualLogLimits>; readonly founded?: boolean; readonly cluster?: string } = {},
+    keepsHistory = false,
+  }: {
+    readonly limits?: Partial<VirtualLogLimits>
+    readonly founded?: boolean
+    readonly cluster?: string
+    readonly keepsHistory?: boolean
+  } = {},
 ): Promise<TestNode> {
   const store = memoryLogStore(disks.log)
   if (founded) await store.writeGenesis(genesis)
@@ -56,6 +62,7 @@ export async function openNode(
     scheduler: systemScheduler,
     nonce: Math.floor(Math.random() * 2 ** 48),
     limits,
+    keepsHistory,
     onFailure: (error) => failures.push(error),
     ...(cluster === undefined ? {} : { cluster }),
   })
