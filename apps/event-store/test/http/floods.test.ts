@@ -2,7 +2,8 @@
 import dns from 'node:dns'
 import { once } from 'node:events'
 import { readdirSync, readlinkSync } from 'node:fs'
-import { connect, type LookupFunction, type Socket } from 'node:net'
+import { createServer } from 'node:http'
+import { connect, type AddressInfo, type LookupFunction, type Socket } from 'node:net'
 import { afterEach, expect, test, vi } from 'vitest'
 import type { HttpLimits } from 'synod'
 import type { Access } from '../../src/node/access/access.ts'
@@ -138,6 +139,21 @@ test('a client may send a few requests before it reads the answers, but not a th
   await once(flood, 'close')
   expect(count).toBeLessThan(1000)
   expect(await ask(`${served.url}/health/ready`)).toMatchObject({ status: 200 })
+})
+
+test('simultaneous requests for the state of the cluster share one request to each other node', async () => {
+  let asked = 0
+  await using other = createServer((_request, response) => response.end(String(++asked))).listen(0, '127.0.0.1')
+  await once(other, 'listening')
+  served = await serve({}, { otherMember: `http://127.0.0.1:${(other.address() as AddressInfo).port}` })
+  const socket = await open()
+  let answers = ''
+  socket.on('data', (chunk) => (answers += String(chunk)))
+  socket.write(requestOf('/cluster').repeat(40))
+  await expect.poll(() => answers.match(/HTTP\/1\.1 200/g)?.length, { timeout: 10_000 }).toBe(40)
+  expect(asked).toBe(1)
+  await ask(`${served.url}/cluster`)
+  expect(asked).toBe(2)
 })
 
 test('the limit on connections holds on every address if the host is localhost', async ({ onTestFinished }) => {

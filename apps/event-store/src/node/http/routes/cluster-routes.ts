@@ -12,6 +12,15 @@ import { servingStore } from './serving.ts'
 import { version } from '../../../version.ts'
 
 export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): void {
+  const asking = new Map<string, Promise<NodeAnswer | undefined>>()
+  // Simultaneous requests share one request to each member. Otherwise each of them would open a connection to every
+  // member, and a few clients could use up the open files of this node and the connections of the others.
+  const ask = (member: Member): Promise<NodeAnswer | undefined> => {
+    const key = `${member.id} ${member.url}`
+    const answer = asking.get(key) ?? node.ask(member).finally(() => asking.delete(key))
+    asking.set(key, answer)
+    return answer
+  }
   app.get(
     '/node',
     {
@@ -52,7 +61,7 @@ export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): v
         node.members.map(async (member) =>
           toClusterNode(
             member,
-            member.id === node.id ? describeThisNode(node, metrics) : await node.ask(member),
+            member.id === node.id ? describeThisNode(node, metrics) : await ask(member),
             node.refusals().get(member.id),
           ),
         ),
