@@ -100,7 +100,10 @@ const limits = z.strictObject({
   sendBytesMax: z.int().min(1024).default(268_435_456),
   /** A client connection is closed if nothing, not even an answer to a ping, arrives for this long. */
   connectionSilenceMillisecondsMax: z.int().min(100).default(15_000),
-  /** The maximum number of open TCP connections. Further connections are closed immediately. */
+  /**
+   * The maximum number of open connections on each HTTP port. Further connections are closed immediately. A node lowers
+   * this limit if it may not open enough files.
+   */
   connectionsMax: z.int().min(1).default(12_000),
 })
 

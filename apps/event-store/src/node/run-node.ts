@@ -14,6 +14,7 @@ import { Audit } from './access/audit.ts'
 import { AccessFile } from './access/access-file.ts'
 import { NodePasses } from './access/node-passes.ts'
 import { composeNode } from './compose-node.ts'
+import { connectionLimits } from './connection-limits.ts'
 import { ConfigError } from '../config/config-error.ts'
 import { isLoopback } from '../config/is-loopback.ts'
 import { explainUnprotected, unprotectedListeners } from '../config/unprotected-listeners.ts'
@@ -137,11 +138,23 @@ async function open(
   if (ofHttp !== undefined) keepAuthorityTrusted(ofHttp)
   facade.passes = certificates && new NodePasses(id, certificates)
   stack.access = openAccessOf(config, configFile, facade.passes, (message) => log.event('accessWarning', {}, message))
-  const shared = { access: stack.access, audit: new Audit(log), node: facade, limits, logger, metrics }
-  stack.http = await openHttpServer({ ...http, ...shared, certificates: ofHttp })
+  const { clients, operators, filesMax, filesNeeded } = connectionLimits(limits.connectionsMax)
+  if (clients < limits.connectionsMax)
+    log.event(
+      'fewOpenFiles',
+      { filesMax, connectionsMax: clients },
+      `this node accepts only ${clients} connections from clients, because it may open only ${filesMax} files: raise that limit (ulimit -n) to ${filesNeeded}, or lower limits.connectionsMax`,
+    )
+  const shared = { ...http, access: stack.access, audit: new Audit(log), node: facade, logger, metrics }
+  stack.http = await openHttpServer({ ...shared, limits: { ...limits, connectionsMax: clients }, certificates: ofHttp })
   // An operating listener on loopback needs no HTTPS, because its traffic cannot be intercepted.
   const ofOperating = isLoopback(operating.host) ? undefined : ofHttp
-  stack.operating = await openOperatingServer({ ...http, ...operating, ...shared, certificates: ofOperating })
+  stack.operating = await openOperatingServer({
+    ...shared,
+    ...operating,
+    limits: { ...limits, connectionsMax: operators },
+    certificates: ofOperating,
+  })
   log.event(
     'listening',
     { host: http.host, port: stack.http.port, operating: facade.operating },
