@@ -9,7 +9,7 @@ services:
       POSTGRES_USER: synod
       POSTGRES_PASSWORD: ${PGPASSWORD:?set it in .env}
       POSTGRES_DB: synod
-    # The settings of deploy/postgres/synod.conf. Only the node can reach this container.
+    # The performance settings from deploy/postgres/synod.conf. Only the node can reach this container.
     command:
       - postgres
       - -cshared_buffers=512MB
@@ -37,13 +37,13 @@ services:
     depends_on:
       postgres:
         condition: service_healthy
-    # With --found, the nodes found the cluster when all of them run for the first time.
+    # With --found, the nodes create the cluster once they are all running, if all their databases are empty.
     command: ['node', '--config', '/etc/synod/node.json', '--found']
     environment:
       SYNOD_ID: ${SYNOD_ID:?set it in .env}
       SYNOD_CLUSTER: ${SYNOD_CLUSTER:?set it in .env}
-      # Only for the first try in a private network: everybody who reaches the node may do everything. docs/containers.md says
-      # how to lock the nodes.
+      # Only for trying Synod in a private network: anyone who can reach the node has full access. docs/containers.md
+      # says how to secure the nodes.
       SYNOD_INSECURE: 'true'
       PGPASSWORD: ${PGPASSWORD}
     ports:
