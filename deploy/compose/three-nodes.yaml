@@ -23,7 +23,7 @@ x-node: &node
     start_period: 60s
 
 services:
-  # All ports are published on 127.0.0.1 only, so the nodes need no locks: SYNOD_INSECURE.
+  # All ports are published on 127.0.0.1 only, so the nodes can run without authentication (SYNOD_INSECURE).
   postgres:
     image: postgres:18.6
     environment: { POSTGRES_USER: synod, POSTGRES_PASSWORD: synod, POSTGRES_DB: synod }
