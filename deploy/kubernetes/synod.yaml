@@ -20,7 +20,7 @@ data:
       "journal": { "folder": "/var/lib/synod/journal" }
     }
 ---
-# For clients: leads to the nodes that take appends.
+# Clients connect to this service. It routes to the nodes that accept appends.
 apiVersion: v1
 kind: Service
 metadata:
@@ -30,7 +30,8 @@ spec:
   ports:
     - { name: http, port: 2113 }
 ---
-# Gives every node a name, by which the others find it. They have to do so before any of them is ready.
+# Gives every node a DNS name. The names must resolve before the pods are ready, because a node becomes ready only
+# after it has found the others.
 apiVersion: v1
 kind: Service
 metadata:
@@ -55,7 +56,7 @@ spec:
     - ports: [{ port: 7001 }]
       from: [{ podSelector: { matchLabels: { app: synod } } }]
 ---
-# While machines are drained, a majority keeps running.
+# Keeps a majority of the nodes running while machines are drained.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -73,7 +74,7 @@ spec:
   serviceName: synod-nodes
   # No node is ready before a majority runs, so they have to start together.
   podManagementPolicy: Parallel
-  # By then, the others find a restarted pod at its new address, even if they had to wait for a DNS cache.
+  # Gives the other nodes time to find a restarted pod at its new address, even if a DNS cache still has the old one.
   minReadySeconds: 30
   selector: { matchLabels: { app: synod } }
   template:
@@ -86,13 +87,13 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector: { matchLabels: { app: synod } }
               topologyKey: kubernetes.io/hostname
-      # The node needs at most 9 s, and Postgres stops after it.
+      # The node needs at most 9 s to stop, and Postgres stops after the node.
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
         fsGroup: 1000
-        # Otherwise, the files of Postgres would get other permissions at every start.
+        # Without this policy, Kubernetes would change the permissions of Postgres' files at every start.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
       initContainers:
@@ -133,7 +134,7 @@ spec:
         - name: synod
           # Build it with deploy/compose/Dockerfile.
           image: registry.example.com/synod:0.1.0
-          # With --found, the nodes found the cluster when all of them run for the first time.
+          # With --found, the nodes create the cluster once they are all running, if all their databases are empty.
           args: [node, --config, /etc/synod/node.json, --found]
           env:
             - name: SYNOD_ID
@@ -142,8 +143,8 @@ spec:
               valueFrom: { secretKeyRef: { name: synod, key: cluster } }
             - name: PGPASSWORD
               valueFrom: { secretKeyRef: { name: synod, key: password } }
-            # Everybody in the Kubernetes cluster who reaches port 2113 may do everything. docs/containers.md says how to lock
-            # the nodes.
+            # Anyone in the Kubernetes cluster who can reach port 2113 has full access. docs/containers.md says how to
+            # secure the nodes.
             - { name: SYNOD_INSECURE, value: 'true' }
           ports:
             - { name: http, containerPort: 2113 }
