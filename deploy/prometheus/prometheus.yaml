@@ -1,6 +1,7 @@
-# Scrapes a cluster of three nodes. Metrics are available at the operating port, which listens on loopback by default. Either set
-# operating.host in the config of each node to the address in its url. Or run an agent on each machine, with the target
-# 127.0.0.1:2213, and leave out scheme and tls_config.
+# Scrapes a cluster of three nodes. Metrics are available at the operating port, which listens on loopback by default.
+# There are two ways to reach that port:
+# - In each node's config, set operating.host to the host of that node's url (in peers).
+# - Run a Prometheus agent on each machine, with the target 127.0.0.1:2213, and leave out scheme and tls_config.
 global:
   scrape_interval: 15s
 rule_files:
