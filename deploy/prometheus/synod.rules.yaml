@@ -97,7 +97,7 @@ groups:
         labels: { severity: ticket }
         annotations: { summary: '{{ $labels.instance }} sends more than {{ $labels.peer }} can receive' }
       - alert: SynodGroupLags
-        # The range must be shorter than `for`. Otherwise one short burst would count as growth for long enough to fire.
+        # The range of `delta` must be shorter than `for`. Otherwise, one short burst could fire the alert.
         expr: max by (group) (synod_group_lag_events) > 1000 and max by (group) (delta(synod_group_lag_events[5m])) > 0
         for: 10m
         labels: { severity: ticket }
