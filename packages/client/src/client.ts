@@ -69,7 +69,7 @@ export interface QueryResult<E extends EventType = EventType> {
    * fails if a newer event matches.
    */
   readonly position: bigint
-  /** False if the limit was reached. Continue from `position + 1n`. */
+  /** False if the query stopped at its limit before the end. In that case, continue from `position + 1n`. */
   readonly isEnd: boolean
 }
 
@@ -163,8 +163,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    */
   listStreams(options?: ListStreamsOptions): Promise<StreamPage>
   /**
-   * Returns the stream's metadata. If the stream does not exist, the state is `absent`, and no StreamNotFoundError is
-   * thrown.
+   * Returns the stream's metadata. Never throws a StreamNotFoundError: the state is `absent` if nothing was ever
+   * appended to the stream, and `deleted` or `tombstoned` if the stream was deleted.
    */
   streamMetadata(stream: string, options?: MetadataOptions): Promise<StreamMetadataState>
   /**
