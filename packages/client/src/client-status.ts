@@ -14,7 +14,7 @@ export interface ClientCounters {
    */
   pagesRead: number
   eventsReceived: number
-  /** How often a subscription had to start again, usually at another node. */
+  /** How often a subscription or a group consumer had to start again, usually at another node. */
   resumptions: number
   /** Connections that were opened. A connection counts as open once the node has sent its first message. */
   connectionsOpened: number
