@@ -53,8 +53,8 @@ export interface DecideOptions {
   /**
    * A UUID that identifies the decision, such as the id of the request that led to the decision. If the decision was
    * already made, its events are returned and the decider's `decide` function is not called. If all of the decision's
-   * events have been hidden, the decision is made again. Events that this client leaves out of its reads are not
-   * returned, so `events` can be empty although `appended` is set.
+   * events have been hidden, the decision is made again. Events that this client skips when reading (because of
+   * `upcast` or `undeclared`) are not returned, so `events` can be empty although `appended` is set.
    *
    * For a decision on a query, a repeated call finds the earlier events through that query. So at least one of the
    * decision's events has to match the query, and a repeated call returns only the matching events.
