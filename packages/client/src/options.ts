@@ -38,8 +38,8 @@ export interface ConnectOptions {
   readonly appendBytesWaitingMax?: number
   /**
    * The maximum number of bytes of events that a subscription or a group consumer buffers for its reader. The buffer
-   * may exceed this limit by one frame. Defaults to 2 MiB. In memory, small events take about four times their encoded
-   * size.
+   * may exceed this limit by one WebSocket frame. Defaults to 2 MiB. In memory, small events take about four times
+   * their encoded size.
    */
   readonly subscriptionBytesMax?: number
   /**
