@@ -25,7 +25,7 @@ const storage = hooks && new hooks.AsyncLocalStorage()
 /**
  * Adds metadata to all events that are appended while `run` runs, even after an `await`. If an event's metadata already
  * has one of the keys, the event's own value wins. If an event's own metadata is not a JSON object, nothing is added to
- * it. Keys of `metadata` whose value is undefined are ignored.
+ * it. Keys of `metadata` whose value is undefined are ignored. In a browser, no metadata is added at all.
  */
 export function withMetadata<T>(metadata: AddedMetadata, run: () => T): T {
   const known = Object.entries(metadata).filter(([, value]) => value !== undefined)
