@@ -6,7 +6,7 @@
  */
 import type { Client, EventFilter, EventType, FilterOf, GroupDefinition, NewEvent, OnlyTypes, RecordedEvent, Selected } from '@synod/client'
 
-/** The time to append a follow-up: either a point in time, or this many milliseconds after the event that caused it. */
+/** When to append a follow-up: `at` a point in time, or `after` a delay in ms from the handled event's `recordedAt`. */
 export type FollowUpTime = { readonly at: Date } | { readonly after: number }
 
 export interface Reaction<In extends EventType = EventType> {
@@ -39,7 +39,7 @@ export interface ReactorDefinition<In extends EventType, Out extends EventType =
   readonly filter?: F & OnlyTypes<F, Out['type']>
   /**
    * Performs the side effects for an event. If the handler throws, the event is delivered again after a pause. After
-   * `attemptsMax` attempts, the event is parked.
+   * `attemptsMax` attempts, the event is parked. For a reactor, `attemptsMax` defaults to 20.
    */
   readonly handle: (event: RecordedEvent<Selected<Out, F>>, reaction: Reaction<In>) => unknown
 }
@@ -51,8 +51,8 @@ export interface ReactorOptions<In extends EventType, Out extends EventType, F e
 > {
   readonly client: Client<In, Out>
   /**
-   * How many events this instance handles at a time. Defaults to 1. Events with the same partition key (see
-   * `partitionBy`; by default, the stream) are never handled at the same time.
+   * How many events this instance handles at a time. Defaults to 1. The instance never handles two events with the same
+   * partition key (see `partitionBy`; by default, the stream) at the same time.
    */
   readonly concurrencyMax?: number
   /** Called with every error. Defaults to `console.error`. */
