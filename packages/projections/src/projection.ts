@@ -85,7 +85,7 @@ export interface Projection extends AsyncDisposable {
   stop(): Promise<void>
   /**
    * Resolves when readers of the read model see the effects of all events up to and including this position. You can
-   * call it in any process, whichever instance is active. By default, rejects after 30 s with a TimeoutError.
+   * call it in any process, whichever instance is active. Without a `signal`, rejects after 30 s with a TimeoutError.
    */
   waitFor(position: bigint, options?: { readonly signal?: AbortSignal }): Promise<void>
   /**
