@@ -14,7 +14,7 @@ export function journalError(error: unknown, folder: string): unknown {
   if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS' || code === 'ENOTDIR')
     return new StoreError(
       'invalid_options',
-      `the journal cannot be written in ${folder} (${code}): set journal.folder in the config to a folder in which this node may write`,
+      `the journal cannot be written in ${folder} (${code}): let this node write to the folder, or move it with all its files and set journal.folder in the config to the new path`,
       { cause: error },
     )
   return new StoreError('unavailable', `the journal in ${folder} cannot be used: check its disk, then restart this node (${message})`, {

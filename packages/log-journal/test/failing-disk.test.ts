@@ -152,11 +152,11 @@ it('a stalled disk delays acknowledgements, but no reads', async () => {
   await stalled
 })
 
-it('the error for an unusable folder names the setting', async () => {
+it('the error for an unusable folder names the setting, and does not lead to an empty journal', async () => {
   await writeFile(join(folder, 'file'), '')
   await expect(open(undefined, join(folder, 'file', 'journal'))).rejects.toMatchObject({
     code: 'invalid_options',
-    message: expect.stringMatching(/journal\.folder/) as string,
+    message: expect.stringMatching(/move it with all its files.*journal\.folder/) as string,
   })
 })
 
