@@ -73,6 +73,8 @@ describe('founding together', () => {
     await cluster.scheduler.run(60_000)
     expect([state('n1'), state('n2'), state('n3')]).toEqual(['wiped', 'wiped', 'wiped'])
     expect(why('n1')).toMatch(/n3 says: it has lost its store \(its database does not know its journal\)/)
+    // The connection string may just be wrong, and the journal folder may have the only keys for personal data.
+    expect(why('n3')).toMatch(/Connect it to its database.*move its journal folder away and keep it/)
   })
 
   test('members that have lost their stores do not found a second cluster if one member still has its own', async () => {

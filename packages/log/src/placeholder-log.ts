@@ -72,7 +72,7 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
     })
     if (this.#options.founding === undefined) return
     if (setBack === undefined) return this.#found(cluster, incarnation, exchange, this.#options.founding)
-    const lost = `it has lost its store (${setBack}). Restore its database, or empty its journal too`
+    const lost = `it has lost its store (${setBack}). Connect it to its database. To found a new cluster instead, move its journal folder away and keep it, because it may have the only keys for personal data`
     this.#why = `${self} will not found a new cluster, because ${lost}. If the others have the events, run synod members replace ${self}.`
     exchange.answer('found', () => {
       throw new LogError('refused', lost)
