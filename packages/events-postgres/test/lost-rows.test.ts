@@ -77,10 +77,12 @@ test('a restoration ends known damage, and counting begins again afterwards', as
   await expect(open()).rejects.toMatchObject(damageIn('cells'))
 })
 
-test('a read side that has lost its mark is damaged', async () => {
+test('a read side that has lost its mark is damaged, and the advice can be undone if the log was reclaimed', async () => {
   const { open, sql } = await filled()
   await sql('delete from synod_events.mark')
-  await expect(open()).rejects.toMatchObject({ code: 'damaged' })
+  await expect(open()).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('rename its read side') as string })
+  await sql('alter schema synod_events rename to synod_events_old')
+  expect(await (await open()).cells('', '', 10)).toEqual([])
 })
 
 test('the background check is not misled by concurrent flushes, and stops the read side when rows vanish', async () => {

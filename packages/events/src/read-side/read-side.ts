@@ -246,7 +246,7 @@ export interface ReadSideFactory {
 
 /** Tells an operator what to do about a damaged read side. This text is appended to error messages. */
 export const rebuildHint =
-  "drop this node's read side (by default, the schema synod_events): it is rebuilt from the log, as long as no part of the log was reclaimed (docs/reclaiming.md)"
+  'stop this node, rename its read side (by default, the schema synod_events), and start the node to rebuild it. Keep the old one until the node is serving, because a rebuild is impossible if part of the log was reclaimed (docs/reclaiming.md)'
 
 export class ReadSideError extends Error {
   static {
