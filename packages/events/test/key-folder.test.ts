@@ -182,5 +182,7 @@ test.for([' copy', ' (1)', '.old'])(
       code: 'unsafe_settings',
       message: expect.stringContaining(`-0${addition}`) as string,
     })
+    // The copy may be the only intact one.
+    await expect(after.open(tree)).rejects.toThrow('move it out of the folder')
   },
 )

@@ -95,7 +95,7 @@ export class NodeKeys {
       if (tree === undefined)
         throw new StoreError(
           'unsafe_settings',
-          `the folder with the keys for personal data has the file "${name}.keys", which this node did not create: remove it, because it would keep the keys of forgotten subjects`,
+          `the folder with the keys for personal data has the file "${name}.keys", which this node did not create: move it out of the folder, and delete it once the node can read personal data, because it would keep the keys of forgotten subjects`,
         )
       parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), this.#stopIfDamaged(nodes)]])
     }
