@@ -184,7 +184,7 @@ function decrypt(key: Bytes, ciphertext: Bytes, id: Bytes): Bytes {
   } catch (cause) {
     throw new EventStoreError(
       'unavailable',
-      'this node cannot decrypt the data of an event, because its keys or its log are damaged: ask another node, and replace this one',
+      'this node cannot decrypt the data of an event, because its keys or its log are damaged: ask another node, and replace this one only if that node can read the event',
       { cause },
     )
   }
