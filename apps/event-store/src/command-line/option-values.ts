@@ -2,7 +2,7 @@
  * Parsers for the values of options and arguments. Each throws commander's InvalidArgumentError, which is reported as a
  * usage error.
  */
-import { InvalidArgumentError, Option } from 'commander'
+import { InvalidArgumentError, Option, type Command } from 'commander'
 import type { Expected } from '@synod/client'
 import { expectedWords } from '@synod/event-record'
 
@@ -109,4 +109,20 @@ export function moment(value: string): Date {
 /** Collects the values of an option that may be given several times. */
 export function collected(value: string, before: readonly string[] | undefined): readonly string[] {
   return [...(before ?? []), value]
+}
+
+/**
+ * Makes a command and all of its subcommands refuse a second value for an option that takes only one. Commander would
+ * silently keep the last value. Call this function after all options have been added.
+ */
+export function refuseSecondValues(command: Command): Command {
+  for (const option of command.options) {
+    if (option.variadic || option.parseArg === collected) continue
+    const values = new Set<unknown>()
+    command.on(`option:${option.name()}`, (value) => {
+      if (values.add(value).size > 1) command.error(`error: option '${option.flags}' takes only one value: give it once`)
+    })
+  }
+  for (const subcommand of command.commands) refuseSecondValues(subcommand)
+  return command
 }

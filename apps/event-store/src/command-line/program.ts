@@ -28,7 +28,7 @@ import type { CompareOptions } from './cluster/compare.ts'
 import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
 import { filterOptions } from './read/filter-options.ts'
 import { addGroups } from './groups/group-commands.ts'
-import { collected, expectedOption, integer, localPath, nodeUrl, place, seconds, wordOption } from './option-values.ts'
+import { collected, expectedOption, integer, localPath, nodeUrl, place, refuseSecondValues, seconds, wordOption } from './option-values.ts'
 import type { ReadCommandOptions } from './read/read.ts'
 import type { ClusterOptions } from './run-command.ts'
 import type { StatusCommandOptions } from './cluster/status.ts'
@@ -94,7 +94,7 @@ export function createProgram(): Command {
   addAccess(program)
   addBackups(program)
   addCompletion(program)
-  return program
+  return refuseSecondValues(program)
 }
 
 function addAppend(program: Command): void {

@@ -8,6 +8,7 @@
  * its data.
  */
 import { Command, CommanderError, InvalidArgumentError } from 'commander'
+import { refuseSecondValues } from '../command-line/option-values.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { describeFailure } from '../supervisor/describe-failure.ts'
 import { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
@@ -34,7 +35,7 @@ export async function demo(argv: readonly string[]): Promise<number> {
     )
     .exitOverride()
   try {
-    command.parse(argv, { from: 'user' })
+    refuseSecondValues(command).parse(argv, { from: 'user' })
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error
     return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage // commander has already printed the message

@@ -36,6 +36,11 @@ describe('usage errors', () => {
     [['limits', 'set', 'tagsMax=0'], /tagsMax must be an integer from 1 to 256/],
     [['limits', 'set', 'tagsMax'], /tagsMax must be an integer .*name=value/],
     [['restore', 'backups', '--config', 'n1.json', '--to-time', '2026-04-31T10:00:00Z'], /The date 2026-04-31 does not exist/],
+    [['append', 's', 'T', '--subject', 'a', '--subject', 'b', '--timeout', '0.1'], /'--subject <subject>' takes only one value/],
+    [['status', '--nodes', 'http://127.0.0.1:9', '--nodes=http://127.0.0.1:1'], /'--nodes <urls>' takes only one value/],
+    [['certificates', 'node', '--config', 'a.json', '--config', 'b.json'], /'--config <file>' takes only one value/],
+    [['demo', '--flights', '2000', '--flights', '3000', '--help'], /'--flights <count>' takes only one value/],
+    [['limits', 'set', 'tagsMax=3', 'tagsMax=4', '--timeout', '0.1'], /tagsMax takes only one value/],
     [['completion', 'tcsh'], /bash, zsh, fish/],
     [['status', '--config', '/nowhere/node.json'], /\/nowhere\/node\.json cannot be read \(ENOENT\)/],
   ])('%j', async (given, message) => {
@@ -86,6 +91,14 @@ describe('usage errors', () => {
     const { err } = await runSynodHere(['status', '--token-file', 'hunter2'.padEnd(43, 'x')], nowhere)
     expect(err).toMatch(/^error: the token file cannot be read/)
   })
+
+  test.each(['read --type a --type b', 'members force n3 --without n1 --without n2', 'read --limit 1 --limit 1 --json --json'])(
+    '%s is accepted, because no value is lost',
+    async (command) => {
+      const { err } = await runSynodHere([...command.split(' '), '--config', '/nowhere/node.json'], nowhere)
+      expect(err).toContain('node.json cannot be read')
+    },
+  )
 
   test('a command has --help', async () => {
     const { code, out } = await runSynodHere(['groups', 'create', '--help'], nowhere)

@@ -31,9 +31,10 @@ afterAll(async () => {
 }, 60_000)
 
 test('can be named in --consensus, --transport and synod switch', { timeout: 240_000 }, async () => {
+  const given = ['--consensus', name, '--transport', transport]
   const started = new LocalCluster({
     data,
-    arguments: ['--consensus', name, '--transport', transport],
+    arguments: given,
     environment: { SYNOD_TRANSPORT_OPTIONS: JSON.stringify({ secret: randomBytes(32).toString('hex') }) },
   })
   cluster = started
@@ -69,6 +70,7 @@ test('can be named in --consensus, --transport and synod switch', { timeout: 240
   // `start` without options continues with the current protocol. If `--consensus` names a different protocol, `start`
   // fails and reports the current one.
   await started.stop()
-  await expect(started.start(['--consensus', '@synod/consensus-raft'])).rejects.toThrow(/--consensus/)
+  given[1] = '@synod/consensus-raft'
+  await expect(started.start()).rejects.toThrow(/--consensus.*use synod switch/)
   await started.stop()
 })

@@ -42,6 +42,8 @@ function toLimits(given: readonly string[]): Partial<ClusterLimits> {
   const entries = given.map((text) => {
     const [name = '', value = '', ...more] = text.split('=')
     if (!names.includes(name)) throw new UsageError(`there is no limit ${JSON.stringify(name)}: ${hintOf(name, names, 'use')}`)
+    if (given.some((other) => other !== text && other.startsWith(`${name}=`)))
+      throw new UsageError(`${name} takes only one value: give it once`)
     return [name, more.length === 0 && /^\d+$/.test(value) ? Number(value) : value]
   })
   const parsed = limitsToSetShape.safeParse(Object.fromEntries(entries))
