@@ -59,7 +59,8 @@ test('every command needs the token, from the environment or a file', async () =
   const append = ['append', 'order-1', 'Added', ...nodes]
   const tokenFile = join(folder, 'orders.token')
   writeFileSync(tokenFile, `${orders}\n`)
-  for (const command of [append, ['status', '--once', ...nodes], ['members', ...nodes], ['compare', node.url, node.url]]) {
+  await using other = await openSoloNode({ accessFile: file, cluster: '3b8f60d1c47e4a929d05e7a1f26c84b3' })
+  for (const command of [append, ['status', '--once', ...nodes], ['members', ...nodes], ['compare', node.url, other.url]]) {
     expect(await synod(command)).toMatchObject({
       code: 77,
       err: expect.stringContaining('put your token into the environment variable SYNOD_TOKEN'),

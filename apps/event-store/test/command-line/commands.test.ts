@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { startCluster, type LocalCluster } from '../fixtures/local-cluster.ts'
+import { openProxy, type SmallProxy } from '../fixtures/small-proxy.ts'
 import { runSynodHere } from './run-synod-here.ts'
 import { jsonLines, main, runSynod, SynodProcess, type SynodResult } from './run-synod.ts'
 import { testStreamCommands } from './stream-commands.ts'
@@ -23,6 +24,9 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
 
   const synod = (given: readonly string[], input = ''): Promise<SynodResult> => runSynodHere(given, cluster.urls, input)
   const started = (given: readonly string[]): SynodProcess => new SynodProcess(given, { SYNOD_NODES: cluster.urls.join(' ') })
+  /** Opens a proxy that does not reveal which node is behind it, so that `compare` takes it for a second node. */
+  const openTwin = (): Promise<SmallProxy> =>
+    openProxy(Number(new URL(cluster.url('n1')).port), ({ url }) => (url?.endsWith('/node') ? 404 : undefined))
 
   test('append and read, for people and for programs', async () => {
     const id = '6f1c2f0e-6c3f-4a52-9a53-0d6b7d1f7a11'
@@ -216,8 +220,18 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(await synod(resume)).toMatchObject({ code: 1, err: expect.stringMatching(/is not a checkpoint file/) })
   })
 
+  test('compare refuses to compare a node with itself, even at two addresses', async () => {
+    const url = cluster.url('n1')
+    using proxy = await openProxy(Number(new URL(url).port))
+    using twin = await openTwin()
+    const refusal = { code: 2, out: '', err: expect.stringContaining('are the same node') }
+    expect(await synod(['compare', url, proxy.url])).toEqual(refusal)
+    expect(await synod(['compare', twin.url, `${twin.url}/`])).toEqual(refusal)
+  })
+
   test('compare can begin at a position with more than nine digits', async () => {
-    const { err } = await synod(['compare', cluster.url('n1'), cluster.url('n1'), '--from', '1000000000'])
+    using twin = await openTwin()
+    const { err } = await synod(['compare', cluster.url('n1'), twin.url, '--from', '1000000000'])
     // The position reaches the node, which answers that its log is not that long.
     expect(err).toContain('unknown_position')
   })
@@ -383,7 +397,8 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
   test('compare continues after a page that large events have ended early', async () => {
     const line = `${JSON.stringify({ stream: 'heavy', type: 'T', data: 'x'.repeat(1_000_000) })}\n`
     const { lastPosition } = jsonLines((await synod(['append', '--json'], line.repeat(10))).out).at(-1) ?? {}
-    const { out } = await synod(['compare', cluster.url('n1'), cluster.url('n1'), '--json'])
+    using twin = await openTwin()
+    const { out } = await synod(['compare', cluster.url('n1'), twin.url, '--json'])
     expect(JSON.parse(out)).toEqual({ same: true, position: lastPosition })
   })
 })

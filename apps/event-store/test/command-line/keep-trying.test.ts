@@ -8,8 +8,12 @@ import { runSynodHere } from './run-synod-here.ts'
 import { SynodProcess } from './run-synod.ts'
 
 let node: SoloNode
-beforeAll(async () => void (node = await openSoloNode()))
-afterAll(() => node?.close())
+let other: SoloNode
+beforeAll(async () => {
+  node = await openSoloNode()
+  other = await openSoloNode({ cluster: '3b8f60d1c47e4a929d05e7a1f26c84b3' })
+})
+afterAll(() => Promise.all([node?.close(), other?.close()]))
 
 /** Opens a server that passes connections on to the node. */
 async function openDoor(port: number): Promise<Server> {
@@ -22,14 +26,14 @@ async function openDoor(port: number): Promise<Server> {
   return door
 }
 
-test.each([['status', '--once'], ['doctor'], ['members', 'list'], ['compare', 'the node', 'the node']])(
+test.each([['status', '--once'], ['doctor'], ['members', 'list'], ['compare', 'the node', 'another node']])(
   '%s waits for a node as long as --timeout says',
   { timeout: 60_000 },
   async (...given) => {
     const port = await freePort()
     const url = `http://127.0.0.1:${port}`
 
-    const words = given.map((word) => (word === 'the node' ? url : word))
+    const words = given.map((word) => ({ 'the node': url, 'another node': other.url })[word] ?? word)
     const synod = new SynodProcess([...words, '--timeout', '40'], { SYNOD_NODES: url })
     await synod.until(({ err }) => err.includes('Still trying'))
     const door = await openDoor(port)
@@ -50,7 +54,7 @@ test.each([401, 502])('a command reports status %i from a proxy', async (status)
 test('compare tries again if a proxy cannot reach its node', async () => {
   const statuses = [502]
   using proxy = await openProxy(node.port, () => statuses.pop())
-  const { code, out } = await runSynodHere(['compare', proxy.url, proxy.url, '--timeout', '40'], [])
+  const { code, out } = await runSynodHere(['compare', proxy.url, other.url, '--timeout', '40'], [])
   expect(out).toContain('the same events')
   expect(code).toBe(0)
 })

@@ -1,8 +1,9 @@
 import { parseJsonExactly } from '@synod/codec'
 import type { Direction } from '@synod/event-record'
 import { exitCodes } from '../../exit-codes.ts'
+import { describeNode } from '../../node/ask-node.ts'
 import type { EventJson } from '../../node/http/json/event-shapes.ts'
-import { CommandError, InputError, NoNodeError } from '../command-errors.ts'
+import { CommandError, InputError, NoNodeError, UsageError } from '../command-errors.ts'
 import { keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { tlsProblem } from '../tls-problem.ts'
@@ -21,6 +22,7 @@ interface PageRange {
 
 const pageEvents = 1000
 const progressMilliseconds = 2000
+const describeMilliseconds = 5000
 
 export interface CompareOptions extends Omit<ClusterOptions, 'nodes'> {
   /** The first position to compare. */
@@ -43,6 +45,7 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
     // themselves do not show where to stop: a short page may just have reached its size limit, and an empty page may
     // never come while clients keep appending.
     const ends = (await readBoth({ direction: 'backward', limit: 1 })).map(({ events }) => events[0]?.position ?? 0)
+    if (await isSameNode(one, other, run)) throw new UsageError(`${one} and ${other} are the same node: name two different nodes`)
     let reportedAt = performance.now()
     for (let last = options.from - 1; ;) {
       const [left, right] = await readBoth({ direction: 'forward', from: last + 1, limit: pageEvents })
@@ -70,6 +73,17 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       note(`no differences up to position ${last}`)
     }
   })
+}
+
+/**
+ * Whether both URLs lead to the same process. The node's id alone does not show that, because an old copy of a node may
+ * run beside its replacement. Different URLs count as different nodes if one of them does not say which node it is.
+ */
+async function isSameNode(one: string, other: string, { signal, token }: CommandRun): Promise<boolean> {
+  if (one === other) return true
+  const asking = { signal, token: await token?.() }
+  const [left, right] = await Promise.all([one, other].map((url) => describeNode(url, describeMilliseconds, asking)))
+  return left !== undefined && (['cluster', 'id', 'pid', 'operating'] as const).every((key) => left[key] === right?.[key])
 }
 
 /** Reads one page. If the node runs out of time while skipping events, asks again from where the node stopped. */
