@@ -17,7 +17,7 @@ import { encodeRecord, parseUuid } from '@synod/event-record'
 import { keyFolder } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { freePort, reservePortBlock, startPostgres } from '@synod/local-servers'
-import { fileSnapshots } from '@synod/log'
+import { EpochChain, fileSnapshots } from '@synod/log'
 import { syncFolder } from '@synod/durable-files'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { journaledLogStore } from '@synod/log-journal'
@@ -193,8 +193,8 @@ describe('a backup', () => {
     await node.events.append({ writes: [{ stream: 'a', records: [record] }] })
   }
 
-  async function take(path: string, keep?: number, takenAt = new Date(1000 * ++taken)): ReturnType<typeof backUp> {
-    const source = node.source()
+  async function take(path: string, keep?: number, takenAt = new Date(1000 * ++taken), chain?: EpochChain): ReturnType<typeof backUp> {
+    const source = node.source(chain)
     const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
     try {
       return await backUp({ path, keep, ask, node: 'n1', now: () => takenAt })
@@ -202,6 +202,20 @@ describe('a backup', () => {
       await source.close()
     }
   }
+
+  const otherCluster = EpochChain.begin({ ...soloGenesis.configuration, cluster: 'ef'.repeat(16) })
+
+  test('of another cluster is neither counted nor deleted', async () => {
+    await append()
+    await take(disk.path(), undefined, undefined, otherCluster)
+    await append()
+    await take(disk.path())
+    await take(disk.path(), undefined, undefined, otherCluster)
+    expect(await take(disk.path(), 2)).toMatchObject({ deleted: 0 })
+    expect(await take(disk.path(), 1)).toMatchObject({ deleted: 2 })
+    const { code, out } = await runSynodHere(['verify', disk.path()], [])
+    expect({ code, positions: out.match(/\d+$/gm) }).toEqual({ code: 0, positions: ['1', '2', '2'] })
+  })
 
   test('is durable in a folder that exists, and its pages are durable before its manifest appears', async () => {
     await append()

@@ -12,6 +12,7 @@ import { bytesToHex, type Bytes } from '@synod/codec'
 import { makeFolder, syncFolder, writeWhole } from '@synod/durable-files'
 import { decodeManifest, hasHash, nameOf, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
+import { clusterOf } from './restore-point.ts'
 
 export interface Backup {
   /** The name of the file with the manifest. */
@@ -111,24 +112,36 @@ export class BackupFolder {
   }
 
   /**
-   * Deletes all but the newest `count` backups. Also deletes the pages that are no longer needed. Returns how many
-   * backups and pages were deleted. The file `justTaken` always counts as the newest, because the dates of the others
-   * may come from a wrong clock.
+   * Deletes all but the newest `count` backups of the cluster that the file `justTaken` is from. Also deletes the pages
+   * that are no longer needed. Returns how many backups and pages were deleted. `justTaken` always counts as the
+   * newest, because the dates of the others may come from a wrong clock.
    */
   async keepNewest(count: number, justTaken: string): Promise<{ readonly backups: number; readonly pages: number }> {
     const all = (await this.backups()).toSorted((one, other) => Number(one.file === justTaken) - Number(other.file === justTaken))
-    const old = all.slice(0, Math.max(0, all.length - count))
-    for (const { file } of old) await rm(join(this.path, file))
-    // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
-    await syncFolder(this.path)
+    const old: Backup[] = []
     const needed = new Set<string>()
-    for (const backup of all.slice(old.length)) {
-      for (const [at, { sha256 }] of pagesOf(await this.manifest(backup)).entries()) {
+    let cluster: string | undefined
+    let kept = 0
+    for (const backup of all.toReversed()) {
+      // Once enough backups are kept, one that is damaged is deleted, although its cluster is unknown.
+      const manifest = await this.manifest(backup).catch((error: unknown) => {
+        if (kept < count || !(error instanceof SnapshotError)) throw error
+        return undefined
+      })
+      cluster ??= manifest && clusterOf(manifest)
+      if (!manifest || (clusterOf(manifest) === cluster && ++kept > count)) {
+        old.push(backup)
+        continue
+      }
+      for (const [at, { sha256 }] of pagesOf(manifest).entries()) {
         // Yield now and then, because a scheduled backup runs inside the node, which has to keep serving.
         if (at % pagesPerTurn === 0) await setImmediate()
         needed.add(Buffer.from(sha256).toString('hex')) // these strings need much less memory than those of `bytesToHex`
       }
     }
+    for (const { file } of old) await rm(join(this.path, file))
+    // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
+    await syncFolder(this.path)
     let pages = 0
     for (const folder of await this.#pageFolders()) {
       // Leave folders alone. They belong to other programs, such as the `@eaDir` in which a NAS keeps its index.

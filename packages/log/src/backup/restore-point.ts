@@ -68,6 +68,11 @@ export function chainOf({ meta }: Manifest): EpochChain {
   return EpochChain.decode(chain)
 }
 
+/** Returns the id of the cluster that a backup was taken from. */
+export function clusterOf(manifest: Manifest): string {
+  return chainOf(manifest).current.configuration.cluster
+}
+
 /** Reads, in order, the log pages that contain any of the slots from `from` to `to`, both inclusive. */
 export async function* backedUpLog(folder: BackupFolder, manifest: Manifest, from: Slot, to: Slot): AsyncIterable<BackedUpPage> {
   const chain = chainOf(manifest)
