@@ -1,7 +1,16 @@
 /** Takes, verifies and restores backups. A backup is a snapshot in a folder. */
 export { backupOf, BackupFolder, pagePath, type Backup, type BackupTarget } from './backup/backup-folder.ts'
 export { restoreBackup } from './backup/restore-backup.ts'
-export { backedUpLog, chainOf, emptyBackup, pointBetween, ReclaimedError, type LogEnd, type RestorePoint } from './backup/restore-point.ts'
+export {
+  backedUpLog,
+  chainOf,
+  clusterOf,
+  emptyBackup,
+  pointBetween,
+  ReclaimedError,
+  type LogEnd,
+  type RestorePoint,
+} from './backup/restore-point.ts'
 export { takeBackup, type BackupProgress } from './backup/take-backup.ts'
 export { verifyBackup } from './backup/verify-backup.ts'
 export { installSnapshot, type InstallSnapshotOptions } from './snapshot/install-snapshot.ts'

@@ -274,6 +274,15 @@ describe('a backup', () => {
     expect(await restore('--backup', file)).toMatchObject({ code: 0 })
   })
 
+  test('must be restored by name if the folder has backups of several clusters', async () => {
+    await append()
+    const { file } = await take(disk.path('backups'))
+    await take(disk.path('backups'), undefined, undefined, otherCluster)
+    const restore = prepareRestore()
+    expect(await restore()).toMatchObject({ code: 1, err: expect.stringMatching(/several clusters.*--backup.*cdcd.*efef/s) as string })
+    expect(await restore('--backup', file)).toMatchObject({ code: 0 })
+  })
+
   test('is listed and deleted although macOS has left a file next to it', async () => {
     await append()
     const { file } = await take(disk.path())

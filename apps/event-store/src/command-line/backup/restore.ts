@@ -2,7 +2,7 @@ import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { writeWhole } from '@synod/durable-files'
 import type { RestoreUntil } from '@synod/events'
 import type { InstallProgress } from '@synod/log'
-import type { Backup, BackupFolder } from '@synod/log/backup'
+import { clusterOf, type Backup, type BackupFolder } from '@synod/log/backup'
 import { ConfigError } from '../../config/config-error.ts'
 import { randomId, idPattern } from '../../config/random-id.ts'
 import { exitCodes } from '../../exit-codes.ts'
@@ -40,6 +40,7 @@ async function restoreFrom(
   const backups = await folder.backups()
   const backup = named === undefined ? backups.at(-1) : backups.find(({ file }) => file === named)
   if (backup === undefined) throw new InputError(`there is no backup ${named ?? ''} in ${path}${list(backups)}`)
+  if (named === undefined) await refuseSeveralClusters(folder, backups, path)
   // If the last backup is dated in the future, either its date or this machine's clock is wrong. The dates then do not
   // show which backup is the newest.
   if (named === undefined && backups.length > 1 && backup.takenAt.getTime() > Date.now())
@@ -68,6 +69,19 @@ async function restoreFrom(
   const code = await found(options, command, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
   if (code === exitCodes.ok) rmSync(idFile, { force: true })
   return code
+}
+
+/** If the backups are from several clusters, the newest one may not be from the cluster that the user means. */
+async function refuseSeveralClusters(folder: BackupFolder, backups: readonly Backup[], path: string): Promise<void> {
+  const newest = new Map<string, string>()
+  for (const backup of backups) {
+    // Ignore errors here, so that a damaged backup only stops the restores that need it.
+    const manifest = await folder.manifest(backup).catch(() => undefined)
+    if (manifest !== undefined) newest.set(clusterOf(manifest), backup.file)
+  }
+  if (newest.size <= 1) return
+  const lines = [...newest].map(([cluster, file]) => `\n  cluster ${cluster}: ${file}`).join('')
+  throw new InputError(`${path} has backups of several clusters: name one with --backup. The newest backup of each cluster is:${lines}`)
 }
 
 /**
