@@ -283,6 +283,14 @@ describe('a backup', () => {
     expect(await restore('--backup', file)).toMatchObject({ code: 0 })
   })
 
+  test('deletes only its own files from a folder that already has a folder named pages', async () => {
+    await append()
+    fs.mkdirSync(disk.path('pages/01'), { recursive: true })
+    for (const name of ['index.html', `${'01'.repeat(32)}.new`]) writeFileSync(disk.path(`pages/01/${name}`), '')
+    await take(disk.path(), 1)
+    expect(fs.readdirSync(disk.path('pages/01')).filter((name) => name.includes('.'))).toEqual(['index.html'])
+  })
+
   test('is listed and deleted although macOS has left a file next to it', async () => {
     await append()
     const { file } = await take(disk.path())

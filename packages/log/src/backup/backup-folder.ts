@@ -26,6 +26,7 @@ export interface Backup {
 
 const pagesPerTurn = 4096
 const extension = '.backup'
+const pageForm = /^[0-9a-f]{64}/
 const fileForm = /^([\d-]+)T(\d\d)-(\d\d)-([\d.]+Z)_(.+)_([0-9a-f]{64})\.backup$/
 
 /** Where a backup is stored: in a folder, or in anything else that can hold its files. */
@@ -144,8 +145,9 @@ export class BackupFolder {
     await syncFolder(this.path)
     let pages = 0
     for (const folder of await this.#pageFolders()) {
-      // Leave folders alone. They belong to other programs, such as the `@eaDir` in which a NAS keeps its index.
-      const files = (await readdir(folder, { withFileTypes: true })).filter((entry) => !entry.isDirectory())
+      // Delete only pages and their temporary files. Anything else belongs to other programs, such as the folder
+      // `@eaDir` in which a NAS keeps its index.
+      const files = (await readdir(folder, { withFileTypes: true })).filter((entry) => !entry.isDirectory() && pageForm.test(entry.name))
       const unneeded = files.map(({ name }) => name).filter((page) => !needed.has(page))
       for (const page of unneeded) await rm(join(folder, page))
       // Make the deletions durable. A page may contain the keys of personal data that has since been forgotten, so a
