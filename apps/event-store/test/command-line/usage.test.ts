@@ -41,6 +41,7 @@ describe('usage errors', () => {
     [['certificates', 'node', '--config', 'a.json', '--config', 'b.json'], /'--config <file>' takes only one value/],
     [['demo', '--flights', '2000', '--flights', '3000', '--help'], /'--flights <count>' takes only one value/],
     [['limits', 'set', 'tagsMax=3', 'tagsMax=4', '--timeout', '0.1'], /tagsMax takes only one value/],
+    [['backup', 'orders.tar.zst', '--timeout', '0.1'], /would be a folder.*synod backup -/],
     [['completion', 'tcsh'], /bash, zsh, fish/],
     [['status', '--config', '/nowhere/node.json'], /\/nowhere\/node\.json cannot be read \(ENOENT\)/],
   ])('%j', async (given, message) => {

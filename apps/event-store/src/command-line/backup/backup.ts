@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { ServerError } from '@synod/local-servers'
@@ -29,6 +30,8 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
   const isStream = path === standardStream
   const isJson = options.json === true
   if (isStream && keep !== undefined) throw new UsageError('--keep deletes backups in a folder, so it makes no sense with standard output')
+  if (/\.(tgz|tar(\.\w+)?)$/.test(path) && !existsSync(path))
+    throw new UsageError(`${path} would be a folder, not an archive: to get an archive, redirect the output of "synod backup -"`)
   return runCommand(options, async (run) => {
     const last = isStream ? undefined : (await new BackupFolder(path).backups()).at(-1)?.node
     const nodes = await nodesToAsk(options, last, run)
