@@ -43,6 +43,17 @@ test.each([issueToNodes, issueToClients])('%o warns if the authority expires bef
   expect(printed).toMatch(/warning: the authority expires on \d{4}-\d\d-\d\d.*To replace the authority/)
 })
 
+test('a new authority does not overwrite the key of an authority whose certificate is missing', async () => {
+  const config = writeConfig()
+  await createAuthority({ config, days: 10 })
+  const readKey = (): string => readFileSync(join(folder, 'certificates/authority-key.pem'), 'utf8')
+  const key = readKey()
+  rmSync(join(folder, 'certificates/authority.pem'))
+  expect(await createAuthority({ config, days: 10 })).toBe(1)
+  expect(printed).toMatch(/authority-key.pem already exists/)
+  expect(readKey()).toBe(key)
+})
+
 test('a node that is not in the config gets no certificate, because its host is unknown', async () => {
   const config = writeConfig()
   await createAuthority({ config, days: 10 })

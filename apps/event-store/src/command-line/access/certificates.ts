@@ -2,6 +2,7 @@
  * The commands that create and renew the certificates with which nodes and clients prove who they are. The commands
  * need no running node.
  */
+import { existsSync } from 'node:fs'
 import type { CertificateFolder } from '@synod/certificates'
 import { readClusterConfig } from '../../config/read-node-config.ts'
 import { certificateFolder } from '../../config/open-certificates.ts'
@@ -19,6 +20,11 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
   return printLines(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })
     const certificates = certificateFolder(config, configFile)
+    // This check is not in `createAuthority`, because `synod start` has to recover if it crashed between the two files.
+    if (!certificates.hasAuthority && existsSync(certificates.authorityKey))
+      throw new InputError(
+        `${certificates.authorityKey} already exists: copy ${certificates.authority} back from a node, or move the key away to create a new authority`,
+      )
     await certificates.createAuthority(days)
     yield `created ${certificates.authority}, the authority of cluster ${config.cluster}`
     yield `${certificates.authorityKey} is its key: whoever has it can pretend to be any node, so do not copy it to any other machine`
