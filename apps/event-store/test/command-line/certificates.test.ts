@@ -54,6 +54,14 @@ test('a new authority does not overwrite the key of an authority whose certifica
   expect(readKey()).toBe(key)
 })
 
+test.each(['', 'x'.repeat(65)])('the client %j gets no certificate, because no access file can have that name', async (name) => {
+  const config = writeConfig()
+  await createAuthority({ config, days: 10 })
+  expect(await issueToClients(['orders', name], { config, days: 10 })).toBe(1)
+  expect(printed).toContain('1 to 64 characters')
+  expect(printed).not.toContain('client-orders.pem')
+})
+
 test('a node that is not in the config gets no certificate, because its host is unknown', async () => {
   const config = writeConfig()
   await createAuthority({ config, days: 10 })

@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs'
 import type { CertificateFolder } from '@synod/certificates'
 import { readClusterConfig } from '../../config/read-node-config.ts'
 import { certificateFolder } from '../../config/open-certificates.ts'
+import { namePattern, nameRule } from '../../node/access/access-file.ts'
 import { InputError } from '../command-errors.ts'
 import { runLocalCommand } from '../run-command.ts'
 
@@ -54,6 +55,7 @@ export function issueToClients(clients: readonly string[], { config: configFile,
   return printLines(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })
     const certificates = certificateFolder(config, configFile)
+    if (!clients.every((client) => namePattern.test(client))) throw new InputError(nameRule)
     for (const client of clients) {
       yield `created ${await certificates.issueToClient(client, days)}, which ${client} uses to authenticate. Its rights are in the access file`
     }

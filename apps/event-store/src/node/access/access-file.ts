@@ -50,11 +50,14 @@ const entryShape = rightsShape.extend({
   bytesPerSecond: z.number().positive().optional(),
 })
 
+export const namePattern = /^[^\p{Cc}]{1,64}$/u
+export const nameRule = 'a name must have 1 to 64 characters, and no line breaks'
+
 const fileShape = z.strictObject({
   /** The identity provider whose tokens are accepted in addition to those in this file. */
   jwt: providerShape.optional(),
-  names: z.record(z.string().regex(/^[^\p{Cc}]{1,64}$/u), entryShape, {
-    error: ({ code }) => (code === 'invalid_key' ? 'a name must have 1 to 64 characters, and no line breaks' : undefined),
+  names: z.record(z.string().regex(namePattern), entryShape, {
+    error: ({ code }) => (code === 'invalid_key' ? nameRule : undefined),
   }),
 })
 
