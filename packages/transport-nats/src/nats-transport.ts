@@ -89,6 +89,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
       onUp: () => this.#onServerUp(),
       onDown: () => this.#onServerDown(),
       onMessage: (message) => this.#onMessage(message),
+      onDenied: (subject) => this.#onDenied(subject),
     })
     this.#isProofRequired = given.credentials?.isRequired === true
     this.#handshakes = given.credentials && this.#prepareHandshakes(given.credentials)
@@ -176,6 +177,11 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   #onServerDown(): void {
     this.#isConfirming = false
     for (const link of this.links.values()) link.onServerDown()
+  }
+
+  #onDenied(subject: string): void {
+    const why = `${this.self} may not publish to ${subject}: grant that permission on the NATS server`
+    for (const link of this.links.values()) if (link.hasSubject(subject)) link.onRefusal(why)
   }
 
   #prepareHandshakes(credentials: Credentials): Handshakes {

@@ -29,6 +29,8 @@ export interface ServerConnectionOptions {
   readonly onUp: () => void
   readonly onDown: () => void
   readonly onMessage: (message: Bytes) => void
+  /** Called when the server has dropped a message, because this node's NATS user may not publish to the subject. */
+  readonly onDenied: (subject: string) => void
 }
 
 export class ServerConnection {
@@ -52,9 +54,10 @@ export class ServerConnection {
       },
       onFailed: (error) => this.#onFailed(error),
       onSilent: () => counters.connectionsSilent++,
-      onServerError: ({ message }, connection) => {
+      onServerError: (error, connection) => {
         counters.serverErrors++
-        throttle.warn('server', `${self}: NATS at ${connection.getServer()} reports: ${message}`)
+        throttle.warn('server', `${self}: NATS at ${connection.getServer()} reports: ${error.message}`)
+        if (error instanceof errors.PermissionViolationError && error.operation === 'publish') options.onDenied(error.subject)
       },
     })
   }

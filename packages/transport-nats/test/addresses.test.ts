@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { startNats, type NatsServer } from '@synod/local-servers'
 import { TransportError } from '@synod/transport'
 import { transport } from '@synod/transport-nats'
@@ -191,7 +193,7 @@ describe('a server that requires credentials', () => {
 
   test('reports a subject that a node may not read or write', async () => {
     const credentials = { user: 'u', password: 'p', subjects: ['synod.ok.>'] }
-    await using asking = await startNats({ credentials })
+    await using asking = await startNats({ name: 'asking', credentials })
     const options = { user: 'u', password: 'p' }
     const addresses = new Map([
       ['n1', `nats://127.0.0.1:${asking.port}/synod.ok.n1`],
@@ -203,10 +205,15 @@ describe('a server that requires credentials', () => {
     await counted(n1, { serverErrors: 2 })
     expect(warned).toEqual([expect.stringMatching(/^n1: NATS at .* reports: Permissions Violation for Publish to "synod.no.n2"/)])
     expect(n1.counters()).toMatchObject({ connectionsOpened: 1, connectionsClosed: 0 })
+    expect(n1.refusals?.()).toEqual(new Map([['n2', 'n1 may not publish to synod.no.n2: grant that permission on the NATS server']]))
     const n2 = await nodes.open('n2', { options, warn: (message) => warned.push(message) })
     await counted(n2, { connectionsClosed: 2 })
     expect(warned.join('\n')).toMatch(/n2 may not subscribe to synod.no.n2 \(.*\): grant that on the NATS server/)
     await expect.poll(() => n2.refusals?.().get('n1')).toMatch(/n2 may not subscribe/)
+    // The server reloads the file only if it repeats the name from the command line.
+    writeFileSync(join(asking.dataDir, 'nats.conf'), 'server_name: asking, authorization: { users: [{ user: u, password: p }] }')
+    process.kill(asking.pid, 'SIGHUP')
+    await expect.poll(() => n1.refusals?.()).toEqual(new Map())
   })
 })
 
