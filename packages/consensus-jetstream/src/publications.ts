@@ -34,10 +34,10 @@ export interface PublicationsOptions {
    * the open offers.
    */
   readonly offerMsMax: number
-  readonly onRefused: (why: string) => void
 }
 
 const offersMax = 256
+const probePauseMs = 500
 /** The slowest connection to the stream that the timeouts allow for, in bytes per millisecond. */
 const bytesPerMsMin = 2048
 const offeredBytesMax = 64 * 1024 * 1024
@@ -50,9 +50,18 @@ export class Publications {
   #number = 0
   /** The promise that is shared by all markers requested in this turn of the event loop. */
   #joined: Promise<Index> | undefined
+  /** The stream's latest reason, and the size of the largest entry that it has refused since the last good probe. */
+  #refusal: { readonly why: string; readonly entryBytes: number } | undefined
+  /** The earliest time for the next probe. Infinity while a probe is under way. */
+  #probeAt = 0
 
   constructor(options: PublicationsOptions) {
     this.#options = options
+  }
+
+  /** Why the stream has refused a message. Undefined again once a probe has been read back from the stream. */
+  get refusal(): string | undefined {
+    return this.#refusal?.why
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -68,7 +77,7 @@ export class Publications {
       this.#bytes += entry.length
       this.#offers.set(number, { bytes: entry.length, settle, cancel: this.#after(() => this.#settle(number, 'abandoned')) })
       const isSent = sequencer.publish(messages, (why) => {
-        this.#options.onRefused(why)
+        this.#onRefused(why, entry.length)
         this.#settle(number, 'abandoned')
       })
       // @fault stream-settles-on-publishing
@@ -84,10 +93,26 @@ export class Publications {
     this.#joined ??= new Promise((resolve, reject) => {
       this.#options.scheduler.defer(() => {
         this.#joined = undefined
-        this.#publishMarker(resolve, reject)
+        this.#publishMarker(0, resolve, reject)
       })
     })
     return this.#joined
+  }
+
+  /**
+   * After a refusal, publishes a marker to find out whether the stream accepts messages again. The node is unavailable
+   * until then, so it gets no entries that could show this. The marker has the size of the refused message, because a
+   * stream that is nearly full still accepts small messages.
+   */
+  probe(): void {
+    const { scheduler } = this.#options
+    if (this.#refusal === undefined || scheduler.now() < this.#probeAt) return
+    this.#probeAt = Infinity
+    const onAccepted = (): void => {
+      this.#refusal = undefined
+      this.#probeAt = 0
+    }
+    this.#publishMarker(this.#refusal.entryBytes, onAccepted, () => (this.#probeAt = scheduler.now() + probePauseMs))
   }
 
   /** Called for each message in the stream. `reached` is the index of the last entry at or before the message. */
@@ -115,7 +140,7 @@ export class Publications {
     for (const number of this.#markers.keys()) this.#takeMarker(number)?.reject(error)
   }
 
-  #publishMarker(resolve: Marker['resolve'], reject: Marker['reject']): void {
+  #publishMarker(entryBytes: number, resolve: Marker['resolve'], reject: Marker['reject']): void {
     const { sequencer, publisher } = this.#options
     const number = ++this.#number
     const giveUp = (why: string): void => this.#takeMarker(number)?.reject(new LogError('unavailable', why))
@@ -124,7 +149,15 @@ export class Publications {
       reject,
       cancel: this.#after(() => giveUp('reading the marker back from the stream took too long')),
     })
-    if (!sequencer.publish([encodeMarker(publisher, number)], giveUp)) giveUp('there is no connection to the stream')
+    const isSent = sequencer.publish([encodeMarker(publisher, number, entryBytes, sequencer.messageBytesMax)], (why) => {
+      this.#onRefused(why, entryBytes)
+      giveUp(why)
+    })
+    if (!isSent) giveUp('there is no connection to the stream')
+  }
+
+  #onRefused(why: string, entryBytes: number): void {
+    this.#refusal = { why, entryBytes: Math.max(entryBytes, this.#refusal?.entryBytes ?? 0) }
   }
 
   #takeMarker(number: number): Marker | undefined {

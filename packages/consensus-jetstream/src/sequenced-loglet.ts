@@ -27,11 +27,6 @@ export interface SequencedLogletOptions extends LogletOptions {
 
 const channel = 1
 const tickMs = 100
-/**
- * How long the node counts as unavailable after the stream has refused a message, for example because the server's disk
- * is full. This period ends early if the node reads from the stream again.
- */
-const refusalMs = 5000
 const brokenKey = 'broken'
 
 export class SequencedLoglet implements Loglet {
@@ -47,7 +42,6 @@ export class SequencedLoglet implements Loglet {
   readonly #listeners: (() => void)[] = []
   readonly #writer: EntryWriter
   readonly #counters = { entriesRead: 0, malformed: 0 }
-  #refusal: { readonly why: string; readonly until: number } | undefined
   #broken: string | undefined
   #status: LogletStatus
   #cancelTick: () => void = () => {}
@@ -88,7 +82,6 @@ export class SequencedLoglet implements Loglet {
       publisher: { from: self, boot, nonce: seed },
       scheduler,
       offerMsMax,
-      onRefused: (why) => (this.#refusal = { why, until: scheduler.now() + refusalMs }),
     })
     this.#status = { role: 'replica', available: false, decidedHigh: this.#entries.released }
     this.#follower = new StreamFollower({
@@ -171,6 +164,7 @@ export class SequencedLoglet implements Loglet {
     const { storedChain } = this.#order
     if (storedChain !== undefined && !this.#replicas.hasOwnChain) this.#replicas.onDurable(storedChain)
     this.#replicas.onTick()
+    if (this.#broken === undefined && this.#follower.why === undefined) this.#publications.probe()
     this.#writer.onTick(this.#entries.released)
     this.#advance()
     this.#cancelTick = scheduler.at(scheduler.now() + tickMs, () => this.#tick())
@@ -178,7 +172,6 @@ export class SequencedLoglet implements Loglet {
 
   #onTaken(taken: readonly OrderedMessage[]): Promise<void> | undefined {
     if (this.#closed || this.#broken !== undefined) return undefined
-    this.#refusal = undefined
     const entries: DecidedEntry[] = []
     for (const { message, reached, decided } of taken) {
       if (decided !== undefined) entries.push(decided)
@@ -231,9 +224,11 @@ export class SequencedLoglet implements Loglet {
 
   #unavailableReason(): string | undefined {
     if (this.#broken !== undefined) return this.#broken
-    if (this.#follower.why !== undefined) return this.#follower.why
-    if (this.#refusal !== undefined && this.#refusal.until > this.#options.scheduler.now())
-      return `the stream refuses messages: ${this.#refusal.why}`
+    const { why } = this.#follower
+    const { refusal } = this.#publications
+    // Report both problems, because a full stream can also cause failures in reading.
+    if (refusal !== undefined) return `the stream refuses messages: ${refusal}${why === undefined ? '' : `. Also, ${why}`}`
+    if (why !== undefined) return why
     if (this.#isQuorum && !this.#replicas.isMajorityHeard) {
       const { broken } = this.#replicas
       if (broken.length > 0)

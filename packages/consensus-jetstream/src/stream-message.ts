@@ -6,7 +6,7 @@
  *   message = mark u8 · version u8 · from string · boot u53 · nonce u53 · number u53 · part u32 · parts u32 · bytes
  *
  * A marker is a message that carries no entry (`parts` is 0), and gets no index. It is used to find out where the
- * stream ended when the marker was published.
+ * stream ended when the marker was published, or whether the stream accepts messages again. Its bytes are padding.
  */
 import { ByteReader, type Bytes, ByteWriter, type NodeId, nodeIdBytesMax, unlessMalformed } from '@synod/codec'
 
@@ -42,8 +42,10 @@ export function encodeEntry(publisher: Publisher, number: number, entry: Bytes, 
   )
 }
 
-export function encodeMarker(publisher: Publisher, number: number): Bytes {
-  return encode({ ...publisher, number, part: 0, parts: 0, bytes: new Uint8Array(0) })
+/** The marker is as large as the first message of an entry of `entryBytes` bytes. */
+export function encodeMarker(publisher: Publisher, number: number, entryBytes: number, messageBytesMax: number): Bytes {
+  const bytes = new Uint8Array(Math.min(entryBytes, messageBytesMax - headBytesMax))
+  return encode({ ...publisher, number, part: 0, parts: 0, bytes })
 }
 
 /**

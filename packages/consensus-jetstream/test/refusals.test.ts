@@ -1,4 +1,6 @@
 import type { Msg } from '@nats-io/transport-node'
+import { SimulatedStream } from '@synod/consensus-jetstream/simulated'
+import { LogletCluster } from '@synod/log/loglet-conformance'
 import { expect, test } from 'vitest'
 import { refusalIn } from '../src/jetstream-sequencer.ts'
 
@@ -9,4 +11,48 @@ test.each([
   ['{"error":"unknown request"}', undefined],
 ])('only an error of JetStream counts as a refusal of a published message: %s', (text, why) => {
   expect(refusalIn({ json: (): unknown => JSON.parse(text) } as Msg)).toBe(why)
+})
+
+test.each([
+  { refused: 'an entry', roomBytes: 0, entryBytes: 10 },
+  { refused: 'an entry, but has room for a smaller one', roomBytes: 500, entryBytes: 600 },
+  { refused: 'one part of an entry', roomBytes: 500, entryBytes: 1000 },
+  { refused: 'the marker of a read', roomBytes: 0, entryBytes: undefined },
+])('an idle node is unavailable until there is room again, if the stream refuses $refused', async ({ roomBytes, entryBytes }) => {
+  let stream!: SimulatedStream
+  const cluster = new LogletCluster(
+    (scheduler) => {
+      stream = new SimulatedStream({ scheduler, seed: 'full', messageBytesMax: 1000 })
+      return stream.loglet('external')
+    },
+    3,
+    1,
+  )
+  await cluster.start()
+  await cluster.ready()
+  const { loglet, delivered } = cluster.node('n1')
+  stream.roomBytes = roomBytes
+  if (entryBytes === undefined) await expect(cluster.wait(loglet.barrier())).rejects.toThrow('there is no room')
+  else expect(await cluster.wait(loglet.offer(new Uint8Array(entryBytes)))).toBe('abandoned')
+  await cluster.scheduler.run(60_000)
+  const refusing = { available: false, why: 'the stream refuses messages: there is no room' }
+  expect(loglet.status()).toMatchObject(refusing)
+  // A new connection proves nothing about the room in the stream.
+  stream.stop()
+  await cluster.scheduler.run(5000)
+  expect(loglet.status().why).toBe(`${refusing.why}. Also, there is no connection to the stream`)
+  stream.start()
+  await cluster.scheduler.run(5000)
+  expect(loglet.status()).toMatchObject(refusing)
+
+  stream.roomBytes = Infinity
+  const { length } = stream
+  await cluster.scheduler.run(2000)
+  expect(loglet.status().available).toBe(true)
+  await cluster.scheduler.run(60_000)
+  expect(stream.length).toBe(length + 1)
+  expect(stream.from(length + 1)[0]!.data.length).toBeLessThanOrEqual(stream.messageBytesMax)
+  expect(delivered).toEqual([])
+  await cluster.decide('n1', new Uint8Array(1000))
+  await cluster.close()
 })

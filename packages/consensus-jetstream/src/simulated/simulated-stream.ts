@@ -29,6 +29,8 @@ export class SimulatedStream {
   readonly scheduler: Scheduler
   readonly messageBytesMax: number
   faults: StreamFaults = { lossRate: 0, duplicateRate: 0, delayMsMax: 2 }
+  /** The stream refuses messages that are larger than this, as it does if its storage is nearly full. */
+  roomBytes = Infinity
   /** Each new reader takes the next function from this list, if any. The function damages what that reader sees. */
   readonly damagedCopies: ((messages: SequencedMessage[]) => SequencedMessage[])[] = []
   readonly #random: () => number
@@ -170,11 +172,13 @@ class SimulatedSequencer implements Sequencer {
     this.messageBytesMax = stream.messageBytesMax
   }
 
-  publish(messages: readonly Bytes[]): boolean {
+  publish(messages: readonly Bytes[], onRefused: (why: string) => void): boolean {
     const { scheduler } = this.#stream
     const life = this.#life()
     if (life === undefined) return false
-    for (const message of messages) {
+    const accepted = messages.filter(({ length }) => length <= this.#stream.roomBytes)
+    if (accepted.length < messages.length) this.#scheduler.defer(() => onRefused('there is no room'))
+    for (const message of accepted) {
       this.#arrival = Math.max(this.#arrival, scheduler.now() + this.#stream.delay())
       scheduler.at(this.#arrival, () => {
         if (this.#stream.life(this.#self) === life) this.#stream.add(message)
