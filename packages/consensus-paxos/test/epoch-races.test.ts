@@ -243,6 +243,26 @@ test('a node with a slow disk can end an epoch by force, and no other node begin
   await cluster.converge()
 })
 
+test('a forced end is refused if another change ends the epoch first, and keeps the members that were named', async () => {
+  cluster = await LogCluster.open()
+  await cluster.converge()
+  const leader = cluster.node('n1').log.status().leader!
+  const { log } = cluster.node(leader)
+  // The seal of a switch is decided. The leader is cut off, and its disk is still writing when the request arrives.
+  log.reconfigure(to('basic')).catch(() => undefined)
+  await cluster.scheduler.run(0)
+  cluster.writeMs.set(leader, 20_000)
+  await cluster.scheduler.run(2)
+  cluster.faults.isolate(leader)
+  await cluster.scheduler.run(10_000)
+  expect(log.status()).toMatchObject({ state: 'unavailable', epoch: 1 })
+  const forced = log.reconfigure({ kind: 'force', without: cluster.members.filter((id) => id !== leader) })
+  await cluster.scheduler.run(100)
+  cluster.writeMs.clear()
+  cluster.faults.heal()
+  await expect(cluster.wait(forced)).rejects.toThrow(/nothing was forced, and n\d is still a member/)
+})
+
 test('an epoch is not ended by force during an election, so nothing that the dead leader acknowledged is lost', async () => {
   cluster = await LogCluster.open()
   await cluster.converge()

@@ -90,23 +90,24 @@ export class ForcedEnd {
     }
     await read(signal)
     // A request that has had no effect must fail. Otherwise, the operator would go on to empty the stores of nodes that
-    // still vote.
-    const difference = isNeeded ? undefined : this.#differenceFrom(without, to)
+    // still vote. This also applies if a forced end was needed, because another change may have ended the epoch first.
+    const difference = this.#differenceFrom(without, to, isNeeded)
     if (difference !== undefined) throw new LogError('refused', `the cluster has a quorum, so nothing was forced, and ${difference}`)
     return epochs.running.record.configuration
   }
 
   /** Says how the running epoch differs from the requested one. Undefined if the requested result is in place. */
-  #differenceFrom(without: readonly NodeId[], to: WantedProtocol | undefined): string | undefined {
+  #differenceFrom(without: readonly NodeId[], to: WantedProtocol | undefined, wasNeeded: boolean): string | undefined {
     const { chain, running } = this.#options.epochs
     const { configuration, taken } = running.record
     const isNamed = ({ node }: Voter): boolean => without.includes(node)
     const kept = configuration.voters.find(isNamed)
     if (kept !== undefined) return `${kept.node} is still a member: use "synod members replace" or "synod members remove"`
     // A forced end may name a node whose addition this node has missed, and such a request can be repeated.
-    const isRepeated = taken !== undefined && chain.of(configuration.epoch - 1)?.configuration.voters.some(isNamed) === true
+    const isRepeated = chain.of(configuration.epoch - 1)?.configuration.voters.some(isNamed) === true
+    const wasForced = taken !== undefined && (wasNeeded || isRepeated)
     const stranger = without.find((node) => !chain.hasEverHad(node))
-    if (stranger !== undefined && !isRepeated) return `${stranger} has never been a member`
+    if (stranger !== undefined && !wasForced) return `${stranger} has never been a member`
     const { protocol, protocolOptions } = configuration
     const wanted = withProtocol(configuration, to ?? configuration)
     if (wanted.protocol !== protocol || wanted.protocolOptions !== protocolOptions)
