@@ -89,7 +89,7 @@ export class BackupFolder {
       await this.page(digest)
       return false
     } catch (error) {
-      if (!(error instanceof SnapshotError) && (error as NodeJS.ErrnoException).code !== 'EIO') throw error
+      if (!isUnusable(error)) throw error
       await rm(this.#pathOf(digest), { force: true })
       return true
     }
@@ -126,7 +126,7 @@ export class BackupFolder {
     for (const backup of all.toReversed()) {
       // Once enough backups are kept, one that is damaged is deleted, although its cluster is unknown.
       const manifest = await this.manifest(backup).catch((error: unknown) => {
-        if (kept < count || !(error instanceof SnapshotError)) throw error
+        if (kept < count || !isUnusable(error)) throw error
         return undefined
       })
       cluster ??= manifest && clusterOf(manifest)
@@ -194,6 +194,11 @@ function parseFile(file: string): Backup {
   const takenAt = new Date(`${day}T${hour}:${minute}:${seconds}`)
   if (Number.isNaN(takenAt.getTime())) throw new SnapshotError('damaged', `${file} does not have the name of a backup: was it renamed?`)
   return { file, takenAt, node: decodeURIComponent(node), name }
+}
+
+/** Whether an error says that a file of a backup has the wrong contents, is missing, or cannot be read from disk. */
+function isUnusable(error: unknown): boolean {
+  return error instanceof SnapshotError || (error as NodeJS.ErrnoException).code === 'EIO'
 }
 
 function damaged(file: string, advice = 'use another backup'): SnapshotError {
