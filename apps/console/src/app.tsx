@@ -74,7 +74,8 @@ function View({ place, view, name }: { readonly place: Place; readonly view: str
   if (view === 'streams') return name === undefined ? <StreamsPage place={place} /> : <StreamPage place={place} stream={name} />
   if (view === 'groups') return name === undefined ? <GroupsPage /> : <GroupPage group={name} />
   if (view === 'cluster') return <ClusterPage />
-  // The key gives each address its own form. Otherwise, edited fields would keep their text while the others change.
+  // The key resets the form when the URL's parameters change. Without it, the fields that the user has edited would
+  // keep their text, and only the other fields would get the new values.
   if (view === 'append') return <AppendPage key={String(place.parameters)} place={place} />
   return (
     <p class="page nothing-here">

@@ -42,8 +42,8 @@ export function replacePlace(link: string): void {
 }
 
 /**
- * Tells the views about the new address at once. The browser's own event may come after further keys, and a field that
- * shows a part of the address would then lose those keys.
+ * Tells the views about the new address at once. The user may type more characters before the browser fires its own
+ * `hashchange` event. A field that shows a part of the address would then lose those characters.
  */
 function announcePlace(): void {
   dispatchEvent(new HashChangeEvent('hashchange'))

@@ -23,7 +23,7 @@ export function AppendPage({ place: { parameters } }: { readonly place: Place })
   const given = (name: string): string => parameters.get(name) ?? ''
 
   const append = async (form: FormData): Promise<Outcome> => {
-    // A field of one line drops line breaks. If the user has not changed the field, use the name as it was given.
+    // A single-line field drops line breaks. So if the user has not changed a field, use the value from the URL.
     const valueOf = (name: string): string => {
       const text = formText(form, name)
       return text === given(name).replace(/[\r\n]/g, '') ? given(name) : text

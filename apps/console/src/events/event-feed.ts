@@ -31,7 +31,10 @@ export class EventFeed {
   #redraw: ReturnType<typeof setTimeout> | undefined
   #turnBegan = 0
   #isReading = false
-  /** The position of the newest event when the list was loaded. A node that is behind it would leave a gap. */
+  /**
+   * The position of the newest event when the list was loaded. Reads wait until their node has reached this position,
+   * because a node that is behind would leave a gap in the list.
+   */
   #atLeast = 0n
   #received = 0
   #rate = { at: performance.now(), received: 0, perSecond: 0 }

@@ -37,7 +37,10 @@ export function findAccessFile(configFile: string): AccessFilePlace {
   return { path: followLinks(path), isUsed: access !== undefined, others }
 }
 
-/** Returns `path` itself if the file does not exist. Other errors are thrown, because the path may be a link. */
+/**
+ * Resolves the symlinks in `path`. If the file does not exist, returns `path` unchanged. Any other error is thrown,
+ * because the unresolved path may be a symlink.
+ */
 function followLinks(path: string): string {
   try {
     return realpathSync(path)

@@ -21,7 +21,8 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
   return printLines(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })
     const certificates = certificateFolder(config, configFile)
-    // This check is not in `createAuthority`, because `synod start` has to recover if it crashed between the two files.
+    // `CertificateFolder` does not make this check, because `synod start` has to overwrite the key if an earlier run
+    // crashed between writing the key and writing the certificate.
     if (!certificates.hasAuthority && existsSync(certificates.authorityKey))
       throw new InputError(
         `${certificates.authorityKey} already exists: copy ${certificates.authority} back from a node, or move the key away to create a new authority`,

@@ -124,7 +124,7 @@ class LinesRun {
     this.#stopWaiting()
   }
 
-  /** Appends lines until the input ends, a line is bad, or the command is interrupted. */
+  /** Appends lines until the input ends, a failure stops the run, or the command is interrupted. */
   async #takeAll(): Promise<void> {
     const lines = inputLines(this.#input.chunks)
     while (!this.#appender.isStopped) {

@@ -128,8 +128,8 @@ function withEndChecked(codec: Codec): Codec {
 
 /**
  * Passes an archive on, and throws unless its last file is followed by zeros and nothing else. Without this check, tar
- * would silently stop at the first block of zeros, or at a cut between two files. An older backup before that place
- * would then be mistaken for the newest one.
+ * would silently stop at the first block of zeros, or where the archive was cut off between two files. An older backup
+ * from the part that tar did read would then be mistaken for the newest one.
  */
 async function* checkEnd(chunks: AsyncIterable<Bytes>): AsyncIterable<Bytes> {
   const parser = new Parser({ strict: true })

@@ -77,7 +77,7 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
 
 /**
  * Whether both URLs lead to the same process. The node's id alone does not show that, because an old copy of a node may
- * run beside its replacement. Different URLs count as different nodes if one of them does not say which node it is.
+ * run beside its replacement. If the URLs differ and either node fails to identify itself, returns false.
  */
 async function isSameNode(one: string, other: string, { signal, token }: CommandRun): Promise<boolean> {
   if (one === other) return true

@@ -77,7 +77,7 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
     keepsReaders: [0, uid].includes(process.getuid?.() ?? 0),
     beforeRename: async () => (config = await foundFrom(temporary, configFile, write)),
   }).catch((cause: Error) => {
-    // The mistake was found in the temporary file, but has to be corrected in the original.
+    // A `ConfigError` names the temporary file, but the user has to correct the original.
     if (cause instanceof ConfigError) cause.message = cause.message.replaceAll(temporary, () => path)
     if (config === undefined) throw cause
     // The store is founded, but the config file could not be replaced, for example because it is mounted into a
