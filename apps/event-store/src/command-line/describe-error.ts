@@ -33,8 +33,8 @@ export function exitCodeOf(error: unknown): number {
 }
 
 /**
- * Returns the message of an error. If the client's advice names one of its methods, this names the command instead. If
- * the client has guessed why a node cannot be reached, this gives the real reason where it is known.
+ * Returns the message of an error. Advice to call a method of the client is replaced with the equivalent command. The
+ * client's guess about why a node cannot be reached is replaced with the real reason, if that is known.
  */
 export function messageFor(error: Error): string {
   return error instanceof GroupNotFoundError

@@ -81,8 +81,8 @@ export function nodeUrls(value: string): readonly string[] {
 }
 
 /**
- * Parses the path of a file or folder. A URL is refused here, where its password is hidden. Later errors would repeat
- * it in full.
+ * Parses the path of a file or folder. A URL is refused here, because usage errors hide passwords. Later errors would
+ * repeat the URL in full.
  */
 export function localPath(value: string): string {
   if (/^[a-z][\w+.-]+:\/\//i.test(value)) throw new InvalidArgumentError('It must be a path on this machine, not a URL.')

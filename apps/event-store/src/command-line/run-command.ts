@@ -103,15 +103,19 @@ export async function runLocalCommand(work: () => number | void | Promise<number
     return (await work()) ?? exitCodes.ok
   } catch (thrown) {
     let error = asError(thrown)
-    // If the cleanup of a `using` declaration has failed too, report the first error, because the wrapper does not say
-    // what went wrong. Node 22 has no class `SuppressedError`, so the wrapper is recognised by its field.
+    // If the cleanup of a `using` declaration has failed too, both errors are wrapped in a `SuppressedError`, which
+    // does not say what went wrong. So report the first error. Node 22 lacks that class, so check for its field
+    // instead.
     while ('suppressed' in error) error = asError(error.suppressed)
     reportError(error instanceof CommandError ? error : new CommandError('failure', exitCodes.failure, error.message), isJson)
     return exitCodes.failure
   }
 }
 
-/** Prints a result of a command that needs no cluster, as `text` or as `json`. It is escaped as in `runCommand`. */
+/**
+ * Prints a result of a command that needs no cluster, as `text` or as `json`. Control characters are escaped, except in
+ * JSON that does not go to a terminal.
+ */
 export function printResult(text: string, json: object, isJson = false): void {
   const line = isJson ? JSON.stringify(json) : text
   process.stdout.write(`${isJson && !process.stdout.isTTY ? line : printable(line)}\n`)

@@ -102,7 +102,7 @@ const limits = z.strictObject({
   connectionSilenceMillisecondsMax: z.int().min(100).default(15_000),
   /**
    * The maximum number of open connections on each HTTP port. Further connections are closed immediately. A node lowers
-   * this limit if it may not open enough files.
+   * this limit if the operating system does not let it open enough files.
    */
   connectionsMax: z.int().min(1).default(12_000),
 })

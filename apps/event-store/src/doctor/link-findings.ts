@@ -47,8 +47,9 @@ function isExplained({ node, peer, link }: MissingLink, all: readonly MissingLin
   if (back === undefined) return false
   const [hasReason, backHasReason] = [link.why !== undefined, back.link.why !== undefined]
   if (hasReason === backHasReason) return !hasReason && peer.id < node.id
-  // Over TCP, a node refuses peers that it cannot reach, so the cause is in the direction without an answer. Over NATS,
-  // a node gets no answer from a peer that the server refuses, so the cause is in the direction with a reason.
+  // One direction was refused with a reason, and the other got no answer. Over TCP, the unanswered direction is the
+  // cause, because a node refuses peers that it cannot reach. Over NATS, the refused direction is the cause, because a
+  // peer that the server refuses cannot answer.
   return usesNats(peer) ? backHasReason : hasReason
 }
 

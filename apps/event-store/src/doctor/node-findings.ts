@@ -100,7 +100,10 @@ function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readon
   }))
 }
 
-/** The node may be about to go down. So the steps restart no other node, because that could stop the cluster. */
+/**
+ * Reports a node that does not answer at its URL, although other members are connected to it. The node may be about to
+ * go down, so the steps do not restart any other node: that could stop the cluster.
+ */
 function silentButConnected({ id, url, connectedTo }: ObservedNode, site: Site): readonly Finding[] {
   if (connectedTo === undefined) return []
   return [

@@ -51,7 +51,7 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
   // Prefer the answer of a serving node, and then the latest epoch. A node that was removed, or that was cut off during
   // a change, still reports the previous members.
   const best = known.toSorted((a, b) => Number(isServing(b)) - Number(isServing(a)) || b.epoch - a.epoch)[0] ?? first
-  // In an earlier epoch, a member may rightly have had another URL.
+  // Use only answers from the same epoch as `best`, because a member's URL may change between epochs.
   const latest = [...new Map([...known, best].filter(({ epoch }) => epoch === best.epoch).map((view) => [view.id, view])).values()]
   const current = await Promise.all(latest.map((view) => withOwnUrlTried(view, latest, ask)))
   const members = (current.find(({ id }) => id === best.id) ?? best).nodes.map((node) => withLikeliestUrl(node, current))
@@ -85,7 +85,11 @@ function atOtherUrls({ id, url }: ClusterNode, views: readonly ClusterAnswer[]):
   })
 }
 
-/** A node never uses its own URL. If another member reaches it at a different URL, find out whether its own works. */
+/**
+ * A node never sends requests to itself, so it cannot tell whether the URL that it has for itself works. If another
+ * member reaches the node at a different URL, try the node's own URL, and mark the node as unreachable in `view` if
+ * that fails.
+ */
 async function withOwnUrlTried(view: ClusterAnswer, views: readonly ClusterAnswer[], ask: FetchJson): Promise<ClusterAnswer> {
   const own = view.nodes.find(({ id }) => id === view.id)
   if (own === undefined || atOtherUrls(own, views).every(({ seen }) => seen.state === 'unreachable')) return view
@@ -93,7 +97,10 @@ async function withOwnUrlTried(view: ClusterAnswer, views: readonly ClusterAnswe
   return { ...view, nodes: view.nodes.map((node) => (node === own ? { ...node, state: 'unreachable' } : node)) }
 }
 
-/** Members may have different URLs for a node. If one member does not reach it, use a URL at which another does. */
+/**
+ * Members may have different URLs for a node. If the node is unreachable at `node.url`, use a URL at which another
+ * member reaches it.
+ */
 function withLikeliestUrl(node: ClusterNode, views: readonly ClusterAnswer[]): ClusterNode {
   if (node.state !== 'unreachable') return node
   return atOtherUrls(node, views).find(({ by, seen }) => by !== node.id && seen.state !== 'unreachable')?.seen ?? node

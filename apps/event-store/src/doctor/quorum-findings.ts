@@ -21,7 +21,8 @@ export function quorumFindings(cluster: ObservedCluster, site: Site): readonly F
     return down.map((node) => nodeDown(node, nodes, quorumSize, site))
   // Report nothing while nodes are still starting, because their real state will be known soon.
   if (isEnough && nodes.some(({ state }) => state === 'starting')) return []
-  // The stores of silent nodes are unknown, so do not advise steps that could discard events.
+  // Count every silent node as down, even if others are connected to it. The state of its store is unknown, so the
+  // advice must not include steps that could discard events.
   return [noQuorum(cluster, silent, site)]
 }
 

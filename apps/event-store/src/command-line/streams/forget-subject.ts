@@ -8,8 +8,8 @@ export function forgetSubject(subject: string, options: ClusterOptions): Promise
     await output.line(
       options.json ? toJsonText(forgotten) : `the data of ${printable(subject)} is forgotten, up to position ${forgotten.position}`,
     )
-    // The cluster forgets any name, so a misspelt one succeeds too. This check may fail, for example without the right
-    // to read. Its failure is ignored, because the subject is already forgotten.
+    // Forgetting succeeds even if the subject is misspelt, so warn if no event has this subject. The read may fail, for
+    // example if the user lacks the right to read. Its failure is ignored, because the subject is already forgotten.
     const found = client.readAll({ filter: { items: [{ tags: [subject] }] }, limit: 1, signal })
     const events = await Array.fromAsync(found).catch(() => undefined)
     if (events?.length === 0) note(`warning: no event that you can read has the subject ${printable(subject)}: check its spelling`)

@@ -14,7 +14,8 @@ export function tokenOf({ headers }: Pick<IncomingMessage, 'headers'>): string |
   if (scheme.toLowerCase() === 'bearer') return value
   const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim())
   const token = offered.find((name) => name.startsWith(tokenSubprotocol))?.slice(tokenSubprotocol.length)
-  // The password comes last. A browser remembers a password, and sends it even if the page has another token.
+  // Use the password only if there is no other token. A browser remembers a password, and sends it even if the page has
+  // a different token.
   return token ?? /:(.+)$/s.exec(Buffer.from(value, 'base64').toString())?.[1]
 }
 

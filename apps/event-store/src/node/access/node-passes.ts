@@ -34,7 +34,7 @@ export class NodePasses {
     const { cert, key } = this.#credentials.current()
     const secret = createPrivateKey(key)
     const x5c = parseCertificates(cert).map(({ raw }) => raw.toString('base64'))
-    // The node has refused its certificate files unless their key has an algorithm.
+    // The key always has a signature algorithm, because `CertificateFiles` refuses any key without one.
     return new SignJWT()
       .setProtectedHeader({ alg: signatureAlgorithm(secret)!, x5c })
       .setIssuer(this.#self)
