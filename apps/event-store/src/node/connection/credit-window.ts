@@ -6,8 +6,8 @@
 import type { Outbox } from './outbox.ts'
 
 /**
- * A message takes no more events once it has this many bytes of records, so its last event may exceed the limit. The
- * limit is enough for hundreds of events, and small enough that other requests still get their turn.
+ * Events are added to a message until it has at least this many bytes of records. The limit is enough for hundreds of
+ * events, and small enough that other requests still get their turn.
  */
 const batchBytesMax = 65_536
 

@@ -20,7 +20,7 @@ export class FrameIntake {
   #pending = 0
   /** The value of `#pending` after the last chunk in which a frame ended. */
   #leftOver = 0
-  /** True once more has arrived since that chunk than a part of a ping or pong could explain. */
+  /** Whether a frame is arriving: `#pending` exceeds `#leftOver` by more than the largest ping or pong. */
   #isArriving = false
   #counted = 0
   /** The total size of the frames that end in the chunk being read. */
@@ -46,8 +46,9 @@ export class FrameIntake {
   }
 
   /**
-   * Called with the length of each WebSocket ping or pong, without its header. Its bytes count only if it arrives
-   * between the fragments of a frame, because each fragment keeps its whole chunk from the socket in memory.
+   * Called with the length of each WebSocket ping or pong, without its header. Normally, its bytes do not count. They
+   * do count between the fragments of a frame, because each fragment keeps a whole chunk from the socket in memory,
+   * including any pings and pongs in that chunk.
    */
   onPingOrPong(length: number): void {
     if (!this.#isArriving) this.#pending -= length + 6

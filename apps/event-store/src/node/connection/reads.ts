@@ -1,6 +1,6 @@
 /**
  * Runs the reads and calls of a connection. Only a few run at a time, and only while there is room to send their
- * answers, because a page may be 8 MiB long.
+ * answers, because a page may be many megabytes long.
  */
 import type { ClientMessage, NodeMessage, Page, Selection } from '@synod/client-protocol'
 import type { EventStore, ReadOptions } from '@synod/events'

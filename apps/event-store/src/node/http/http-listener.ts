@@ -200,8 +200,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     const { isOpen = false, right } = request.routeOptions.schema ?? {}
     request.caller = isOpen ? anyone : await access.identify(request.raw)
     if (right !== undefined) request.caller.require(right)
-    // If the body were ignored, a stream would be deleted without the check that the body asks for. `hasBody` is not
-    // used here, because some proxies send a request without a body in chunked encoding.
+    // Refuse a DELETE that has a body. If the body were ignored, a stream would be deleted without the check that the
+    // body asks for. `hasBody` is not used here, because some proxies use chunked encoding even if there is no body.
     if (request.method === 'DELETE' && !request.is404 && Number(request.headers['content-length']) > 0)
       throw invalidArgument('DELETE takes no body: put any options into the URL, for example ?hard=true&expected=7')
   })

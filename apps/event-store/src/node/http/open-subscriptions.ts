@@ -1,7 +1,7 @@
 import { EventStoreError } from '@synod/events'
 import { busy, unavailable } from './http-error.ts'
 
-/** Passed to `abort`. Otherwise, each call would create its own error with a stack trace, which is slow. */
+/** The reason to pass to `abort`. Without a reason, `abort` creates a new error with a stack trace, which is slow. */
 export const subscriptionEnded = new Error('the subscription has ended')
 
 /** The open subscriptions of this node, over HTTP and on client connections. They share one limit. */

@@ -10,7 +10,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
  * as at least `chunkBytesMin` bytes, because a small chunk takes as long to handle as a larger one.
  */
 const unwanted = { bytesMax: 65_536, chunkBytesMin: 1_024, millisecondsMax: 1_000 }
-/** The limits for a body that a route has asked for. Many clients read the answer only after sending all of it. */
+/** The limits for a body that a route has asked for. Many clients send the whole body before they read the answer. */
 const wanted = { bytesMax: 67_108_864, chunkBytesMin: 0, millisecondsMax: 2_000 }
 
 export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean {

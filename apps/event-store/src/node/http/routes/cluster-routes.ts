@@ -13,8 +13,8 @@ import { version } from '../../../version.ts'
 
 export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): void {
   const asking = new Map<string, Promise<NodeAnswer | undefined>>()
-  // Simultaneous requests share one request to each member. Otherwise each of them would open a connection to every
-  // member, and a few clients could use up the open files of this node and the connections of the others.
+  // Simultaneous requests for `/cluster` share each member's answer. Otherwise, each request would open a connection to
+  // every member, and a few clients could use up this node's open files and the other nodes' connections.
   const ask = (member: Member): Promise<NodeAnswer | undefined> => {
     const key = `${member.id} ${member.url}`
     const answer = asking.get(key) ?? node.ask(member).finally(() => asking.delete(key))

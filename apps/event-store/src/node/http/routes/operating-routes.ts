@@ -87,7 +87,7 @@ export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bo
       },
     },
     ({ caller }, reply) => {
-      // An operator has to read the limits in order to change only some of them.
+      // The `operate` right is enough too, because an operator has to read the limits to change only some of them.
       if (caller.rights?.operate !== true) caller.require('monitor')
       const store = servingStore({ node, caller })
       return withDeadline(reply.raw, answerMillisecondsMax, (signal) => store.limits.get({ signal }))
