@@ -30,7 +30,7 @@ export interface CertificateFilesOptions {
 }
 
 interface ValidCertificates extends Certificates {
-  /** The text of the files. The field `ca` may leave out some of the certificates in its file. */
+  /** The complete text of the files. Unlike `files.ca`, the inherited field `ca` leaves out unusable authorities. */
   readonly files: Certificates
   readonly startsAt: Date
   readonly expiresAt: Date
@@ -97,7 +97,8 @@ export class CertificateFiles implements Credentials {
       // Require the host only if the previous certificate names it, because the host may belong to a proxy.
       const host = URL.parse(this.#with.url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
       const losesHost = host !== undefined && namesHost(cert, host) && !namesHost(renewed.cert, host)
-      // Keep the previous certificate only as long as peers accept it. Otherwise, the node would lose its peers too.
+      // If the new certificate lacks the host, keep the previous one, but only as long as peers accept it. Keeping it
+      // any longer would cut the node off from its peers.
       if (losesHost && isTrusted(parseCertificates(cert), parseCertificates(renewed.ca)))
         throw new CertificateError(
           `${this.#with.certificate} does not name the host ${host}, so clients would refuse it: get a certificate for this host, or restart the node if its URL has changed`,
@@ -120,8 +121,8 @@ export class CertificateFiles implements Credentials {
     const { cert, key } = files
     const usable = usableAuthorities(parse(authority, files.ca))
     const ca = usable.join('')
-    // An authority that was extended with the same key may be in the file twice. Prefer the certificate that is already
-    // valid and lasts longest.
+    // If an authority's certificate was renewed with the same key, the file may hold both certificates. Prefer the one
+    // that is already valid and lasts longest.
     const validUntil = ({ validFrom, validTo }: X509Certificate): number => (Date.parse(validFrom) > Date.now() ? 0 : Date.parse(validTo))
     const authorities = usable.toSorted((left, right) => validUntil(right) - validUntil(left))
     const [own, ...chain] = parse(certificate, cert)

@@ -33,7 +33,10 @@ export interface AppendContext {
   readonly counters: ClientCounters
   readonly reads: Pick<ClientReads, 'query'>
   isClosed(): boolean
-  /** Fails the request if the signal has aborted or the client was closed, as may happen during an asynchronous schema check. */
+  /**
+   * Submits the request, or fails it if the signal has aborted or the client was closed. Either may happen during an
+   * asynchronous schema check.
+   */
   submit(request: PendingRequest<unknown>, signal: AbortSignal | undefined): void
 }
 

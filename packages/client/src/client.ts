@@ -112,8 +112,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * Concurrent appends may be stored in any order. If the order matters, await each append before you start the next.
    * @throws WrongExpectedRevisionError, StreamTombstonedError, EventIdConflictError, InvalidArgumentError,
    * TooLargeError, SchemaError: nothing was written
-   * @throws UnavailableError: its `outcomeUnknown` says whether the events may have been written. BusyError,
-   * ClientClosedError: nothing was written
+   * @throws BusyError, ClientClosedError: nothing was written
+   * @throws UnavailableError: its `outcomeUnknown` says whether the events may have been written
    */
   append(stream: string, events: NewEvent<In> | readonly NewEvent<In>[], options?: AppendOptions): Promise<Appended>
   /**

@@ -4,9 +4,9 @@
  *
  * The client dials one address first, and the next one at the next tick (ticker.ts) or as soon as the first one fails.
  * An address that keeps failing is tried less and less often. Appends and linearizable reads go to the leader if it is
- * connected, and otherwise to any node that serves them. So if the leader is lost, these requests wait only until
- * another node reports that it can serve them. A connection that has been idle for a while is closed. But the client
- * keeps its last connection, and the connection that the next append would use.
+ * connected and has had no recent problem, and otherwise to any node that serves them. So if the leader is lost, these
+ * requests wait only until another node reports that it can serve them. A connection that has been idle for a while is
+ * closed. But the client keeps its last connection, and the connection that the next append would use.
  *
  * A node closes the connections of a client when the client's rights or token change. The client then connects again,
  * with a new token if there is one. Requests fail only when no node accepts the client's token any more.
@@ -233,14 +233,15 @@ export class ClusterConnections implements ConnectionOwner {
 
   /**
    * Called when a node has refused the token. Fails all requests if every address has been tried and no node accepts
-   * the token. It waits longer if an attempt at another address is in progress, but not forever: if a firewall keeps
-   * several addresses silent, there is always such an attempt.
+   * the token. A client with a token first keeps retrying for `denialTicks`. A connection attempt in progress extends
+   * the wait, but only up to a limit: if a firewall keeps several addresses silent, there is always such an attempt.
    */
   #checkDenied(denial: string): void {
     if (this.#isConnected) return
     const addresses = this.#addresses.all()
     this.#deniedSince ??= this.#ticker.now
-    // The node has answered, so it is reachable. Do not count the pause before the next attempt towards the warning.
+    // The node has answered, so it is reachable. The pause before the next attempt must not trigger the warning that no
+    // node can be reached.
     this.#unreachableTicks = -backoffTicksMax
     if (addresses.some(({ failures }) => failures === 0)) return
     const hasToken = this.#options.token !== undefined

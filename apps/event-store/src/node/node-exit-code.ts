@@ -15,7 +15,7 @@ const refusals = new Set([
   'unknown_version',
 ])
 
-/** These system errors may be transient. They do not mean that anything is wrong with the file being read. */
+/** These system errors may be transient. If reading a config file fails with one of them, the file may be fine. */
 const transientCodes = new Set<unknown>(['EIO', 'ESTALE', 'EMFILE', 'ENFILE', 'ENOMEM'])
 
 /** Returns the exit code of a node that has failed. The code says whether it makes sense to start the node again. */

@@ -44,11 +44,11 @@ export async function reserveNodePorts(host: string, first: number, nodes: reado
   if (wanted.some(({ port }) => port > 65_535)) throw new StartError(`--port ${first}: ${nodes.length} nodes would need ports above 65535`)
   for (const { at, port, what } of wanted) await requireFreePort(at, port, what)
   const reservations: PortReservation[] = []
-  // Reserve one port at a time, so that one of two clusters that start at the same moment gets all of them.
+  // Reserve the ports one at a time. If two clusters start at the same moment, one of them then gets all the ports.
   for (const { port, what } of wanted) {
     const reservation = await reservePort(port)
     if (reservation !== undefined) reservations.push(reservation)
-    // Whoever chose the first port with `reservePortBlock` still holds its reservation.
+    // The first port may still be reserved by whoever chose it with `reservePortBlock`. That is not a conflict.
     else if (port !== first) {
       for (const held of reservations) held.release()
       throw new StartError(

@@ -42,7 +42,7 @@ export class SupervisedNats {
     this.#keeping = this.#keepRunning(server)
   }
 
-  /** Stops the server. May be called repeatedly, but not while `start` is running. */
+  /** Stops the server. May be called repeatedly, but not while a call to the method `start` is in progress. */
   async stop(): Promise<void> {
     this.#stopping.abort()
     await this.#server?.stop()

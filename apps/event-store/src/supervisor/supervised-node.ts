@@ -167,7 +167,7 @@ export class SupervisedNode {
     }
   }
 
-  /** Runs the process until it ends. `code` is absent if it was killed by a signal. */
+  /** Runs the process until it ends. `code` is absent if the process was killed by a signal. */
   async #runOnce(): Promise<{ readonly code?: number; readonly why: string; readonly isDamaged: boolean }> {
     try {
       const config = this.#options.configure(await this.database())

@@ -79,8 +79,8 @@ export class Supervisor {
 
   constructor(options: SupervisorOptions) {
     this.#options = options
-    // The nodes need this variable. This process needs it too, because it tries to load a consensus package before any
-    // node does.
+    // The nodes need this variable. So does the supervisor, which tries to load a consensus package before any node
+    // loads it.
     process.env.NATS_URL = sequencerUrl(options.port, this.#environment)
   }
 
@@ -268,7 +268,7 @@ export class Supervisor {
       readSide: { package: '@synod/events-postgres', options: { connectionString: postgres.connectionString } },
     }
     const path = join(data, id, 'config.json')
-    // The file holds a password. It is rewritten whenever the node starts, so there is no point in editing it.
+    // The file holds a password. Editing the file is pointless, because it is rewritten whenever the node starts.
     writeFileSync(path, `${JSON.stringify(config, undefined, 2)}\n`, { mode: 0o600 })
     return path
   }
