@@ -156,8 +156,9 @@ export async function runDecision<S>(
 }
 
 /**
- * Refuses a decider that has an option of `decide`. An `id` would have no effect there, so a repeated call would append
- * its events again. Other keys are allowed, because a decider is often spread from a module that exports more.
+ * Refuses a decider that contains a key of `DecideOptions`. An `id` would have no effect in the decider, so a repeated
+ * call would append its events again. Other keys are allowed, because a decider is often spread from a module that
+ * exports more.
  */
 export function checkDecider(decider: object): void {
   for (const key of ['id', 'attemptsMax', 'signal'] as const) {
@@ -197,8 +198,8 @@ class StateFolder<S> {
   constructor(fold: Fold<S>, ids: DecisionIds | undefined) {
     this.#fold = fold
     this.#ids = ids
-    // An event that is left out does not change the state, but it still shows that its decision was made. Without an
-    // id, there is no listener, so such events are not decoded a second time.
+    // An event that is left out does not change the state, but it still shows that its decision was made. If the
+    // decision has no id, `onLeftOut` stays undefined, which saves decoding such events a second time.
     this.onLeftOut =
       ids &&
       ((event) => {

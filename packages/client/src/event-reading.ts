@@ -79,7 +79,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
 
   /**
    * The last revision or position that the read covers so far. This includes the events that the client leaves out, and
-   * those that the node has searched for a filter.
+   * those that the node has skipped because they do not match the filter.
    */
   get reached(): bigint | undefined {
     return this.#reached === undefined ? undefined : BigInt(this.#reached)

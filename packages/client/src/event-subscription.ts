@@ -7,7 +7,7 @@
  * A stored event may be upcast to several events, which are its parts. For every part except the last, the checkpoint
  * contains the position before the stored event and the number of parts delivered so far. For example, `16@5ca1…+1`
  * means position 16 of the log `5ca1…`, plus one part of the next event. A reader that resumes there gets only the
- * remaining parts. Such a checkpoint has no fingerprint, unless it comes from a notice.
+ * remaining parts. Such a checkpoint has no fingerprint, unless it comes from a notice (a message other than an event).
  *
  * The node may send events only while it has credit, which is measured in bytes. The client grants new credit as the
  * reader takes events. So a slow reader buffers at most `bytesMax` plus one frame, and does not hold up other requests
@@ -57,7 +57,8 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
       case 'checkpoint':
       case 'fellBehind': {
         const reached = { position: answer.position, log: this.log, fingerprint: answer.fingerprint }
-        // A node that has not passed the start yet may send a notice. Its checkpoint must still count the parts taken.
+        // A notice may have the position after which the subscription started. If the reader had already taken parts of
+        // the next event, the notice's checkpoint must count those parts.
         const place = toResumePoint(reached, this.#partsTakenAfter(answer.position))
         const notice: Notice =
           answer.kind === 'fellBehind' ? { kind: answer.kind, ...place, lag: BigInt(answer.lag) } : { kind: answer.kind, ...place }

@@ -62,7 +62,7 @@ export type NewEvent<E extends EventType = EventType> = E extends EventType
         readonly id?: string
         readonly tags?: readonly string[]
         /**
-         * The person whom the data is about, such as `customer-7`. The nodes store the data encrypted, until
+         * The person whom the data is about, such as `customer-7`. The nodes store the data encrypted, and
          * `forgetSubject` destroys the key. The subject is also the event's first tag. Everything except the data stays
          * readable.
          */

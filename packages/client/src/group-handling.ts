@@ -188,8 +188,8 @@ export class GroupHandling {
       await queue[0]!.begin()
       if (queue[0]!.delivery.isCurrent) isDone = (await this.#handleFirst(queue)) !== 'retry'
     } catch (error) {
-      // `onFailure` threw, or returned something that is not a `Rejection`. That is a bug in the caller's program, so
-      // the consumer stops.
+      // `onFailure` threw, or the handler or `onFailure` gave an invalid `Rejection`. That is a bug in the caller's
+      // program, so the consumer stops.
       this.#stop(error)
     }
     this.#running.delete(partition)

@@ -234,7 +234,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     problem?: WaitingDelivery['problem'],
   ): readonly WaitingDelivery[] {
     const isCurrent = (): boolean => this.#assignment === assignment
-    if (!isCurrent()) return [] // the partitions were reassigned while the schema was being checked
+    if (!isCurrent()) return [] // the generation or the connection ended while the schema was being checked
     const { position, partition, attempt } = stored
     const [event] = events
     if (event === undefined) {

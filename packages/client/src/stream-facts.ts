@@ -5,7 +5,7 @@ import type { Consistency, Expected, StreamOrder } from './vocabulary.ts'
 
 /**
  * Information about a stream. `lastEvent` is undefined if no event is visible. It is also undefined if the last event
- * is skipped because its type is not declared (`undeclared: 'skip'`).
+ * is left out by `upcast`, or is skipped because its type is not declared (`undeclared: 'skip'`).
  */
 export type StreamInfo<E extends EventType = EventType> = shared.StreamInfo<RecordedEvent<E>, bigint>
 

@@ -121,7 +121,7 @@ export class ByteWriter {
     if (!text.isWellFormed()) throw new RangeError('text with a lone surrogate cannot be written as UTF-8')
     const lengthAt = this.length
     // Most texts are ASCII, so the first attempt reserves one byte per character. If the text does not fit, the second
-    // attempt reserves three bytes for each remaining character, which is the most that a character can take.
+    // attempt reserves three bytes for each remaining UTF-16 code unit, which is the most that one can take.
     const read = this.u32(0).#encode(text, length)
     if (read < length) this.#encode(text.slice(read), (length - read) * 3)
     return this.setU32(lengthAt, this.length - lengthAt - 4)
