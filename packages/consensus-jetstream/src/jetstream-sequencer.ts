@@ -118,8 +118,9 @@ class JetstreamSequencer implements Sequencer {
   publish(messages: readonly Bytes[], onRefused: (why: string) => void): boolean {
     const link = this.#link
     if (link === undefined || link.connection.isClosed()) return false
-    // Subscribe again after an error, because the permission may have been granted since then. The error itself is
-    // ignored here, because `newest` reports the missing permission.
+    // The subscription closes with an error if this node's NATS user lacks the permission to subscribe. Subscribe
+    // again, because the permission may have been granted since then. The error itself is ignored here, because
+    // `newest` reports the missing permission.
     if (link.answers?.isClosed() ?? true)
       link.answers = link.connection.subscribe(`${link.inbox}.*`, {
         callback: (error, message) => (error === null ? this.#onAnswer(link.published, message) : undefined),

@@ -140,9 +140,9 @@ export class JetstreamStream {
   }
 
   /**
-   * Whether the stream exists. The answer "stream not found" proves nothing, because a server also gives it if it
-   * cannot open its own copy. So this method checks the list of streams, which comes only from the leader of the whole
-   * NATS cluster.
+   * Whether the stream exists. The answer "stream not found" proves nothing, because a server that cannot open its own
+   * copy gives the same answer. So this method checks the list of streams, which comes only from the leader of the
+   * whole NATS cluster.
    */
   async #isListed(manager: JetStreamManager): Promise<boolean> {
     try {

@@ -50,7 +50,10 @@ export class Publications {
   #number = 0
   /** The promise that is shared by all markers requested in this turn of the event loop. */
   #joined: Promise<Index> | undefined
-  /** The stream's latest reason, and the size of the largest entry that it has refused since the last good probe. */
+  /**
+   * `why` is the reason for the stream's latest refusal. `entryBytes` is the size of the largest entry that the stream
+   * has refused since a probe last succeeded.
+   */
   #refusal: { readonly why: string; readonly entryBytes: number } | undefined
   /** The earliest time for the next probe. Infinity while a probe is under way. */
   #probeAt = 0
@@ -100,9 +103,9 @@ export class Publications {
   }
 
   /**
-   * After a refusal, publishes a marker to find out whether the stream accepts messages again. The node is unavailable
-   * until then, so it gets no entries that could show this. The marker has the size of the refused message, because a
-   * stream that is nearly full still accepts small messages.
+   * After a refusal, publishes a marker to find out whether the stream accepts messages again. Ordinary entries cannot
+   * show this, because the node is unavailable after a refusal and publishes none. The marker is as large as the first
+   * message of the largest refused entry, because a stream that is nearly full still accepts small messages.
    */
   probe(): void {
     const { scheduler } = this.#options

@@ -1,7 +1,7 @@
 /**
- * Tracks the stores of the other nodes. An entry counts as durable on a peer if the peer reports its index with the
- * same chained digest as this node has. The index alone is not enough: if the stream has lost its newest messages, two
- * nodes may have different entries at the same index.
+ * Tracks the stores of the other nodes. An entry counts as durable on a peer if the peer reports the entry's index, and
+ * both nodes have the same chained digest at that index. The index alone is not enough: if the stream has lost its
+ * newest messages, two nodes may have different entries at the same index.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Index } from '@synod/log'

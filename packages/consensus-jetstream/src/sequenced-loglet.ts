@@ -256,8 +256,8 @@ export class SequencedLoglet implements Loglet {
   }
 
   #onDisagreement(peer: NodeId, index: Index): void {
-    // If this node could still be part of a majority with identical entries, it carries on. The epoch then counts as
-    // broken only at the peer.
+    // With the durability `quorumDisk`, this node carries on if it could still be part of a majority with identical
+    // entries. The epoch then counts as broken only at the peer.
     if (this.#isQuorum && !this.#replicas.isInMinority) return
     this.#break(`${peer} and this node have read different entries, at or before index ${index}`)
   }

@@ -38,7 +38,7 @@ const failuresMax = 2
 /**
  * The stream counts as broken after this many attempts to read it have found a message missing or changed. One attempt
  * proves little, because it reads a single replica, which JetStream picks at random. If one of two running replicas is
- * damaged, the chance that all attempts read that one is one in a million.
+ * damaged, the chance that all attempts read the damaged replica is one in a million.
  */
 const mismatchesMax = /* @fault stream-one-damaged-replica-believed */ 20
 

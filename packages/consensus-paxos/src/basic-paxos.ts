@@ -272,8 +272,8 @@ export class BasicPaxos implements Mode {
   }
 
   /**
-   * Handles a refusal. The round is lost once so many nodes have refused that the rest cannot form a quorum. The next
-   * attempt begins after a random pause, which grows with each lost round.
+   * Handles a refusal. Even a single refusal schedules the next attempt, after a random pause that grows with each
+   * refused attempt. The current attempt continues in the meantime, unless the remaining nodes cannot form a quorum.
    */
   #onNack(from: NodeId, { ballot, index, promised }: Extract<PaxosMessage, { kind: 'nack' }>): void {
     this.#noteRound(promised)

@@ -342,7 +342,8 @@ export class Leader {
 
   /**
    * Sends an accept message without waiting for the disk. This is safe even if a crash makes this node forget the
-   * proposal. It never reuses a ballot after a restart, so it cannot propose a different entry under the same ballot.
+   * proposal. A node never reuses a ballot after a restart, so it cannot propose a different entry under the same
+   * ballot.
    */
   #sendAccept(leading: LeaderState, to: readonly NodeId[], slots: readonly ProposedSlot[]): void {
     const commit = this.#core.window.decidedThrough

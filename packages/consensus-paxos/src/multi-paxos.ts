@@ -13,7 +13,7 @@ import type { PaxosMessage } from './messages.ts'
 export interface MultiState {
   election: ElectionState
   leading: LeaderState | undefined
-  /** The ballot of the current leader, or `noBallot` if there is none. */
+  /** The ballot of the leader that this node follows. It is `noBallot` if there is none, or if this node leads. */
   leaderBallot: Ballot
   /** When this node last received a new message from the leader. */
   heardAt: number

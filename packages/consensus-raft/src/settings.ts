@@ -17,9 +17,10 @@ export interface Settings extends CoreSettings {
 const defaults: Settings = { ...coreDefaults, messageBytesMax: 2 ** 20 }
 
 /**
- * The upper limit for `messageBytesMax`, in MiB. Up to twice that much may be on its way to a follower. The leader
- * keeps only 64 MiB of large entries for its peers to fetch (`keptBytesMax` in entry-exchange.ts), and a message whose
- * entries it has dropped never arrives, however often it is sent.
+ * The upper limit for `messageBytesMax`, in MiB. Up to twice that much may be on its way to a follower. Large entries
+ * travel separately from their message, and the leader keeps only 64 MiB of them for its peers to fetch (`keptBytesMax`
+ * in entry-exchange.ts). If the leader drops an entry before the follower has fetched it, the message never arrives,
+ * however often it is sent.
  */
 const messageMebibytesMax = 16
 

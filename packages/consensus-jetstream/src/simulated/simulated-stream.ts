@@ -29,7 +29,7 @@ export class SimulatedStream {
   readonly scheduler: Scheduler
   readonly messageBytesMax: number
   faults: StreamFaults = { lossRate: 0, duplicateRate: 0, delayMsMax: 2 }
-  /** The stream refuses messages that are larger than this, as it does if its storage is nearly full. */
+  /** The stream refuses messages that are larger than this, as JetStream does if its storage is nearly full. */
   roomBytes = Infinity
   /** Each new reader takes the next function from this list, if any. The function damages what that reader sees. */
   readonly damagedCopies: ((messages: SequencedMessage[]) => SequencedMessage[])[] = []
