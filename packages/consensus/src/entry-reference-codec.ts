@@ -19,8 +19,8 @@ export class EntryReferenceCodec<M> {
   }
 
   /**
-   * Encodes a message. Pass its receivers as `to` to detect slow links: if an entry is sent to the same receiver again,
-   * the link may be slow (entry-exchange.ts).
+   * Encodes a message. `to` lists the message's receivers. It is used to detect slow links: if an entry is sent to the
+   * same receiver again, the link may be slow (entry-exchange.ts).
    */
   encode(message: M, to: readonly NodeId[] = []): EncodedMessage {
     const whole = this.#codec.encode(message)

@@ -1,5 +1,5 @@
 /**
- * All messages sent to one peer in one event loop turn share a frame, with this layout:
+ * Messages sent to one peer in one event loop turn share a frame, up to a size limit. A frame has this layout:
  *
  *   (length u32 · message · count u8 · (hash 32 · length u32)…)…
  */

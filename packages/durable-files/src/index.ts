@@ -96,8 +96,8 @@ async function copyReaders(from: string, to: FileHandle, mode: number): Promise<
   if (former === undefined) return
   const { uid, gid } = await to.stat()
   const groupMode = former.mode & 0o070
-  // This process may not be allowed to change the group. So if only the group differs, skip `chown` unless the old
-  // file's group had any permissions.
+  // This process may not be allowed to change the group. So a different group is a reason to call `chown` only if the
+  // old file gave its group some permissions.
   if (former.uid !== uid || (groupMode !== 0 && former.gid !== gid)) await to.chown(former.uid, former.gid)
   await to.chmod((mode & 0o707) | groupMode)
 }

@@ -160,7 +160,7 @@ export function stampRecord(record: Bytes, recordedAt: number): void {
 }
 
 /**
- * Returns a copy of the record with the principal added, that is, the name of whoever appends it.
+ * Returns a copy of the record with the principal added. The principal is the name of whoever appends the event.
  * @throws MalformedError if the bytes are not a record, or if the record already has a principal
  */
 export function withPrincipal(record: Bytes, principal: string): Bytes {

@@ -27,8 +27,8 @@ export function streamMatches({ prefixes = [], categories = [] }: EventFilter, s
  */
 export function prefixMatcher(prefixes: readonly string[]): (stream: string) => boolean {
   if (prefixes.length === 0) return () => true
-  // Leave out each prefix that begins with another one. Then a name can only match the last prefix that does not sort
-  // after it.
+  // Leave out each prefix that begins with another one. Then only one prefix can match a name: the last prefix that
+  // sorts at or before the name.
   const sorted: string[] = []
   for (const prefix of prefixes.toSorted()) if (sorted.length === 0 || !prefix.startsWith(sorted.at(-1)!)) sorted.push(prefix)
   return (stream) => {

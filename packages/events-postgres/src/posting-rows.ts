@@ -6,8 +6,8 @@
  *
  *   positions = version u8 (1) · [difference from the previous position varint]…
  *
- * The first position has no difference, because it is in the column `first`. If the row contains every position from
- * `first` to `last`, nothing follows the version.
+ * The list begins with the second position, because the first one is in the column `first`. If the row contains every
+ * position from `first` to `last`, nothing follows the version.
  */
 import { VarintReader, varintBytesMax, writeVarint } from '@synod/codec'
 import type { Postings, ReadSideError, Term } from '@synod/events'

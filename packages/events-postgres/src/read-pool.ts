@@ -27,7 +27,7 @@ export class ReadPool {
   lastMark: OwnedMark | undefined
   /**
    * The first error that stopped all reads and flushes. Either another process took over, Postgres lost flushes that it
-   * had not synced, or a flush failed.
+   * had not synced, a flush failed, or a table's row count was wrong.
    */
   #failure: ReadSideError | undefined
   onFailure: ((error: ReadSideError) => void) | undefined

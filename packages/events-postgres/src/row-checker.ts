@@ -13,7 +13,10 @@ import { damaged } from './row.ts'
 import { checkCount, rowCounts } from './row-counts.ts'
 import { tableNames, type TableName } from './tables.ts'
 
-/** Only tables up to this size are counted during `open`, so that counting does not delay the start by much. */
+/**
+ * Tables above this size are not counted during `open`, so that counting does not delay the start by much. The
+ * exception is a table whose last count was wrong.
+ */
 const smallTableBytesMax = 64 * 1024 * 1024
 /**
  * Tables above `smallTableBytesMax` are counted for the first time this long after `open`. By then, the node has

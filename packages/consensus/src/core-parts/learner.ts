@@ -32,7 +32,7 @@ export interface LearnerState {
   peer: NodeId | undefined
   /**
    * `seenThrough` is the index up to which this node knew all decisions at the last tick. `stuckSince` is when that
-   * index last changed.
+   * index last changed, or when this node fell behind `target`, whichever is later.
    */
   seenThrough: Index
   stuckSince: number

@@ -171,7 +171,7 @@ export class Outbox<M> {
     this.#state.effects.push({ kind: 'trace', event, data })
   }
 
-  /** Reports the outcome of the request to offer an entry (see the `settle` effect in protocol.ts). */
+  /** Reports the outcome of an offer, or refuses a barrier (see the `settle` effect in protocol.ts). */
   settle(id: number, as: 'offered' | 'refused' | 'abandoned'): void {
     this.#state.effects.push({ kind: 'settle', id, as })
   }

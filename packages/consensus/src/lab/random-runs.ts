@@ -15,7 +15,8 @@ export interface RandomRunsOptions<M> {
 }
 
 /**
- * Runs `count` seeds, and returns how many entries were decided and how many reads were answered in total.
+ * Runs `count` seeds, and returns how many entries were decided and how many reads were answered in total. Only the
+ * reads of each node's last boot are counted.
  */
 export function randomRuns<M>(first: number, count: number, options: RandomRunsOptions<M>): { decided: number; reads: number } {
   const sum = { decided: 0, reads: 0 }
@@ -109,7 +110,7 @@ function randomRun<M>(seed: number, { definition, tiny, oracle }: RandomRunsOpti
   return { decided: values.length, reads }
 }
 
-/** Randomly chooses which node, if any, is cut off from all others. */
+/** Randomly starts or ends the isolation of the leader (see `Rates.isolate`). Returns the isolated node, if any. */
 function isolate<M>(world: World<M>, rates: Rates, before: NodeId | undefined): NodeId | undefined {
   const isolated = before !== undefined && world.random() < 0.08 ? undefined : before
   if (isolated !== undefined || world.random() >= rates.isolate) return isolated
