@@ -161,7 +161,8 @@ export interface EventStore {
   /**
    * Lists the streams that have visible events. When sorted by `lastChange`, all pages describe the streams as they
    * were when the first page was read. So no stream is missed or listed twice, even if streams change in the meantime.
-   * There is one exception: a stream may be missing if retention hides its last event (as of the first page).
+   * There is one exception: a stream may be missing if retention hides the event that was its last when the first page
+   * was read.
    */
   listStreams(options: ListStreamsOptions): Promise<StreamPage>
   /** Reads and changes stream metadata, which determines how long events are kept. Also deletes streams. */

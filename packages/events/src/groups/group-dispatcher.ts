@@ -8,9 +8,9 @@
  * A dispatcher proposes only one command at a time. Acknowledgements that arrive in the meantime go into the next
  * command. `#next` and `#giveUp` ensure that one kind of command cannot keep the others waiting forever.
  *
- * If the outcome of a command is unknown, the command is proposed again, because applying it twice does no harm. The
- * exception is a join: if it is applied after its consumer has left, the replicated state lists a consumer that no
- * longer exists. `StoreGroups` removes such consumers.
+ * If the outcome of a command is unknown, the command is proposed again. Applying a command twice does no harm, unless
+ * it is a join that is applied after its consumer has left. The replicated state then lists a consumer that no longer
+ * exists. `StoreGroups` removes such consumers.
  */
 import { messageOf } from '@synod/codec'
 import type { GroupRecord, Rejection } from '@synod/event-record'
@@ -166,8 +166,8 @@ export class GroupDispatcher {
     // The consumer has room for more events again, and the next event with the same key may now be delivered.
     consumer.wake()
     this.#scan.wake()
-    // Looking for something to propose visits every partition and consumer, and one frame may hold thousands of
-    // answers that change nothing.
+    // Skip `#pump` if the answers changed nothing. It visits every partition and consumer, and a client may send
+    // thousands of such answers at once.
     if (isAnyTaken) this.#pump()
   }
 

@@ -1,7 +1,7 @@
 /**
  * A consumer on this node, with its queued notices and the events that it has received but not answered. Only notices
  * are queued here. Events stay in the dispatcher until the consumer asks for them and has room. The number of notices
- * is bounded by the number of delivered events.
+ * is bounded by the number of delivered events, except that any answer can cause a `stale` notice.
  */
 import { asError } from '@synod/codec'
 import type { GroupNotice, GroupRecord } from '@synod/event-record'

@@ -38,8 +38,8 @@ export class Parking {
    */
   readonly #removed = new Set<number>()
   /**
-   * The results of `follows` for replayed events, by position, until the parked events change. One report may park
-   * hundreds of events, and for each of them the feed asks about every waiting event with the same key.
+   * Caches the results of `follows` for replayed events, by position. It is cleared when the parked events change. One
+   * report may park hundreds of events, and after each one the feed calls `follows` for its key's undelivered events.
    */
   readonly #following = new Map<number, boolean>()
 

@@ -341,7 +341,7 @@ export class PartitionFeed {
 
   #take(read: StoredRecord, key: string): void {
     const { position, record } = read
-    // Only the record's own bytes are counted, so copy it if it would keep a much larger buffer in memory.
+    // Copy the record if it would keep a much larger buffer in memory, because `#bytes` counts only the record itself.
     const event = record.buffer.byteLength > 2 * record.length ? { ...read, record: new Uint8Array(record) } : read
     const attempts = this.view.attempts.get(position) ?? 0
     const held: HeldEvent = { event, key, replayedIn: this.view.replayed.get(position), stage: 'waiting', attempts, isRejected: false }

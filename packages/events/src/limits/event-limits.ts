@@ -66,7 +66,7 @@ export interface EventLimits {
   readonly checkpointEventsMax: number
   /**
    * The maximum number of unanswered events that a consumer of a group may have. At this limit, it gets no more events
-   * until it answers some.
+   * until it answers some. While an answer is overdue, it may have up to twice as many (`mayGet` in local-consumer.ts).
    */
   readonly groupWindowMax: number
   /**
