@@ -17,7 +17,7 @@ import { slotBytes, type Tail } from './tail.ts'
 
 /**
  * If the applied slots contain nothing to flush, a flush still runs after this many slots, just to advance the read
- * side's mark. That is often enough, because it costs next to nothing to apply these slots again after a restart.
+ * side's mark. These flushes can be rare, because it costs next to nothing to apply these slots again after a restart.
  */
 const idleSlots = 4096
 

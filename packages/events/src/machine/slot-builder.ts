@@ -31,7 +31,7 @@ export interface EndedSlot {
    */
   readonly index: Bytes
   readonly keys: readonly KeyRow[]
-  /** The cells as they are at the end of the slot, by key. */
+  /** The cells that the slot changed, by key, with their values at the end of the slot. */
   readonly cells: ReadonlyMap<string, Cell>
 }
 

@@ -5,8 +5,9 @@
  * streams, only the number and the last revision are kept in memory (known-streams.ts). All remaining streams are only
  * in the read side. A stream whose retention was changed also stays in memory until the change is flushed.
  *
- * Streams that `prefetch` has loaded must still be in memory when `apply` runs, however small the cache is. So the
- * cache only starts a new generation in `beginBatch`, when no prefetched command is waiting to be applied.
+ * Streams that the machine's `prefetch` has loaded must still be in memory when its `apply` runs, however small the
+ * cache is. So the cache only starts a new generation in `beginBatch`, when no prefetched command is waiting to be
+ * applied.
  */
 import type { Slot } from '@synod/log'
 import type { ReadSide, ReadSideMark, StreamName } from '../read-side/read-side.ts'

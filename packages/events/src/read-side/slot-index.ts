@@ -40,7 +40,7 @@ export class SlotIndexWriter {
   readonly #body = new IndexBuffer(4096)
   readonly #shortHashes = new IndexBuffer(1024)
 
-  /** Adds the short hashes of the next event, which is the newest one in the window. */
+  /** Adds the short hashes of the slot's next event. That event must be the newest one in the condition window. */
   shortHashesOfNewest(window: ConditionWindow): void {
     const count = window.newestShortHashes
     this.#shortHashes.room(9 + count * 4)

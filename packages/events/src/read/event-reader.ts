@@ -321,7 +321,7 @@ export class EventReader {
 /** An event whose stream name has not been looked up yet. Only the stream's number is known. */
 export type Place = Omit<LocatedEvent, 'stream'> & { readonly number: number; stream: string }
 
-/** Looks up the name of each event's stream, and stores it in the given object. */
+/** Looks up the name of each event's stream, and stores it in the event's `stream` field. */
 export async function withStreamNames(streams: EventIndex['streams'], places: Place[]): Promise<LocatedEvent[]> {
   const names = await streams.namesOf(new Set(places.map(({ number }) => number)))
   for (const place of places) place.stream = names.get(place.number) ?? ''

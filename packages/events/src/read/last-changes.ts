@@ -1,6 +1,6 @@
 /**
  * Walks the log backward and finds the last event of each stream, the newest first. No index has to be kept for this:
- * the first event of a stream that the walk meets is that stream's last event.
+ * when the walk first meets a stream, it has found that stream's last event.
  *
  * A list of streams has several pages, and all of them describe the streams as of the same position, `head`. The walk
  * for a later page does not know which streams were on the earlier pages. So for each stream that it finds, the walk

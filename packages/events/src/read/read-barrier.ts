@@ -8,8 +8,8 @@
  *
  * If this node has not reached the place, it may just be lagging behind the node that returned the place. So this node
  * first does a linearizable read. After that read, everything that was acknowledged earlier has been applied here. If
- * the place is still missing, it does not exist. Such a read is not possible if the node has no vote or there is no
- * quorum. In that case, the node waits until it reaches the place or a retry of the linearizable read succeeds.
+ * the place is still missing, it does not exist. A linearizable read is not possible if the node has no vote or there
+ * is no quorum. In that case, the node waits until it reaches the place or a retry of the linearizable read succeeds.
  */
 import { LogError, type OrderedLog } from '@synod/log'
 import { pause, untilAborted } from '@synod/scheduler'
@@ -78,7 +78,7 @@ export class ReadBarrier {
 
   /**
    * Resolves when the position is applied here. Rejects with an EventStoreError: `unknown_position`, `aborted`, `busy`,
-   * `unavailable`. The refusal names `given`, which is the position that the caller asked for.
+   * `unavailable`. An `unknown_position` error names `given`, which is the position that the caller asked for.
    */
   async requirePosition(position: number, signal: AbortSignal | undefined, given = position): Promise<void> {
     const last = (): number => this.#machine.position()

@@ -197,9 +197,9 @@ export class StoreReads {
   }
 
   /**
-   * Waits until everything that the read has to see is applied here. A read of all events passes the position `from`,
-   * and so also waits for the position just before it. `from` itself need not exist yet, because a reader that has
-   * reached the end continues at the next position.
+   * Waits until everything that the read has to see is applied here. For a read across all streams, `from` is the
+   * position at which the read starts, and this method also waits for the position just before it. `from` itself need
+   * not exist yet, because a reader that has reached the end continues at the next position.
    */
   async #waitForState({ consistency, atLeast = 0, signal }: StreamInfoOptions, from = 0): Promise<void> {
     await this.#parts.barrier.linearize(consistency, signal)

@@ -107,7 +107,7 @@ class History {
     return new History(options, backups)
   }
 
-  /** `wanted` describes what the user asked for, for the error if the log was reclaimed. */
+  /** `wanted` describes the user's request. It appears in the error message if the log was reclaimed. */
   async pointAt(position: number, wanted: string): Promise<RestorePoint> {
     const later = this.#backups.find((each) => each.position >= position)
     const newest = this.#backups.at(-1)!
@@ -142,8 +142,9 @@ class History {
   /** Returns the last position before the first event that was recorded after this time. */
   async positionAt(time: number): Promise<number> {
     const at = new Date(time).toISOString()
-    // Begin with the last backup that is dated before `time`. It may have events from after `time`, because its date is
-    // the moment at which it began, and may come from another clock. The next backup may lack them after reclaiming.
+    // Begin with the last backup that is dated before `time`. It may contain events from after `time`: its date says
+    // when the backup began, and may come from a different clock than the events' times. In the next backup, those
+    // events may already have been reclaimed.
     const start = this.#backups.findLastIndex(({ backup }) => backup.takenAt.getTime() < time)
     // Search the later backups too. The first backup taken after `time` may lack events from before `time`, if it was
     // taken on a node that was cut off from the other nodes.

@@ -56,7 +56,10 @@ export class AgeHorizon {
     return this.#levels[0]?.at(-1) ?? { time: 0, position: 0 }
   }
 
-  /** Adds a tick, unless it carries no new information. Times and positions must not decrease from call to call. */
+  /**
+   * Adds a tick, unless it has the same position as the youngest tick, or falls in the same second. Times and positions
+   * must not decrease from call to call.
+   */
   add(time: number, position: number): void {
     const { last } = this
     if (position <= last.position || bucket(time, 0) <= bucket(last.time, 0)) return

@@ -3,7 +3,7 @@
  *
  * If a deleted stream is deleted again, the answer is the same as for the first deletion. Once a stream has a
  * tombstone, every retention command for it except another `tombstone` is refused. Hidden events stay hidden: before
- * metadata is replaced, the state records which events the old metadata hides. Later events are subject to the new
+ * metadata is replaced, the state records which events the old metadata hides. All other events are subject to the new
  * metadata alone.
  *
  *   cell retention/used = streams with a maxAge u53 · shortestAgeSeconds u53
