@@ -150,7 +150,7 @@ export class Publications {
     this.#markers.set(number, {
       resolve,
       reject,
-      cancel: this.#after(() => giveUp('reading the marker back from the stream took too long')),
+      cancel: this.#after(() => giveUp('reading the marker back from the stream took too long'), entryBytes),
     })
     const isSent = sequencer.publish([encodeMarker(publisher, number, entryBytes, sequencer.messageBytesMax)], (why) => {
       this.#onRefused(why, entryBytes)
@@ -179,8 +179,9 @@ export class Publications {
     offer.settle(as)
   }
 
-  #after(run: () => void): () => void {
+  /** The timeout grows with the bytes that are on their way: those of the open offers, and a marker's `paddingBytes`. */
+  #after(run: () => void, paddingBytes = 0): () => void {
     const { scheduler, offerMsMax } = this.#options
-    return scheduler.at(scheduler.now() + offerMsMax + this.#bytes / bytesPerMsMin, run)
+    return scheduler.at(scheduler.now() + offerMsMax + (this.#bytes + paddingBytes) / bytesPerMsMin, run)
   }
 }

@@ -1,8 +1,12 @@
 import type { Msg } from '@nats-io/transport-node'
 import { SimulatedStream } from '@synod/consensus-jetstream/simulated'
 import { LogletCluster } from '@synod/log/loglet-conformance'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, test } from 'vitest'
 import { refusalIn } from '../src/jetstream-sequencer.ts'
+import { Publications } from '../src/publications.ts'
+import type { Sequencer } from '../src/sequencer.ts'
+import { decodeMessage } from '../src/stream-message.ts'
 
 test.each([
   ['{"error":{"code":400,"err_code":10054,"description":"message size exceeds maximum allowed"}}', 'message size exceeds maximum allowed'],
@@ -55,4 +59,23 @@ test.each([
   expect(delivered).toEqual([])
   await cluster.decide('n1', new Uint8Array(1000))
   await cluster.close()
+})
+
+test('a probe gets as much time to pass through the stream as the entry that was refused', async () => {
+  const scheduler = new VirtualScheduler()
+  let isFull = true
+  const publish: Sequencer['publish'] = ([message], onRefused) => {
+    if (isFull) scheduler.defer(() => onRefused('there is no room'))
+    else scheduler.at(scheduler.now() + 250, () => publications.onRead(decodeMessage(message!)!, 0, false))
+    return true
+  }
+  const sequencer = { messageBytesMax: 2 ** 21, publish } as Sequencer
+  const publications = new Publications({ sequencer, publisher: { from: 'n1', boot: 1, nonce: 1 }, scheduler, offerMsMax: 100 })
+  void publications.offer(new Uint8Array(2 ** 20))
+  await scheduler.run(1)
+  expect(publications.refusal).toBe('there is no room')
+  isFull = false
+  publications.probe()
+  await scheduler.run(1000)
+  expect(publications.refusal).toBeUndefined()
 })
