@@ -60,6 +60,7 @@ describe('a handshake', () => {
     ['no key', { 'sec-websocket-key': undefined }, 400, /Sec-WebSocket-Key/],
     ['an invalid key', { 'sec-websocket-key': 'x' }, 400, /Sec-WebSocket-Key/],
     ['no upgrade', { upgrade: undefined, connection: 'close' }, 426, /WebSockets with subprotocol synod\.v1/],
+    ['a Connection header that a proxy has changed', { connection: 'close' }, 426, /Connection: Upgrade.*proxy/],
     ['another upgrade', { upgrade: 'h2c' }, 426, /WebSockets with subprotocol synod\.v1/],
   ])('with %s is refused with the reason', async (_, headers, status, message) => {
     const answer = await shake(headers as Record<string, string | undefined>)

@@ -265,6 +265,8 @@ function handshakeRefusal({ headers, method }: Pick<IncomingMessage, 'headers' |
       `this path accepts only WebSockets with subprotocol ${subprotocol}: see docs/client-protocol.md`,
     )
   }
+  if (!/\bupgrade\b/i.test(headers.connection ?? ''))
+    return new HttpError(426, 'invalid_argument', 'the header "Connection: Upgrade" is missing: configure your proxy to send it')
   if (method !== 'GET') return invalidArgument(`a handshake must be a GET, not ${method}`)
   if (headers['sec-websocket-version'] !== '13') return invalidArgument('Sec-WebSocket-Version must be 13')
   if (!key.test(headers['sec-websocket-key'] ?? '')) return invalidArgument('Sec-WebSocket-Key must be 16 bytes in base64')
