@@ -45,11 +45,11 @@ function requireSerializable(value: unknown, key?: string | number, isConverted 
 
 /**
  * Whether a value consists only of primitives, lists and plain objects, and is therefore the same after a round trip
- * through JSON. Returns false for a Date or an instance of a class. Call this only with values that `toJson` has
- * accepted.
+ * through JSON. Returns false for a Date, an instance of a class, or an object with a key whose value is undefined.
+ * Call this only with values that `toJson` has accepted.
  */
 export function isPlainJson(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return true
+  if (typeof value !== 'object' || value === null) return value !== undefined
   if (Array.isArray(value)) return value.every(isPlainJson)
   return value.constructor === Object && !('toJSON' in value) && Object.values(value).every(isPlainJson)
 }

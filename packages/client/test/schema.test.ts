@@ -180,12 +180,14 @@ describe('events declared as schemas', () => {
     class Money {
       readonly cents = 1
     }
-    const changed = { Dated: z.object({ at: z.array(z.date()) }), Paid: z.instanceof(Money), Coerced: z.coerce.date() }
+    const Noted = z.custom<object>((data) => 'note' in (data as object))
+    const changed = { Dated: z.object({ at: z.array(z.date()) }), Paid: z.instanceof(Money), Coerced: z.coerce.date(), Noted }
     await using client = withSchemas(nodes, { events: changed })
     const at = new Date('2026-12-01T00:00:00Z')
     const error = await rejection(client.append('s', { type: 'Dated', data: { at: [at] } }))
     expect(error).toMatchObject({ code: 'schema_mismatch', issues: [{ path: ['at', 0] }] })
     expect(await rejection(client.append('s', { type: 'Paid', data: new Money() }))).toBeInstanceOf(SchemaError)
+    expect(await rejection(client.append('s', { type: 'Noted', data: { note: undefined } }))).toBeInstanceOf(SchemaError)
     await client.append('s', { type: 'Coerced', data: at })
     expect(await all(client.readStream('s'))).toMatchObject([{ data: at }])
     // A client whose `parseJson` restores dates can read them.
