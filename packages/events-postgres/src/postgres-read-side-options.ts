@@ -26,8 +26,8 @@ export interface PostgresReadSideOptions {
   readonly statementTimeoutMs?: number
   /**
    * How often the tables are checked for rows that a disk has lost, in milliseconds. 0 turns off both the periodic
-   * check and the check at startup, so the tables are checked only when a snapshot is taken. Default 86,400,000 (a
-   * day).
+   * check and the check at startup, so only a snapshot checks the tables, and only those that were counted before.
+   * Default 86,400,000 (a day).
    */
   readonly rowCheckIntervalMs?: number
 }
