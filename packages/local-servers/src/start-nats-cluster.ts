@@ -12,8 +12,8 @@ export interface NatsCluster extends AsyncDisposable {
 const size = 3
 
 /**
- * Starts three servers with JetStream and connects them, as streams with three replicas require. Resolves when all of
- * them report that they are healthy.
+ * Starts a cluster of three servers with JetStream, enough for streams with three replicas. Resolves when all servers
+ * report that they are healthy.
  * @throws ServerError `nats_not_found`, `server_did_not_start`
  */
 export async function startNatsCluster(): Promise<NatsCluster> {

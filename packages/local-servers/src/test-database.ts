@@ -22,8 +22,8 @@ export interface TestDatabase extends AsyncDisposable {
 const shared = globalThis as { synodTestPostgres?: Promise<TemporaryPostgres> }
 
 /**
- * Creates a new database on a real Postgres server, which all tests of this process share. The first call starts the
- * server (0.6 s). The database is either empty or a copy of another database. The database to be copied must have no
+ * Creates a new database on a real Postgres server. All tests of this process share that server, and the first call
+ * starts it (0.6 s). The database is either empty or a copy of another database. The database to be copied must have no
  * open connections.
  */
 export async function testDatabase(copyOf = 'template1'): Promise<TestDatabase> {

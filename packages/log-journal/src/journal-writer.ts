@@ -98,8 +98,8 @@ export class JournalWriter {
 
   /**
    * Whether the file at the segment's path contains the record that was just written. If so, the segment is not
-   * gone. This check is cheaper than `isGone`. Since Linux 6.13, a `stat` makes the next write update the file's
-   * timestamps, which made a durable write about 40 µs slower on ext4.
+   * gone. This check is cheaper than `isGone`, which calls `stat`. Since Linux 6.13, a `stat` makes the next write
+   * update the file's timestamps, which made a durable write about 40 µs slower on ext4.
    */
   #isFoundByPath(record: Bytes): boolean {
     try {
@@ -112,7 +112,7 @@ export class JournalWriter {
   async #turn(recordBytes: number): Promise<void> {
     const { file, path, salt } = this.#segment
     this.#demand = 'now'
-    // If preparing the next segment failed, try again. That attempt may have been hours ago, so the cause, such as a
+    // If preparing the next segment failed, try again. The failure may have happened hours ago, so its cause, such as a
     // full disk, may be gone by now.
     const prepared = await this.#next.catch(() => (this.#next = this.#begin(this.#number)))
     const isTooSmall = headerBytes + recordBytes + endBytes > prepared.bytes

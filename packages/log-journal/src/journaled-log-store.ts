@@ -260,7 +260,8 @@ class JournaledLogStore implements LogStore {
     const toSave = operations.filter((operation) => operation.op !== 'kept')
     if (this.#isLinked) {
       const bytes = await writer.append(operations).catch(async (error: unknown) => {
-        // The latest acknowledged writes may now exist only in memory, so save them before the store fails.
+        // If the segment is gone, the latest acknowledged writes may exist only in memory. Copy them to the inner store
+        // before this store fails.
         if (writer.isGone) await this.#copyAll()
         throw error
       })

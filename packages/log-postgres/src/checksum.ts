@@ -14,7 +14,7 @@ export function slotChecksum(epoch: Epoch, index: Index, header: Bytes, entry: B
 export const blockBytes = 1024
 
 /**
- * Returns a checksum of four bytes for each block of `bytes`, so that a part of a row can be checked without reading the
+ * Returns a four-byte checksum for each block of `bytes`, so that a part of a row can be checked without reading the
  * rest. The last block may be shorter. `offset` is where `bytes` begins in the slot's entry. Each checksum also covers
  * the place of its block.
  */

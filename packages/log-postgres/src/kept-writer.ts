@@ -1,9 +1,9 @@
 /**
- * Stores slots that a peer has already reclaimed, so that only the kept parts of their entries are left. These slots
- * come after the last slot that is decided on this node. They become a new reclaimed piece. If the previous piece is
- * reclaimed and small, they extend that piece instead. The last piece of the epoch then begins after the added slots,
- * and contains any later accepted slots. Each call is one transaction, on the connection of the store's writer.
- * Nothing else is written at the same time.
+ * Stores slots that a peer has already reclaimed. Only the kept parts of their entries are left. The slots come after
+ * the last slot that is decided on this node. They become a new reclaimed piece. If the previous piece is reclaimed and
+ * small, they extend that piece instead. The last piece of the epoch then begins after the added slots, and contains
+ * any later accepted slots. Each call is one transaction, on the connection of the store's writer. Nothing else is
+ * written at the same time.
  */
 import type { Epoch, Index, KeptEntry, Piece } from '@synod/log'
 import type { ClientBase } from 'pg'
@@ -44,7 +44,7 @@ export class KeptWriter {
    * the slots may or may not have been added. The outcome is known only when the store is next opened.
    */
   write(epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
-    // This index is read only once, because an attempt raises it before its commit.
+    // Read this index once, before the first attempt. An attempt raises the index even if its commit then fails.
     const decided = this.#rowCounter.decidedThrough(epoch)
     return this.#writer.retried((client) => this.#write(client, epoch, decided, range, entries))
   }

@@ -10,7 +10,7 @@ import { writeOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { replaceTable, salvagePiece } from './salvage-piece.ts'
 
-/** The undecided slots of an epoch: the first undecided index, and the number of such slots after the last write. */
+/** The undecided slots of an epoch: their first index, and how many there were when the store was last written. */
 export interface Undecided {
   readonly epoch: Epoch
   readonly from: Index

@@ -247,7 +247,7 @@ export class NodeKeys {
 
   /**
    * Saves a tree that this node has received. Calls run one after another, because the same tree may arrive again while
-   * it is being saved. A second copy is ignored unless `replaces` is set, because it may still contain keys that were
+   * it is being saved. Unless `replaces` is set, a second copy is ignored, because it may still contain keys that were
    * already removed from the first copy.
    */
   #keep(id: string, tree: KeyTree, { replaces = false } = {}): Promise<void> {

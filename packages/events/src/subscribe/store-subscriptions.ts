@@ -152,7 +152,7 @@ export class StoreSubscriptions {
  * a subscription resumes only if that event is still there (docs/decisions/0084).
  *
  * This class finds the fingerprints for one subscription, in ascending order of positions. It remembers the last one,
- * because a notice usually has the same position as the message before it.
+ * because a notice such as `checkpoint` usually has the same position as the message before it.
  */
 class Fingerprints {
   readonly #reader: EventReader

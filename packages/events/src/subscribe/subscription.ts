@@ -71,8 +71,8 @@ interface End {
 
 const nothing: readonly StoredRecord[] = []
 /**
- * A subscription withholds personal data while this node may lag behind. It fails after waiting this long. The time is
- * longer than `cutOffMs` (read-barrier.ts).
+ * A subscription withholds personal data while this node may lag behind. The subscription fails after waiting this
+ * long. This limit is longer than `cutOffMs` (read-barrier.ts).
  */
 const withheldMsMax = 30_000
 
