@@ -8,7 +8,8 @@
  * reclaimed for the first time: if the previous piece is reclaimed and still small, the parts are copied into the
  * previous piece's table. If this copy is interrupted, it leaves extra rows in that table, with indexes past the end of
  * the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any
- * piece are dropped by the next reclaim. After a failed commit, they stay until the store is opened again.
+ * piece are dropped by the next reclaim. The exception is the new table of a reclaim whose last commit has failed: that
+ * table stays until the store is opened again.
  */
 import { StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import { checkKept, reclaimedError } from '@synod/log/store-parts'

@@ -12,7 +12,8 @@ import { lostRowsError } from './row-counts.ts'
 /**
  * Returns the SQL that creates a table of slots. Entries are stored uncompressed (storage `external`), which lets
  * Postgres read part of an entry without loading the rest. An entry is stored in its row if the row fits into a page.
- * `block_checksums` allows null only because the upsert that changes just a header omits it (write-statement.ts).
+ * `block_checksums` is nullable for one reason: the upsert that replaces a header omits this column
+ * (write-statement.ts).
  */
 export function createSlotsTable(schema: string, number: number): string {
   return `create table "${schema}".slots_${number} (

@@ -17,10 +17,10 @@ export function isTableGone(error: unknown): boolean {
 }
 
 /**
- * Whether a statement on a table of slots or kept parts has found damage. Postgres reports an entry with a missing part
- * as XX000, and a missing file as 58P01. These codes can also have other meanings, but not when a slot is being read.
- * This function therefore accepts more codes than `isDamaged` in describe-failure.ts, which has to work for any
- * statement. A null checksum (23502) means that a write has found the wrong row (write-statement.ts).
+ * Whether a statement on a table of slots or kept parts has found damage. Postgres reports an entry with a missing
+ * TOAST chunk as XX000, and a missing file as 58P01. These codes can also have other meanings, but not when a slot is
+ * being read. This function therefore accepts more codes than `isDamaged` in describe-failure.ts, which has to work for
+ * any statement. A null checksum (23502) means that a write has found the wrong row (write-statement.ts).
  */
 export function isSlotDamage(error: unknown): boolean {
   if (!(error instanceof pg.DatabaseError)) return false

@@ -10,8 +10,8 @@ export async function connectForWriting(options: StoreSettings, warn?: (message:
     await client.connect()
     await refuseUnsafeSettings(client, (message) => new StoreError('unsafe_settings', message), warn)
     // Shorten the idle timeout. If Postgres does not notice that this connection is lost, the open transaction keeps
-    // the fence row locked. That transaction must end before the writer gives up, which it does after 20 seconds by
-    // default.
+    // the fence row locked. That transaction must end before the writer gives up. By default, the writer gives up after
+    // 20 seconds.
     await applySessionSettings(client, { idle_in_transaction_session_timeout: '10s' })
     await options.refuseSetBack(client)
     return client

@@ -28,7 +28,8 @@ import { keepTally, recordsFound, votesFound } from './tally.ts'
 const version = 3
 /**
  * `AUTOINCREMENT` ensures that the id of a slot is never used again. Otherwise, an entry and its replacement could have
- * the same id. An outdated page could then bring back the old entry unnoticed, because its checksum is still valid.
+ * the same id. An outdated page could then bring back the old entry unnoticed: the entry's checksum would still be
+ * valid, and the sum of the ids (tally.ts) would not change.
  */
 const schema = `
   CREATE TABLE node (id INTEGER PRIMARY KEY, boot INTEGER NOT NULL, genesis TEXT, checksum INTEGER NOT NULL,
@@ -244,7 +245,7 @@ export class LogFile {
         )
   }
 
-  /** Throws a StoreError `damaged` if the index has a wrong checksum. */
+  /** Throws a StoreError `damaged` if the decided index has a wrong checksum. */
   decided(epoch: Epoch): Index {
     const row = this.#sql('SELECT * FROM epoch WHERE epoch = ?').get(epoch) as { decided: Index; checksum: number } | undefined
     if (row !== undefined && checksumOf([epoch, row.decided]) !== row.checksum)

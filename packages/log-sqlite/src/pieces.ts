@@ -82,7 +82,7 @@ export class Pieces {
   add(epoch: Epoch, { to }: Pick<Piece, 'to'>, decided: Index, kept: number): void {
     this.#complete.delete(epoch)
     // Existing pieces may extend past `decided`, or lie entirely after it, because they also hold slots that were only
-    // accepted. The new slots replace everything that is not decided.
+    // accepted. Shorten or delete those pieces, so that none extends past `decided`.
     this.#sql('DELETE FROM piece WHERE epoch = ? AND first > ?').run(epoch, decided)
     this.#sql('UPDATE piece SET last = ? WHERE epoch = ? AND last > ?').run(decided, epoch, decided)
     let first = this.#last(epoch) + 1

@@ -124,7 +124,8 @@ export class BackupFolder {
     let cluster: string | undefined
     let kept = 0
     for (const backup of all.toReversed()) {
-      // Once enough backups are kept, one that is damaged is deleted, although its cluster is unknown.
+      // Once `count` backups are kept, any older backup with a damaged manifest is deleted, even though its cluster is
+      // unknown.
       const manifest = await this.manifest(backup).catch((error: unknown) => {
         if (kept < count || !isUnusable(error)) throw error
         return undefined

@@ -1,7 +1,7 @@
 /**
  * A cluster is restored either from a whole backup, or to a point between two backups. Such a point combines the state
- * machine's state from the earlier backup with the log from the later one. A node that starts from this point applies
- * the slots after the earlier backup again.
+ * machine's state from the earlier backup with the log from the later one. A node that starts from this point reapplies
+ * the slots that follow the earlier backup.
  */
 import type { Bytes } from '@synod/codec'
 import { chainStart } from '../history/chain-hash.ts'

@@ -2,15 +2,15 @@
  * Fetches the decided entries that this node has missed. Voters and learners both catch up in this way. They differ
  * only in whom they ask, and in what they do with the entries.
  *
- * The node asks one peer for one chunk at a time, and asks for the next chunk when the reader is ready for it. So a
- * node that is far behind catches up at the speed of its disk, and needs little memory. If a peer has no entries or
- * does not answer in time, the node asks the next peer. A late answer is still used.
+ * The node asks one peer for one chunk at a time, and asks for the next chunk when the caller of `chunks` is ready for
+ * it. So a node that is far behind catches up at the speed of its disk, and needs little memory. If a peer has no
+ * entries or does not answer in time, the node asks the next peer. A late answer is still used.
  *
  * A chunk that seems lost may still be in transit on a slow link, and further copies would fill that link. So if a peer
  * has not answered the last request, this node sends it a probe: a request for an empty range. A link delivers frames
  * in order, so the answer to the probe arrives after any chunk that the peer has already sent. Only then does this node
  * ask the peer for entries again. A peer that is still reading the chunk is skipped, because it would answer the probe
- * first.
+ * before it sends the chunk.
  */
 import type { NodeId } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'
