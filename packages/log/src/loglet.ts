@@ -30,7 +30,10 @@ export interface DecidedEntry {
 }
 
 export interface LogletStatus {
-  /** This node's role: `leader`, `follower` or `candidate`. In a protocol without leaders, it is `replica`. */
+  /**
+   * This node's role: `leader`, `follower` or `candidate`. In a protocol without leaders, it is `replica`. If this node
+   * takes no part in the epoch, it is `learner`.
+   */
   readonly role: string
   readonly leader?: NodeId
   /**

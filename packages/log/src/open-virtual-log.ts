@@ -112,9 +112,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 }
 
 /**
- * A voter needs the epoch's last decided slot. This function reads that slot, and so triggers a repair if it is
- * damaged. If the slot can never be repaired, it returns a message that says why the node must give up its vote. The
- * check runs before the log is opened, because the timeouts of an open log may be too short for a repair.
+ * Reads the epoch's last decided slot, which a voter needs. The read triggers a repair if the slot is damaged. If the
+ * slot can never be repaired, this function returns the reason why the node must give up its vote. The check runs
+ * before the log is opened, because the timeouts of an open log may be too short for a repair.
  */
 async function whyIrreparable(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
   const { base, configuration } = chain.current

@@ -120,7 +120,8 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
 
   reconfigure({ kind }: Change): Promise<Configuration> {
     if (kind !== 'force') return Promise.reject(this.#error())
-    // Other changes can be repeated at another node. A forced end is meant for this node, so waiting would not help.
+    // Reject with `refused`, not `unavailable`. Unlike other changes, a forced end is meant for this particular node,
+    // so retrying would not help.
     const why = `${this.#options.self} is ${this.#state}, so it has no log to continue: name a member that still has its store`
     return Promise.reject(new LogError('refused', why))
   }

@@ -1,9 +1,9 @@
 /**
  * Ends an epoch by force if it cannot continue. That happens if a majority of its voters is lost, or if an external
  * sequencer has lost applied entries. If an entry may have been acknowledged and a remaining voter has it, the entry is
- * kept. One node collects the entries to keep from all voters, and the next epoch begins after the last of them. Every
- * voter must answer, and the request fails if any of them could still continue the epoch. An operator can declare
- * voters lost, so that they need not answer. Entries that only those voters have are then lost too.
+ * kept. One node collects these entries from all voters, and the next epoch begins after the last of them. Every voter
+ * must answer, and the request fails if any of them could still continue the epoch. An operator can declare voters
+ * lost, so that they need not answer. Entries that only those voters have are then lost too.
  */
 import { type Bytes, type NodeId, unlessMalformed, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -89,8 +89,9 @@ export class ForcedEnd {
       await until(scheduler, () => epochs.running.loglet.status().available, electionMs)
     }
     await read(signal)
-    // A request that has had no effect must fail. Otherwise, the operator would go on to empty the stores of nodes that
-    // still vote. This also applies if a forced end was needed, because another change may have ended the epoch first.
+    // Fail unless the requested result is in place. Otherwise, the operator would go on to empty the stores of nodes
+    // that still vote. Check this even if a forced end was needed, because another change may have ended the epoch
+    // first.
     const difference = this.#differenceFrom(without, to, isNeeded)
     if (difference !== undefined) throw new LogError('refused', `the cluster has a quorum, so nothing was forced, and ${difference}`)
     return epochs.running.record.configuration
@@ -103,7 +104,8 @@ export class ForcedEnd {
     const isNamed = ({ node }: Voter): boolean => without.includes(node)
     const kept = configuration.voters.find(isNamed)
     if (kept !== undefined) return `${kept.node} is still a member: use "synod members replace" or "synod members remove"`
-    // A forced end may name a node whose addition this node has missed, and such a request can be repeated.
+    // This node may have missed the addition of a node in `without`. So an unknown name is accepted if the epoch was
+    // ended by force, either by this request or by an earlier one that this request repeats.
     const isRepeated = chain.of(configuration.epoch - 1)?.configuration.voters.some(isNamed) === true
     const wasForced = taken !== undefined && (wasNeeded || isRepeated)
     const stranger = without.find((node) => !chain.hasEverHad(node))

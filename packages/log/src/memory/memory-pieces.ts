@@ -10,7 +10,7 @@ interface MemoryPiece {
   kept: Map<Index, KeptParts> | undefined
 }
 
-/** The pieces (ranges of slots) of one epoch. For a reclaimed piece, it also holds what was kept of its entries. */
+/** Holds the pieces (ranges of slots) of one epoch, and the kept parts of those that were reclaimed. */
 export class MemoryPieces {
   readonly #bytesMax: number
   readonly #pieces: MemoryPiece[] = [{ from: 1, kept: undefined }]

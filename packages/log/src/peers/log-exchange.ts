@@ -52,8 +52,8 @@ type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Byte
 export interface AnswerTimeout {
   readonly forMs: number
   /**
-   * Called when the question times out. The question is not rejected yet. `isStillWorking` is true if the peer has
-   * reported that it is working on the answer.
+   * Called when the question times out. The question is not rejected yet. `isStillWorking` is true if the peer was
+   * still sending notices after `Question.workMs` had elapsed.
    */
   readonly onOverdue: (isStillWorking: boolean) => void
   /** Called each time the peer reports that it is still working on the answer, until `workMs` has elapsed. */

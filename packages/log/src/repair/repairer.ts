@@ -37,7 +37,10 @@ export class Repairer {
     this.#options = options
   }
 
-  /** Resolves when the slot can be read again. Throws `why` if it cannot be repaired. */
+  /**
+   * Resolves when the slot can be read again. Throws `why` if it cannot be repaired now, or an IrreparableError if it
+   * never can be.
+   */
   repairSlot(epoch: Epoch, index: Index, why: StoreError): Promise<void> {
     return this.#enqueue(slotPart(epoch, index), () => this.#fetchSlot(epoch, index, why))
   }
