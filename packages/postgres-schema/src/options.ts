@@ -16,11 +16,12 @@ export function checkOptions<D extends { readonly schema: string }>(
   // The error never quotes the connection string, because it contains a password.
   if (typeof connectionString !== 'string' || !/^postgres(ql)?:\/\//.test(connectionString))
     throw invalid('connectionString', 'postgres://user:password@host:port/database')
-  // A `#`, `?` or `/` in the password ends the host early. pg could then quote a part of the password as the host.
+  // A `#`, `?` or `/` in the password ends the host early. pg could then mistake a part of the password for the host,
+  // and show it in an error message.
   if (/#|^[^?]*\?[^=]*@|^\w+:\/\/[^/?]*\/[^?]*@[^?]*[:/]/.test(connectionString))
     throw invalid('connectionString', 'a URL whose password is percent-encoded (%23 for #, %3F for ?, %2F for /)')
   // A `password=` that does not begin a parameter becomes a part of another value, such as the name of the database.
-  // Postgres would quote that value.
+  // Postgres would show that value in an error message.
   if (/^[^?]*password=|\?.*[?;,\s]password=/is.test(connectionString.replace(/^\w+:\/\/[^/?]*@/, '')))
     throw invalid('connectionString', 'a URL with the password before the host, as in postgres://user:password@host:port/database')
   // The host may be empty if a parameter names a socket. pg accepts that, although it is not a valid URL.

@@ -40,7 +40,8 @@ export class LogPageHashes {
     let next = 1
     for (const { to, keptBytes } of pieces) {
       let piece = hashed.get(to)
-      // A piece that was merged with the previous one may have kept both its last index and its size.
+      // Compare the first index too. When a piece is merged with the previous one, its last index and its `keptBytes`
+      // may both stay the same.
       if (piece === undefined || piece.keptBytes !== keptBytes || piece.pages[0]?.from !== next) {
         piece = { keptBytes, pages: await this.#hash(epoch, next, to, onHashed) }
         hashed.set(to, piece)

@@ -32,7 +32,10 @@ export async function* logPages(store: ReadableStore, epoch: Epoch, through: Ind
   }
 }
 
-/** Reads the slots of a page again. Returns undefined if the slots have been reclaimed in the meantime. */
+/**
+ * Reads the slots of a page again. If they were reclaimed before this call, the page contains what was kept. Returns
+ * undefined if they are reclaimed during the read.
+ */
 export async function readLogPage(store: ReadableStore, { epoch, from, to }: LogPageDigest): Promise<LogPage | undefined> {
   if (pieceAt(store, epoch, from)?.keptBytes !== undefined) {
     const entries = []

@@ -31,7 +31,7 @@ export interface MachineSnapshot {
   readonly header: Bytes
   /** Returns the page with this number, counted from 0. */
   page(place: number): Promise<Bytes>
-  /** Deletes the pages. Even without this call, they do not outlive the process. Idempotent. */
+  /** Deletes the pages. Idempotent. If the process ends without this call, the machine must delete them later. */
   release(): Promise<void>
 }
 

@@ -1,9 +1,9 @@
 /**
  * Sends snapshots to nodes that are too far behind. A snapshot is taken on request, unless one already exists. The
- * snapshot is kept while nodes request its pages. It is also kept for a while after that, so that a node that has just
- * installed it can still fetch the slots that follow it. The pages of the log are not copied: they are hashed when the
- * snapshot is taken, and read from the store on request. So nothing may be reclaimed while there is a snapshot
- * (`isHeld`).
+ * pages of the log are not copied: they are hashed when the snapshot is taken, and read from the store on request. So
+ * nothing may be reclaimed while there is a snapshot (`isHeld`). The snapshot is kept while nodes request its pages,
+ * and for a while after that. This gives a node that has just installed the snapshot time to fetch the later slots
+ * before they are reclaimed.
  *
  * The snapshot is lost when the process ends. A node that was fetching it continues with the next snapshot, and fetches
  * only the slots that it does not have yet.

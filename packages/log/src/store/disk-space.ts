@@ -48,8 +48,8 @@ export class DiskSpace {
 }
 
 /**
- * Returns the size and the free space of a file system, or undefined if it has no blocks, such as /proc. Free blocks
- * that the file system reserves are left out, as they are in the percentage that `df` shows.
+ * Returns the size and the free space of a file system, or undefined if it has no blocks, such as /proc. Both numbers
+ * leave out the free blocks that the file system reserves. `df` computes its percentage in the same way.
  */
 export function spaceOf({ blocks, bfree, bavail, bsize }: Pick<StatsFs, 'blocks' | 'bfree' | 'bavail' | 'bsize'>): Space | undefined {
   const usable = blocks - bfree + bavail
