@@ -105,7 +105,8 @@ function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): bo
  * that case, the data can no longer be read, and the nodes stall while they wait for the keys.
  */
 export function hasLostKeys({ nodes, asked }: Run): boolean {
-  // A disk that is not empty may have only a tree of keys that the log did not choose.
+  // A node can lack the keys even if its disk has some, because they may not be the keys that the log chose for the
+  // cluster.
   const lacksKeys = ({ disk, serving }: SimNode): boolean =>
     disk.keys.contents.size === 0 || serving?.machine?.counters()['missingKeys'] === 1
   return nodes.some(({ disk }) => disk.keys.wasEmptied) && asked.nodes.every(lacksKeys)

@@ -85,10 +85,10 @@ export async function requireChange(run: Run, dice: Dice, change: Change): Promi
 }
 
 /**
- * Returns the additional time for a node that joins. A slow disk may have to read the log for it. The sender reads each
- * page of a snapshot twice: first to hash it, and then to send it. The estimate assumes one read per slot, because with
- * tiny pieces, a page contains only one or two slots. If the keys for personal data are lost, the node also waits for
- * them in vain.
+ * Returns the additional time for a node that joins. Another node may have to read the log from a slow disk to send a
+ * snapshot. The sender reads each page of the snapshot twice: first to hash it, and then to send it. The estimate
+ * assumes one read per slot, because with tiny pieces, a page contains only one or two slots. If the keys for personal
+ * data are lost, the joining node also waits for them in vain.
  */
 function joinMs(run: Run, { kind }: Change): number {
   return kind === 'add' || kind === 'replace' ? 2 * logReadMs(run) + (hasLostKeys(run) ? lostKeysMs : 0) : 0

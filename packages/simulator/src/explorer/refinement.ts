@@ -96,7 +96,7 @@ export class Refinement {
   }
 
   /**
-   * Returns the statistics of the comparison. A state of the model also counts as visited if it differs from a visited
+   * Returns the statistics of the comparison. A state of the model also counts as covered if it differs from a visited
    * state only in the names of nodes, values and ballots.
    */
   compared(): Compared {

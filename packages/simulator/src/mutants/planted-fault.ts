@@ -16,7 +16,7 @@ export interface Change {
   readonly replacement: string
   /**
    * The form that the marked expression must have, such as `$1 < $2` or `$callee($1)`. It is required if the
-   * replacement uses `$1`, `$2` and so on, because these would mean something else in another form.
+   * replacement uses `$1`, `$2` and so on, because the meaning of these placeholders depends on the form.
    */
   readonly form?: string
 }

@@ -1,6 +1,6 @@
 /**
  * A switch is a comment that gives a name to the expression after it, like a failpoint of etcd's gofail. A planted
- * fault replaces that expression while its module is loaded. docs/planted-faults.md describes the syntax.
+ * fault replaces that expression at the moment when the module is loaded. docs/planted-faults.md describes the syntax.
  */
 import { parseSync, type Node } from 'oxc-parser'
 import type { Change } from './planted-fault.ts'

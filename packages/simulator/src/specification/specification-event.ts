@@ -1,9 +1,9 @@
 /**
  * The events of a run, expressed in the terms of the specification. There are two kinds: steps and claims. The steps
  * are the Paxos phases 1a, 1b, 2a and 2b for each slot, as well as learning and applying an entry. A 1b or 2b happens
- * when the acceptor's write is durable, whether or not the message is sent. A claim is only an observation, and changes
- * no state. It records either what a node says about its promises, votes and decisions, or what the node has on disk
- * after a restart.
+ * when the acceptor's write is durable, whether or not the message is sent. A claim records either what a node says
+ * about its promises, votes and decisions, or what the node has on disk after a restart. A claim does not change the
+ * Paxos model, except that a vote which was sent but never written can count as a step (`SlotReplay.compareVote`).
  */
 import { ByteReader, type Bytes, bytesToHex, type NodeId } from '@synod/codec'
 import type { Effect } from '@synod/consensus'

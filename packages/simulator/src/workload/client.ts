@@ -246,8 +246,8 @@ export class Client {
     if (reply.kind === 'none') return { kind: 'unknown' }
     const { error } = reply
     if (error instanceof WrongExpectedRevisionError) return { kind: 'rejected', actual: error.actual === 'noStream' ? -1 : error.actual }
-    // In some runs, the nodes forget event ids or idempotency keys, and only the model knows when they do. So in those
-    // runs, this client cannot check a refusal for a reused id or key, and accepts all such refusals.
+    // In some runs, the nodes forget event ids or idempotency keys, and this client cannot tell when they do. So in
+    // those runs, it cannot check a refusal for a reused id or key, and accepts all such refusals.
     const isTaken = this.#options.plan.forgets !== 'nothing' && misuseCodes.includes(codeOf(error))
     if (!isTaken && !isTemporary(error)) this.#addViolation(`append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }
