@@ -57,8 +57,8 @@ export function countersFromZero() {
     /** Messages that cannot be decoded. */
     messagesMalformed: 0,
     /**
-     * Messages from a node that is not a peer, and greetings that name a peer as their sender but do not come from that
-     * peer's subject.
+     * Messages from a node that is not a peer. Also counts hellos and handshakes that name a peer as their sender, but
+     * ask for the answer on a subject that is not the peer's.
      */
     messagesFromStrangers: 0,
     /** Messages for another node. */

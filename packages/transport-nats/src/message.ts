@@ -1,7 +1,7 @@
 /**
- * The format of one NATS message. If the nodes have certificates, every message other than a handshake or a refusal is
- * sent inside an encrypted message (session.ts). Each message begins with a head. The numbers in parentheses below are
- * the values of `kind` in the head.
+ * The format of one NATS message. Once two nodes have proven to each other who they are, every message other than a
+ * handshake or a refusal is sent inside an encrypted message (session.ts). Each message begins with a head. The numbers
+ * in parentheses below are the values of `kind` in the head.
  *
  *   head           "SYNn" · version u8 · kind u8 · [length u8, id] of the sender · [length u8, id] of the receiver ·
  *                  instance u53 · link u32
@@ -10,7 +10,8 @@
  *   answer (2)     head · verdict u8 · [length u8, id] of the node that the hello or handshake was for
  *   bye (3)        head                             the sender is closing its transport, or its link to this peer
  *   handshake (4)  head · session id (8 bytes) · [length u8, subject] · [length u32, part] of a TLS handshake
- *                  (handshakes.ts). The subject is the one to answer on, and is empty in an answer
+ *                  (handshakes.ts). The node that began the handshake names the subject for the replies. The other
+ *                  node leaves the subject empty
  *
  * `instance` is a random number that identifies a running instance of the sender, and `link` counts the sender's
  * connections to a server. A frame is stale if it arrives after a frame from a later connection. Without certificates,

@@ -11,8 +11,8 @@ import type { Counters } from './counters.ts'
 import type { NatsOptions } from './nats-options.ts'
 
 /**
- * The lowest `max_payload` that a server may have. A server with a lower limit is not used, because large messages
- * would have to be split into too many frames.
+ * The lowest `max_payload` that a server may have. A server with a lower limit is not used, because the layer above
+ * would have to split its data into too many frames.
  */
 const payloadBytesMin = 8 * 1024
 /** The default `max_payload` of a NATS server. */
@@ -72,7 +72,10 @@ export class ServerConnection {
     return this.#openings
   }
 
-  /** Why a server that answered cannot be used. Undefined again when a connection opens, or no server answers. */
+  /**
+   * The reason why this node cannot use a server, although the server answers. The reason is cleared when a connection
+   * opens, or when no server answers.
+   */
   get refusal(): string | undefined {
     return this.#refusal
   }

@@ -21,8 +21,8 @@ export interface CallBackOptions {
 }
 
 /**
- * Returns `welcome` as soon as the member confirms the greeting, `notYou` if it denies it, and `notFound` if it does
- * not answer.
+ * Returns `welcome` as soon as the member confirms the greeting, and `notYou` if the member denies having sent it.
+ * Returns `notFound` if the member does not answer, or refuses the question.
  */
 export async function callBack({ addresses, ...question }: CallBackOptions): Promise<Verdict> {
   // If certificates are optional, also try without TLS, because the member may not have a certificate yet.

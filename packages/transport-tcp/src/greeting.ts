@@ -9,7 +9,7 @@
  *             Was it yours?
  *   answer    "SYNa" · length u8 of the rest · version u8 · verdict u8 · [length u8, id] of the answering node · frameBytesMax u32
  *
- * The three messages begin with different bytes, so that a node cannot mistake its own hello for an answer. A node may
+ * The three messages differ in their fourth byte, so that a node cannot mistake its own hello for an answer. A node may
  * receive its own hello because TCP allows a socket to connect to itself. call-back.ts explains the question.
  */
 import { ByteReader, type Bytes, bytesEqual, ByteWriter, MalformedError, shortNodeId, type NodeId } from '@synod/codec'

@@ -181,7 +181,8 @@ export class IncomingConnection {
       this.#warn(
         `by a process that claims to be ${from}, but the real ${from} denies it: stop that process, which may be running on a copy of ${from}'s database`,
       )
-    // A node that closes its transport just after its greeting does not answer either. So warn only if it tries again.
+    // A missing answer may only mean that the peer closed its transport just after its greeting. So warn only if the
+    // same link sends another greeting.
     else if (this.#with.noteUnanswered(from, linkId))
       this.#warn(
         `by ${from}, which does not answer at its known address: correct the address of ${from} in the config of ${this.#with.self}`,

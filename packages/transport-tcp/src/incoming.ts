@@ -40,7 +40,7 @@ export class Incoming {
   /** Connections whose greeting has not been confirmed yet, by the node named in the greeting. */
   readonly #greeted = new Map<NodeId, Set<IncomingConnection>>()
   readonly #links = new Map<NodeId, Set<IncomingConnection>>()
-  /** For each peer, the link id of the last greeting about which the peer could not be asked. */
+  /** For each peer, the link id in the last greeting whose call-back (call-back.ts) got no answer. */
   readonly #unanswered = new Map<NodeId, number>()
 
   private constructor(options: IncomingOptions) {

@@ -234,7 +234,10 @@ export class OutgoingLink implements Link<Address> {
     this.#retry = setTimeout(() => this.#dial(), pause * (0.5 + Math.random() / 2))
   }
 
-  /** Reports why a TLS handshake failed. */
+  /**
+   * Reports why a TLS handshake failed. If the peer does not answer with TLS and certificates are optional, makes the
+   * next attempt connect without TLS instead.
+   */
   #onTlsError(error: NodeJS.ErrnoException, { isRequired }: Credentials): void {
     if (this.#up) return
     const { peer } = this.#with

@@ -124,8 +124,8 @@ export class RetentionClient {
       isRefused ? 'refused' : answer === undefined ? 'unknown' : 'appended',
       `${identity} ${answer?.position ?? ''}`,
     )
-    // Do not record a refused append. If the append turns up in the log anyway, the checks report that no client
-    // requested it.
+    // Do not add a refused append to the operations. If the append turns up in the log anyway, the checks report that
+    // no client requested it.
     if (isRefused) return
     const of = { kind: 'append', client: name, call, identity, stream, expected, count: 1, contents: events.map(contentOf) } as const
     if (answer === undefined || reply.kind === 'none') {

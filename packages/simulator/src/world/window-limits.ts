@@ -1,6 +1,6 @@
 /**
- * The limits that affect the results of commands (the verdicts). They are set low, so that a run can reach them. They
- * are drawn once per run, not per node, because all nodes of a cluster must have the same limits.
+ * The limits that affect the results of commands (the verdicts). Some seeds set them low, so that the run can reach
+ * them. They are drawn once per run, not per node, because all nodes of a cluster must have the same limits.
  *
  * The nodes recognise a retried append by its event ids or by its idempotency key. Some seeds make the nodes forget ids
  * quickly, and others make them forget keys quickly. No seed does both. The clients retry an append only if the nodes
