@@ -112,7 +112,7 @@ export interface TransportOptions {
   readonly warn?: (message: string) => void
   /**
    * Called when a peer becomes reachable, and when it stops being reachable, including because of `disconnect`. A state
-   * is never reported twice in a row. It is not called after `close`. A transport without links never calls it.
+   * is never reported twice in a row. `onLink` is not called after `close`, or by a transport without links.
    */
   readonly onLink?: (peer: NodeId, state: LinkState) => void
 }

@@ -27,8 +27,8 @@ export class TlsServer {
   readonly #renew: () => void
 
   constructor({ credentials, onSecure, onFailed }: TlsServerOptions) {
-    // The certificate is checked after the handshake, so that this node can tell the peer what is wrong with it. There
-    // are no session tickets, because a client could use one to resume a connection without another check of its
+    // The peer's certificate is checked after the handshake, so that this node can tell the peer why it was refused.
+    // There are no session tickets, because a client could use one to resume a connection without another check of its
     // certificate.
     const options = { minVersion, requestCert: true, rejectUnauthorized: false, secureOptions: constants.SSL_OP_NO_TICKET } as const
     this.#server = createServer(options, (socket) => onSecure(socket, identityCheckOf(socket, credentials)))

@@ -142,8 +142,8 @@ export class Cluster {
   }
 
   /**
-   * Returns why the cluster is not healthy. Returns undefined if all servers run, every node serves, and no node is far
-   * behind.
+   * Returns why the cluster is not healthy. Returns undefined if every Postgres is running, every node serves, and no
+   * node is far behind.
    */
   async trouble(): Promise<string | undefined> {
     const down = this.machines.find((machine) => !machine.isPostgresRunning)

@@ -1,6 +1,6 @@
 /**
- * One machine: a node and its Postgres on their own disk. If either process exits, it is restarted after a second, as
- * under systemd. A fault can prevent the restart with `holdDown`.
+ * One machine: a node and its Postgres, on their own disk or on the host's. If either process exits, it is restarted
+ * after a second, as under systemd. A fault can prevent the restart with `holdDown`.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { appendFileSync, chmodSync, closeSync, existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
@@ -215,8 +215,8 @@ export class Machine {
       // `SYNOD_INSECURE` is safe here, because no other host can reach the node. The node either has its own network
       // namespace, or listens only on loopback.
       SYNOD_INSECURE: 'true',
-      // `--import` is passed in `NODE_OPTIONS`, because in tests a node starts slowly if it has `--import` on its
-      // command line (see vitest.processes.ts).
+      // The clock module is imported through `NODE_OPTIONS`, because in tests a node starts slowly if it has `--import`
+      // on its command line (see vitest.processes.ts).
       NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(clockModule).href}`,
       [clockVariable]: this.#clock,
       ...(damage !== undefined && { [damageVariable]: damage }),
