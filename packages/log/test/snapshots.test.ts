@@ -598,15 +598,16 @@ it('a backup removes all unreadable pages before it fetches one, because the nod
   expect(read.mock.invocationCallOrder.at(-1)).toBeLessThan(add.mock.invocationCallOrder[0]!)
 })
 
-it('an old backup is deleted although the disk cannot read its manifest', async () => {
+it('an old backup is deleted if the disk cannot read its manifest, but not if another build has written it', async () => {
   const ask = asking(sourceOf(await sender(new Sequencer())), true)
   const folder = await backupFolder()
   for (const node of ['n1', 'n2']) await takeBackup({ folder, node, ask })
   const [old, newest] = await folder.backups()
   const manifest = await folder.manifest(newest!)
-  vi.spyOn(folder, 'manifest').mockImplementation(({ file }) =>
-    file === old!.file ? Promise.reject(Object.assign(new Error('bad sector'), { code: 'EIO' })) : Promise.resolve(manifest),
-  )
+  let failure: Error = new SnapshotError('unknown_version', 'another version')
+  vi.spyOn(folder, 'manifest').mockImplementation(({ file }) => (file === old!.file ? Promise.reject(failure) : Promise.resolve(manifest)))
+  await expect(folder.keepNewest(1, newest!.file)).rejects.toThrow('another version')
+  failure = Object.assign(new Error('bad sector'), { code: 'EIO' })
   await expect(folder.keepNewest(2, newest!.file)).rejects.toThrow('bad sector')
   expect(await folder.keepNewest(1, newest!.file)).toMatchObject({ backups: 1 })
 })

@@ -199,7 +199,8 @@ function parseFile(file: string): Backup {
 
 /** Whether an error says that a file of a backup has the wrong contents, is missing, or cannot be read from disk. */
 function isUnusable(error: unknown): boolean {
-  return error instanceof SnapshotError || (error as NodeJS.ErrnoException).code === 'EIO'
+  const { code } = error as NodeJS.ErrnoException
+  return code === 'damaged' || code === 'EIO'
 }
 
 function damaged(file: string, advice = 'use another backup'): SnapshotError {
