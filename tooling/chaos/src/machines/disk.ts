@@ -2,7 +2,7 @@
  * The disk of one machine: a file system in an image file. A test can cut its power, which loses everything that was
  * not synced. It can also fill the disk or slow it down, without affecting the host.
  */
-import { existsSync, mkdirSync, rmdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { run } from './run-program.ts'
 
@@ -67,7 +67,7 @@ export class Disk {
     return existsSync(`${throttle}/blkio.throttle.write_iops_device`)
   }
 
-  /** Limits these processes, and any processes that they start, to `writesPerSecond` disk writes per second. */
+  /** Limits these processes, and their present and future children, to `writesPerSecond` disk writes per second. */
   slow(writesPerSecond: number, processes: readonly number[]): void {
     const group = this.#group
     mkdirSync(group, { recursive: true })
@@ -99,9 +99,11 @@ export class Disk {
   }
 }
 
+/** Moves a process and its children. Without the children, Postgres would go on committing at full speed. */
 function move(group: string, pid: number): void {
   try {
     writeFileSync(`${group}/cgroup.procs`, String(pid))
+    for (const child of readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []) move(group, Number(child))
   } catch {
     // the process has ended
   }
