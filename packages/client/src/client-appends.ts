@@ -142,7 +142,7 @@ export class ClientAppends {
 
 type UnencodedAppend = Omit<AppendMessage, 'writes'> & { readonly writes: readonly UnencodedWrite[] }
 
-/** Checks everything about an append except the contents of its events. */
+/** Checks the structure of an append. Its size and the contents of its events are checked later. */
 export function toUnencodedAppend(given: AppendRequest): UnencodedAppend {
   const { writes, checks, condition, visible } = toStrictObject(given, 'an append', ['writes', 'checks', 'condition', 'visible'])
   const list = toArray(writes, 'writes').map((write) => {

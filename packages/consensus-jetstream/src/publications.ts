@@ -179,7 +179,7 @@ export class Publications {
     offer.settle(as)
   }
 
-  /** The timeout grows with the bytes that are on their way: those of the open offers, and a marker's `paddingBytes`. */
+  /** The timeout grows with the bytes on their way: those of the open offers, and a marker's `paddingBytes`. */
   #after(run: () => void, paddingBytes = 0): () => void {
     const { scheduler, offerMsMax } = this.#options
     return scheduler.at(scheduler.now() + offerMsMax + (this.#bytes + paddingBytes) / bytesPerMsMin, run)

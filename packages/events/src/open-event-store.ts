@@ -28,7 +28,7 @@ interface OpenEventStoreOptions {
    * Generates the id of an event that came without one: 16 bytes, never the same twice. Defaults to a random UUID.
    */
   readonly drawId?: () => Bytes
-  /** Names this node in the status of groups. */
+  /** This node's name, as a consumer group's status shows it. */
   readonly node?: string
 }
 

@@ -9,7 +9,10 @@ export type EventBody = {
 
 const text = randomBytes(eventBytes).toString('base64url')
 
-/** Returns a value that has exactly `eventBytes` bytes as JSON and cannot be compressed much. */
+/**
+ * Returns a value that has exactly `eventBytes` bytes as JSON. A single value cannot be compressed much, but all values
+ * share the same payload.
+ */
 export function eventBody(number = 0): EventBody {
   const frameBytes = JSON.stringify({ number, payload: '' }).length
   return { number, payload: text.slice(0, eventBytes - frameBytes) }

@@ -87,8 +87,8 @@ function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site:
     return {
       ...common,
       meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so they cannot recover those writes from the others.`,
-      // Tell only as many nodes to keep their history as are needed to complete a quorum. The remaining nodes then
-      // recover their lost writes from that quorum.
+      // Suggest `--keep-history` for just enough nodes to complete a quorum. The remaining nodes then recover their
+      // lost writes from that quorum.
       steps: [...harmless, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
     }
   if (isEpochLost(cluster)) return { ...common, ...endBrokenEpoch(nodes, down, lost, site) }

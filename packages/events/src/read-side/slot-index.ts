@@ -1,8 +1,8 @@
 /**
  * The content of a slot's row in the read side. For each event, it holds the stream, the revision, the location in the
- * slot's entry, the id, and the short hashes of the event's type and tags. A short hash is the first 32 bits of a term
- * (condition-window.ts). When a node starts, it loads ids and short hashes from these rows. Reads across all streams
- * use the rows to locate events. A row takes about 25 bytes per event, and 4 more for each tag.
+ * slot's entry, the id, and the short hashes of the event's type and tags. A short hash is the first 32 bits of the
+ * hash of a type or tag (condition-window.ts). When a node starts, it loads ids and short hashes from these rows. Reads
+ * across all streams use the rows to locate events. A row takes about 25 bytes per event, and 4 more for each tag.
  *
  *   index  = version u8 (1) · run… · hashes of each event, in order · crc32 u32
  *   run    = stream varint · first revision varint · events varint · event…

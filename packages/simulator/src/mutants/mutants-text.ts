@@ -31,7 +31,7 @@ export function resultText(result: MutantsResult, notYet: readonly PendingFault[
 }
 
 /**
- * True if the killer only ran out of time. That is the expected symptom of a liveness fault. For any other fault, it
+ * True if the killer failed only because it timed out. That is the expected symptom of a liveness fault. For any other fault, it
  * may just mean that the machine was busy, or that the fault makes the code hang.
  */
 function onlyTimedOut({ trial }: KillerResult): boolean {

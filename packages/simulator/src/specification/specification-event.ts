@@ -11,7 +11,7 @@ import { decodeSlotHeader, type Ballot, type PaxosMessage } from '@synod/consens
 import type { Index, RecoveredEpoch, StoreOperation } from '@synod/log'
 import { hash } from 'node:crypto'
 
-/** An acceptor's vote, as a promise reports it. `value` is a result of `valueOf`. */
+/** A vote that an acceptor reports in phase 1b. `value` is the entry as text (see the function `valueOf` below). */
 interface ReportedVote {
   readonly index: Index
   readonly ballot: Ballot

@@ -218,7 +218,7 @@ export class DiskStore implements LogStore {
     this.waiting = []
   }
 
-  /** Simulates the delay of a read. If the process is dead, the promise never resolves. */
+  /** Simulates the delay of a read. Rejects if the store has failed. Never settles if the process was killed. */
   async #read(): Promise<void> {
     const { simProcess, readMs } = this.#options
     if (this.#dead !== undefined) throw this.#dead
