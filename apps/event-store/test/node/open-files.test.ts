@@ -1,14 +1,12 @@
 import { spawn } from 'node:child_process'
-import { randomBytes } from 'node:crypto'
-import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { freePort } from '@synod/local-servers'
 import { expect, onTestFinished, test } from 'vitest'
+import { writeSoloConfig } from '../fixtures/write-solo-config.ts'
 
 const main = join(import.meta.dirname, '../../src/main.ts')
-const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
 
 function flood(port: number): Socket[] {
   const sockets = Array.from({ length: 520 }, () => connect(port, '127.0.0.1').on('error', () => {}))
@@ -18,20 +16,7 @@ function flood(port: number): Socket[] {
 
 test('idle connections cannot use up the open files of a node', { timeout: 60_000 }, async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-files-'))
-  const [port, operatingPort] = [await freePort(), await freePort()]
-  const config = {
-    id: 'n1',
-    cluster: randomBytes(16).toString('hex'),
-    peers: { n1: { address: 'n1', url: `http://127.0.0.1:${port}`, incarnation: randomBytes(16).toString('hex') } },
-    http: { port },
-    operating: { port: operatingPort },
-    journal: 'none',
-    transport: { package: adapters },
-    store: { package: adapters, options: { disk: 'n1' } },
-    readSide: { package: adapters },
-  }
-  const file = join(folder.path, 'node.json')
-  writeFileSync(file, JSON.stringify(config))
+  const { file, port, operatingPort } = await writeSoloConfig(folder.path)
   const command = [process.execPath, main, 'node', '--config', file, '--found']
   const node = spawn('sh', ['-c', 'ulimit -n 512 && exec "$@"', 'sh', ...command], { stdio: ['ignore', 'ignore', 'pipe'] })
   onTestFinished(() => void node.kill('SIGKILL'))
