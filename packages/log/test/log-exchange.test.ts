@@ -65,6 +65,19 @@ it('a node gives up on an answer whose parts stop arriving', async () => {
   expect(await outcome(answerMs)).toMatch(/^n2 did not answer/)
 })
 
+it('parts that arrive long after later parts do not keep a question open', async () => {
+  const { faults, answerer, ask } = openPair({ frameBytesMax: 2048 })
+  faults.set({ from: 'n2' }, { lossRate: 0.01, stragglerRate: 0.1, stragglerMsMax: 20_000 })
+  answerer.answer('entries', () => new Uint8Array(3_000_000))
+  expect(await ask()(2 * answerMs)).toMatch(/^n2 did not answer/)
+})
+
+it('a node waits for an answer whose parts arrive out of order over a slow link', async () => {
+  const { faults, outcome } = askOverSlowLink(3_000_000, 300_000)
+  faults.set({}, { delayMsMax: 600, duplicateRate: 0.1 })
+  expect(await outcome(13_000)).toBe(3_000_000)
+})
+
 it('a node gives up after a minute, even if parts still arrive', async () => {
   const { outcome } = askOverSlowLink(3_000_000, 30_000, 5000)
   expect(await outcome(59_000)).toBeUndefined()

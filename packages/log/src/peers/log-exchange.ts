@@ -5,10 +5,11 @@
  *
  * An answer may hold many megabytes, and a slow link may take longer to carry it than any sensible timeout. If the
  * asker gave up and asked again, the copies would fill the link and no answer would ever arrive in time. So large
- * answers are sent in parts. Each part restarts the timeouts of all questions to that peer, because their answers may
- * be queued behind it. There is one exception. If the peer has answered a question that was asked much later, the
- * earlier question or its answer is presumed lost, and parts no longer restart its timeout. The exception does not
- * apply while the peer reports that it is still working on the earlier question.
+ * answers are sent in parts. Each part that arrives in order (`PeerNetwork.onPart`) restarts the timeouts of all
+ * questions to that peer, because their answers may be queued behind it. There is one exception. If the peer has
+ * answered a question that was asked much later, the earlier question or its answer is presumed lost, and parts no
+ * longer restart its timeout. The exception does not apply while the peer reports that it is still working on the
+ * earlier question.
  *
  * A slow disk causes a similar problem: reading the data for an answer may take longer than the timeout on every
  * attempt. So a node that is still working on an answer sends a notice at short intervals, and each notice restarts the

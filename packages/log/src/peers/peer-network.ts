@@ -81,6 +81,8 @@ interface Assembly {
   readonly channel: number
   readonly parts: (Bytes | undefined)[]
   missing: number
+  /** The highest number of a part that has arrived. */
+  highestPart: number
   bytes: number
 }
 
@@ -108,7 +110,10 @@ export class PeerNetwork {
   readonly #dropped = new Map<string, number>()
   /** The number of the last split message. */
   #messages: number
-  /** Called for each part of a split message, before the message is delivered. */
+  /**
+   * Called when a split message makes progress, before it is delivered. A part that arrives after a later part of its
+   * message is not progress. It was delayed or duplicated, so it does not show that the rest is on its way.
+   */
   onPart: (from: NodeId) => void = () => {}
 
   constructor(options: PeerNetworkOptions) {
@@ -297,12 +302,11 @@ export class PeerNetwork {
   #onChannel(from: NodeId, peer: Peer, reader: ByteReader): void {
     const channel = reader.u8()
     if ((channel & splitBit) === 0) return this.#deliver(from, channel, reader.raw(reader.remaining))
-    const whole = this.#assemble(peer, channel & ~splitBit, reader)
-    this.onPart(from)
+    const whole = this.#assemble(from, peer, channel & ~splitBit, reader)
     if (whole !== undefined) this.#deliver(from, channel & ~splitBit, whole)
   }
 
-  #assemble(peer: Peer, channel: number, reader: ByteReader): Bytes | undefined {
+  #assemble(from: NodeId, peer: Peer, channel: number, reader: ByteReader): Bytes | undefined {
     const message = reader.u53()
     const part = reader.u32()
     const parts = reader.u32()
@@ -312,11 +316,15 @@ export class PeerNetwork {
     if (assembly === undefined) {
       // Count the `parts` array itself towards the memory limit, because it is allocated before the parts arrive.
       const bytes = parts * 8 + 64
-      assembly = { channel, parts: Array.from({ length: parts }, () => undefined), missing: parts, bytes }
+      assembly = { channel, parts: Array.from({ length: parts }, () => undefined), missing: parts, highestPart: -1, bytes }
       peer.assembly.set(message, assembly)
       peer.assemblyBytes += bytes
     }
     if (assembly.channel !== channel || assembly.parts.length !== parts) throw new MalformedError('the parts of a message are inconsistent')
+    if (part > assembly.highestPart) {
+      assembly.highestPart = part
+      this.onPart(from)
+    }
     if (assembly.parts[part] !== undefined) return undefined
     assembly.parts[part] = body
     assembly.missing--
