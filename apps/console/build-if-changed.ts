@@ -7,6 +7,8 @@ import { existsSync, globSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 
 const root = import.meta.dirname
+/** The licences of the bundled packages require that their texts are distributed as well. */
+const licences = 'licences.json'
 const changedAt = (path: string): number => statSync(path).mtimeMs
 
 /**
@@ -15,14 +17,14 @@ const changedAt = (path: string): number => statSync(path).mtimeMs
  */
 async function buildIfChanged(folder: string, outDir: string, bundled: readonly string[]): Promise<void> {
   const out = join(root, 'dist', outDir)
-  const built = join(out, 'index.html')
+  // The `watch` script does not write this file, so its output is replaced by a complete build.
+  const built = join(out, licences)
   // Include the folders too, because a folder's modification time changes when a file is added or deleted.
   const sources = globSync(['src/**', '*.{ts,json,html}', ...bundled.map((name) => `../../packages/${name}/src/**`)], { cwd: folder })
   if (existsSync(built) && sources.every((path) => changedAt(join(folder, path)) <= changedAt(built))) return
   // Import Vite only now, because loading it takes longer than all the checks above.
   const { build } = await import('vite')
-  // The licences of the bundled packages require that their texts are distributed as well.
-  await build({ root: folder, build: { outDir: out, emptyOutDir: true, license: { fileName: 'licences.json' } } })
+  await build({ root: folder, build: { outDir: out, emptyOutDir: true, license: { fileName: licences } } })
 }
 
 const ports = ['log', 'scheduler', 'transport', 'codec']
