@@ -31,15 +31,17 @@ export interface Reaction<In extends EventType = EventType> {
  */
 export interface ReactorDefinition<In extends EventType, Out extends EventType = In, F extends EventFilter = FilterOf<Out>> extends Pick<
   GroupDefinition,
-  'from' | 'partitionBy' | 'ackDeadlineMs' | 'attemptsMax' | 'parkedMax'
+  'from' | 'partitionBy' | 'ackDeadlineMs' | 'parkedMax'
 > {
   /** The name of the consumer group. */
   readonly name: string
   /** Defaults to all events. */
   readonly filter?: F & OnlyTypes<F, Out['type']>
+  /** An event is parked after this many failed attempts. Defaults to 20, which take about 45 minutes. */
+  readonly attemptsMax?: number
   /**
    * Performs the side effects for an event. If the handler throws, the event is delivered again after a pause. After
-   * `attemptsMax` attempts, the event is parked. For a reactor, `attemptsMax` defaults to 20.
+   * `attemptsMax` attempts, the event is parked.
    */
   readonly handle: (event: RecordedEvent<Selected<Out, F>>, reaction: Reaction<In>) => unknown
 }
