@@ -147,12 +147,13 @@ export class Publications {
     const { sequencer, publisher } = this.#options
     const number = ++this.#number
     const giveUp = (why: string): void => this.#takeMarker(number)?.reject(new LogError('unavailable', why))
+    const message = encodeMarker(publisher, number, entryBytes, sequencer.messageBytesMax)
     this.#markers.set(number, {
       resolve,
       reject,
-      cancel: this.#after(() => giveUp('reading the marker back from the stream took too long'), entryBytes),
+      cancel: this.#after(() => giveUp('reading the marker back from the stream took too long'), message.length),
     })
-    const isSent = sequencer.publish([encodeMarker(publisher, number, entryBytes, sequencer.messageBytesMax)], (why) => {
+    const isSent = sequencer.publish([message], (why) => {
       this.#onRefused(why, entryBytes)
       giveUp(why)
     })
@@ -179,9 +180,9 @@ export class Publications {
     offer.settle(as)
   }
 
-  /** The timeout grows with the bytes on their way: those of the open offers, and a marker's `paddingBytes`. */
-  #after(run: () => void, paddingBytes = 0): () => void {
+  /** The timeout grows with the bytes on their way: those of the open offers, and those of the marker, if any. */
+  #after(run: () => void, markerBytes = 0): () => void {
     const { scheduler, offerMsMax } = this.#options
-    return scheduler.at(scheduler.now() + offerMsMax + (this.#bytes + paddingBytes) / bytesPerMsMin, run)
+    return scheduler.at(scheduler.now() + offerMsMax + (this.#bytes + markerBytes) / bytesPerMsMin, run)
   }
 }

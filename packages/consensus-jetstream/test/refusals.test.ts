@@ -61,7 +61,7 @@ test.each([
   await cluster.close()
 })
 
-test('a probe gets as much time to pass through the stream as the entry that was refused', async () => {
+test('a large probe gets more time to pass through the stream', async () => {
   const scheduler = new VirtualScheduler()
   let isFull = true
   const publish: Sequencer['publish'] = ([message], onRefused) => {
@@ -78,4 +78,22 @@ test('a probe gets as much time to pass through the stream as the entry that was
   publications.probe()
   await scheduler.run(1000)
   expect(publications.refusal).toBeUndefined()
+})
+
+test('the time after which a lost probe is repeated depends on the size of the probe, not of the refused entry', async () => {
+  const scheduler = new VirtualScheduler()
+  let published = 0
+  const publish: Sequencer['publish'] = (_, onRefused) => {
+    if (++published === 1) scheduler.defer(() => onRefused('there is no room'))
+    return true
+  }
+  const sequencer = { messageBytesMax: 2 ** 16, publish } as Sequencer
+  const publications = new Publications({ sequencer, publisher: { from: 'n1', boot: 1, nonce: 1 }, scheduler, offerMsMax: 100 })
+  void publications.offer(new Uint8Array(2 ** 23))
+  await scheduler.run(1)
+  publications.probe()
+  await scheduler.run(1000)
+  expect(published).toBe(2)
+  publications.probe()
+  expect(published).toBe(3)
 })
