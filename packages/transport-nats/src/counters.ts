@@ -10,7 +10,7 @@ export function peerCountersFromZero() {
   return {
     framesSent: 0,
     framesReceived: 0,
-    /** The total size of the NATS messages that carry frames, including each message's head (message.ts). */
+    /** The total size of the NATS messages that carry frames, including their heads (message.ts) and encryption. */
     bytesSent: 0,
     bytesReceived: 0,
     messagesSent: 0,

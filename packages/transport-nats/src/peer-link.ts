@@ -260,14 +260,18 @@ export class PeerLink implements Link<string> {
     this.#with.onState('down')
   }
 
-  #send(message: Bytes): boolean {
-    return this.#with.server.publish(this.subject, this.#session?.encrypt(message) ?? message)
+  #send(message: Bytes): void {
+    this.#with.server.publish(this.subject, this.#encrypt(message))
+  }
+
+  #encrypt(message: Bytes): Bytes {
+    return this.#session?.encrypt(message) ?? message
   }
 
   #publish(frames: readonly Bytes[]): void {
     const { server } = this.#with
-    const message = encodeFrames(this.#head(), frames)
-    if (this.#send(message)) {
+    const message = this.#encrypt(encodeFrames(this.#head(), frames))
+    if (server.publish(this.subject, message)) {
       this.#published += message.length
       this.counters.messagesSent++
       this.counters.bytesSent += message.length

@@ -85,6 +85,13 @@ test('with certificates, nobody else can send, read, change or repeat a message'
   expect(warned).toEqual([expect.stringMatching(/n2 gets messages on .* that do not prove that n1 has sent them: turn on tls/)])
 })
 
+test('the sender and the receiver of an encrypted message count the same number of bytes', async () => {
+  const [n1, n2] = [await open('n1', certificates.of('n1')), await open('n2', certificates.of('n2'))]
+  await echoed(n1, 'n2')
+  await counted(n2, { framesReceived: n1.counters().framesSent! })
+  expect(n1.counters().bytesSent).toBe(n2.counters().bytesReceived)
+})
+
 test('a node with the certificate of another one is refused, and both operators learn why', async () => {
   const n1 = await open('n1', certificates.of('n1'))
   const files = certificates.of('n3')
