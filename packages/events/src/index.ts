@@ -52,10 +52,11 @@ export {
 export { checkSnapshotHeader, incomplete, readSnapshotHeader, snapshotHeader } from './read-side/snapshot-header.ts'
 export { termOf, type Term } from './read-side/terms.ts'
 
-// The formats of commands and keys, which the simulator's checkers read.
+// The simulator's checks need the formats of commands and keys, and the time that a node waits for keys.
 export { readAppendCommand, type AppendCommand } from './append/append-command.ts'
 export { commandKind, kindReader } from './machine/command-kinds.ts'
 export { readRetentionCommand, type RetentionCommand } from './retention/retention-command.ts'
 export { readTick, type Tick } from './retention/tick-command.ts'
 export { KeyTree, leafOf } from './subjects/key-tree.ts'
+export { fetchTimeoutMs as keyFetchTimeoutMs } from './subjects/node-keys.ts'
 export { readSubjectCommand, type SubjectCommand } from './subjects/subjects-part.ts'

@@ -3,6 +3,7 @@
  * and `synod switch` do. No more faults are injected, so each change must succeed within a time limit. After each
  * change, every node with a vote must be serving. This includes a node that lost its disk and was given a new vote.
  */
+import { keyFetchTimeoutMs } from '@synod/events'
 import type { Change } from '@synod/log'
 import { cores } from './cores/index.ts'
 import { requireServing, isMember, hasLostKeys, healNodes } from './liveness.ts'
@@ -12,8 +13,6 @@ import { changeText } from './world/reconfigurer.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 const changeMsMax = 20_000
-/** How long a joining node waits for keys that no other node has. This is `fetchTimeoutMs` in node-keys.ts. */
-const lostKeysMs = 15_000
 
 export async function operate(run: Run): Promise<void> {
   const { plan, asked, reconfigurer, violations } = run
@@ -91,7 +90,7 @@ export async function requireChange(run: Run, dice: Dice, change: Change): Promi
  * data are lost, the joining node also waits for them in vain.
  */
 function joinMs(run: Run, { kind }: Change): number {
-  return kind === 'add' || kind === 'replace' ? 2 * logReadMs(run) + (hasLostKeys(run) ? lostKeysMs : 0) : 0
+  return kind === 'add' || kind === 'replace' ? 2 * logReadMs(run) + (hasLostKeys(run) ? keyFetchTimeoutMs : 0) : 0
 }
 
 /**

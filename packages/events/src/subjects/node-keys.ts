@@ -19,7 +19,7 @@ const retryMs = 500
  * How long a node waits to get the keys from the other nodes. After that, it continues without the keys, but keeps
  * asking for them.
  */
-const fetchTimeoutMs = 15_000
+export const fetchTimeoutMs = 15_000
 /** The maximum number of keys that are kept in memory. Computing one takes about 0.1 ms. */
 const cachedMax = 65_536
 
