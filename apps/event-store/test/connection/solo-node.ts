@@ -6,9 +6,9 @@ import { composeNode, initStore, nodeConfigSchema, NodeFacade, openHttpServer, t
 import { openAccess } from '../../src/node/access/access.ts'
 import { AccessFile } from '../../src/node/access/access-file.ts'
 import type { NodePasses } from '../../src/node/access/node-passes.ts'
+import { soloCluster, soloConfig } from '../fixtures/solo-config.ts'
 import { waitUntilServing } from './wait-until-serving.ts'
 
-const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
 const solo = join(import.meta.dirname, '../fixtures/solo-loglet.ts')
 let nodes = 0
 
@@ -38,7 +38,7 @@ const accessCluster = '5e'.repeat(16)
 const noPasses = { holderOf: () => Promise.resolve(undefined) }
 
 export async function openSoloNode({
-  cluster = '7c1e94b0d25f4a6f8e03b9a17d64c258',
+  cluster = soloCluster,
   limits = {},
   certificates,
   clientCertificates,
@@ -46,18 +46,7 @@ export async function openSoloNode({
   passes = noPasses,
 }: SoloOptions = {}): Promise<SoloNode> {
   const disk = `connection ${process.pid} ${++nodes}`
-  const config = nodeConfigSchema.parse({
-    id: 'n1',
-    cluster,
-    peers: { n1: { address: disk, url: 'http://127.0.0.1:1', incarnation: 'e86a30d7195b4c0fa2f8c35b6e9d1740' } },
-    http: { port: 1 },
-    journal: 'none',
-    consensus: { package: solo, options: {} },
-    transport: { package: adapters },
-    store: { package: adapters, options: { disk } },
-    readSide: { package: adapters },
-    limits,
-  })
+  const config = nodeConfigSchema.parse(soloConfig(disk, { cluster, consensus: { package: solo }, limits }))
   await initStore(config, import.meta.filename)
   const life = new NodeFacade(config)
   const access =

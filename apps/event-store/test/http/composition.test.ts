@@ -7,23 +7,13 @@ import { join } from 'node:path'
 import { pino } from 'pino'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { composeNode, initStore, nodeConfigSchema, NodeFacade, openHttpServer, type OpenNode, type HttpServer } from 'synod'
+import { soloConfig } from '../fixtures/solo-config.ts'
 import { ask, post } from './served.ts'
 
-const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
 const solo = join(import.meta.dirname, '../fixtures/solo-loglet.ts')
 
 function configOf(disk: string, consensus = { package: solo, options: {} }) {
-  return nodeConfigSchema.parse({
-    id: 'n1',
-    cluster: '7c1e94b0d25f4a6f8e03b9a17d64c258',
-    peers: { n1: { address: disk, url: 'http://127.0.0.1:1', incarnation: 'e86a30d7195b4c0fa2f8c35b6e9d1740' } },
-    http: { port: 1 },
-    journal: 'none',
-    consensus,
-    transport: { package: adapters },
-    store: { package: adapters, options: { disk } },
-    readSide: { package: adapters },
-  })
+  return nodeConfigSchema.parse(soloConfig(disk, { consensus }))
 }
 
 async function open(

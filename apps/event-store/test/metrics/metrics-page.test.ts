@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { inMemory, openNode } from './one-node.ts'
+import { openNode } from './one-node.ts'
 import { valueOf } from './prometheus-text.ts'
 import { queriedMetrics } from './queried-metrics.ts'
 
@@ -17,7 +17,7 @@ function documented(): Map<string, string> {
 }
 
 describe('the page of metrics', async () => {
-  await using node = await openNode(inMemory('metrics page'))
+  await using node = await openNode('metrics page')
   const families = await node.scrape()
 
   test('lists exactly the exported metrics, with their types', () => {

@@ -6,14 +6,14 @@ import { testDatabase } from '@synod/local-servers'
 import { version } from 'synod'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { sampledMetrics } from '../../src/node/metrics/sampled-metrics.ts'
-import { inMemory, openNode, type OneNode } from './one-node.ts'
+import { adapters } from '../fixtures/solo-config.ts'
+import { openNode, type OneNode } from './one-node.ts'
 import { valueOf, type Family } from './prometheus-text.ts'
 
 let node: OneNode
 beforeAll(async () => {
   const options = { connectionString: (await testDatabase()).connectionString }
-  node = await openNode({
-    ...inMemory('unused'),
+  node = await openNode('metrics', {
     store: { package: '@synod/log-postgres', options },
     readSide: { package: '@synod/events-postgres', options },
   })
@@ -153,7 +153,7 @@ describe('GET /metrics', () => {
         'synod_info{node="n1",cluster="7c1e94b0d25f4a6f8e03b9a17d64c258",version="' +
           version +
           '",protocol="@synod/consensus-paxos",mode="multi",transport="' +
-          inMemory('').transport.package +
+          adapters +
           '"}',
       ),
     ).toBe(1)

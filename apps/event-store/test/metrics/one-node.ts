@@ -2,7 +2,6 @@
  * A node that is assembled as in `synod node`, but runs in this process. It has metrics, HTTP and the packages that its
  * config names.
  */
-import { join } from 'node:path'
 import { pino } from 'pino'
 import {
   composeNode,
@@ -13,8 +12,8 @@ import {
   NodeMetrics,
   openHttpServer,
   openOperatingServer,
-  type NodeConfig,
 } from 'synod'
+import { soloConfig } from '../fixtures/solo-config.ts'
 import { parseMetrics, type Family } from './prometheus-text.ts'
 
 export interface OneNode extends AsyncDisposable {
@@ -24,27 +23,9 @@ export interface OneNode extends AsyncDisposable {
   readonly scrape: () => Promise<ReadonlyMap<string, Family>>
 }
 
-type Packages = Pick<NodeConfig, 'transport' | 'store' | 'readSide'>
-
-const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
-
-export function inMemory(disk: string): Packages {
-  return {
-    transport: { package: adapters, options: {} },
-    store: { package: adapters, options: { disk } },
-    readSide: { package: adapters, options: {} },
-  }
-}
-
-export async function openNode(packages: Packages): Promise<OneNode> {
-  const config = nodeConfigSchema.parse({
-    id: 'n1',
-    cluster: '7c1e94b0d25f4a6f8e03b9a17d64c258',
-    peers: { n1: { address: '127.0.0.1:1', url: 'http://127.0.0.1:1', incarnation: 'e86a30d7195b4c0fa2f8c35b6e9d1740' } },
-    http: { port: 1 },
-    journal: 'none',
-    ...packages,
-  })
+/** `name` and `more` are passed to `soloConfig`. */
+export async function openNode(name: string, more: object = {}): Promise<OneNode> {
+  const config = nodeConfigSchema.parse(soloConfig(name, more))
   await initStore(config, import.meta.filename)
   const life = new NodeFacade(config)
   const metrics = new NodeMetrics(life, { process: true })

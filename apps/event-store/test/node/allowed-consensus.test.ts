@@ -2,7 +2,6 @@
  * Tests that a node loads only consensus packages that its own config names, even if a request, a frame or the log
  * names another one.
  */
-import { randomBytes } from 'node:crypto'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,12 +11,11 @@ import { logIdentity } from '@synod/log'
 import { PeerNetwork } from '@synod/log/loglet-parts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { transport as memory } from '../fixtures/memory-adapters.ts'
+import { soloCluster as cluster, soloConfig, soloPeer } from '../fixtures/solo-config.ts'
 import { waitUntilServing } from '../connection/wait-until-serving.ts'
 
-const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
 const solo = join(import.meta.dirname, '../fixtures/solo-loglet.ts')
-const cluster = randomBytes(16).toString('hex')
-const incarnation = randomBytes(16).toString('hex')
+const { incarnation } = soloPeer
 let folder: string
 let file: string
 let trap: string
@@ -41,16 +39,7 @@ afterEach(async () => {
 })
 
 function configure(consensus: object): NodeConfig {
-  return nodeConfigSchema.parse({
-    id: 'n1',
-    cluster,
-    peers: { n1: { address: `${folder}/n1`, url: 'http://127.0.0.1:1', incarnation } },
-    http: { port: 1 },
-    consensus,
-    transport: { package: adapters },
-    store: { package: adapters, options: { disk: folder } },
-    readSide: { package: adapters },
-  })
+  return nodeConfigSchema.parse(soloConfig(`${folder}/n1`, { consensus, journal: undefined }))
 }
 
 async function open(config: NodeConfig): Promise<NodeFacade> {

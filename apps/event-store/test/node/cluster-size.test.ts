@@ -6,8 +6,8 @@ import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { reservePortBlock } from '@synod/local-servers'
 import { expect, onTestFinished, test } from 'vitest'
+import { soloConfig } from '../fixtures/solo-config.ts'
 
-const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
 const runNode = new URL('../../src/node/run-node.ts', import.meta.url).href
 
 test('the warning about an even size counts the members, not the peers in the config file', { timeout: 60_000 }, async () => {
@@ -19,18 +19,13 @@ test('the warning about an even size counts the members, not the peers in the co
     url: `http://127.0.0.1:${at}`,
     incarnation: randomBytes(16).toString('hex'),
   }))
-  const founded = {
-    id: 'n1',
-    cluster: randomBytes(16).toString('hex'),
+  const founded = soloConfig('n1', {
     peers: { n1, n2 },
     http: { port: block.port },
     operating: { port: block.port + 1 },
-    journal: 'none',
     consensus: { package: '@synod/consensus-paxos' },
     transport: { package: '@synod/transport-tcp' },
-    store: { package: adapters, options: { disk: 'n1' } },
-    readSide: { package: adapters },
-  }
+  })
   const configFile = join(folder.path, 'node.json')
   writeFileSync(configFile, JSON.stringify({ ...founded, peers: { n1, n2, n3 } }))
   // The store is in memory, so the node's own process has to found it.

@@ -32,6 +32,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { encode, FrameClient } from '../connection/frame-client.ts'
 import { append, call, query, read, record, subscribe } from '../connection/records.ts'
 import { waitUntilServing } from '../connection/wait-until-serving.ts'
+import { soloConfig } from '../fixtures/solo-config.ts'
 
 const inputs = Number(process.env.SYNOD_HOSTILE_INPUTS ?? 1_000)
 const seed = Number(process.env.SYNOD_HOSTILE_SEED ?? 1)
@@ -48,7 +49,6 @@ const millisecondsMax = 1_200_000
  */
 const grownBytesMax = 40_000_000
 
-const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
 const cluster = randomBytes(16).toString('hex')
 const incarnation = randomBytes(16).toString('hex')
 const protocolOptions = '{"mode":"multi"}'
@@ -70,15 +70,9 @@ beforeAll(async () => {
   writeFileSync(trap, `import { writeFileSync } from 'node:fs'\nwriteFileSync(${JSON.stringify(marker)}, '')\n`)
   const frames = await freePort()
   const n1 = { address: `127.0.0.1:${frames}`, url: 'http://127.0.0.1:1', incarnation }
-  const founder = nodeConfigSchema.parse({
-    id: 'n1',
-    cluster,
-    peers: { n1 },
-    http: { port: 1 },
-    transport: { package: '@synod/transport-tcp' },
-    store: { package: adapters, options: { disk: folder } },
-    readSide: { package: adapters },
-  })
+  const founder = nodeConfigSchema.parse(
+    soloConfig(folder, { cluster, peers: { n1 }, transport: { package: '@synod/transport-tcp' }, journal: undefined }),
+  )
   const file = join(folder, 'n1.json')
   await initStore(founder, file)
   const n2 = { address: `127.0.0.1:${await freePort()}`, url: 'http://127.0.0.1:1' }
