@@ -15,11 +15,14 @@ export const exitCodes = {
   notFound: 4,
   /** No node answered before the timeout, or all were too busy (EX_UNAVAILABLE). Try again. */
   unavailable: 69,
-  /** An invariant was broken or the store failed while the node was running (EX_SOFTWARE). Start it again. */
+  /**
+   * An invariant was broken, or the store failed, at the start or later (EX_SOFTWARE). Start the node again. This
+   * includes damage, because a restart repairs some of it, and a refused login, because Postgres may accept it later.
+   */
   nodeFailed: 70,
   /** The nodes do not know who you are, or you lack a right (EX_NOPERM). */
   noPermission: 77,
-  /** The node's configuration, its store or one of its packages is unusable (EX_CONFIG). A restart does not help. */
+  /** The node refuses its configuration, its store or one of its packages (EX_CONFIG). A restart does not help. */
   nodeRefused: 78,
   /** Interrupted with Ctrl-C. Other signals give 128 plus their number, as in shells. */
   interrupted: 130,

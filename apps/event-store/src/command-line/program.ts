@@ -71,7 +71,7 @@ export function createProgram(): Command {
     .addHelpText(
       'after',
       '\nExit codes: 0 ok, 1 failure, 2 usage error, 3 conflict, 4 no such stream or group, 69 unavailable, 70 a node failed,\n' +
-        '77 no permission, 78 a node cannot use its store or configuration, 130 interrupted. See docs/command-line.md for more.',
+        '77 no permission, 78 a node refuses its store or configuration, 130 interrupted. See docs/command-line.md for more.',
     )
   addAppend(program)
   addAppendWrites(program)

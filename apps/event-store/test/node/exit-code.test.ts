@@ -12,6 +12,8 @@ test.each([
   { what: 'a log of a newer build', error: new StoreError('unknown_version', ''), code: 78 },
   { what: 'a read side of a newer build', error: new ReadSideError('unknown_version', ''), code: 78 },
   { what: 'a read side of another node', error: new ReadSideError('other_node', ''), code: 78 },
+  // A restart repairs some damage, such as lost commits after a failover of Postgres, or a damaged file of keys.
+  { what: 'a damaged store', error: new StoreError('damaged', ''), code: 70 },
   { what: 'a full disk', error: new StoreError('disk_full', ''), code: 70 },
   { what: 'a read side that has lost flushes', error: new ReadSideError('flushes_lost', ''), code: 70 },
 ])('$what ends a node with $code', ({ error, code }) => {
