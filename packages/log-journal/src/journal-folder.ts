@@ -11,8 +11,9 @@ import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { syncFolder } from '@synod/durable-files'
+import { journalError } from './journal-error.ts'
 import { endBytes } from './journal-record.ts'
-import { readSegmentHeader, type FoundSegment } from './recover-journal.ts'
+import { hasRecords, readSegmentHeader, type FoundSegment } from './recover-journal.ts'
 import { encodeHeader, headerBytes, openSegment, saltOf, type SegmentFile, type SegmentHeader } from './segment-file.ts'
 
 /** A segment that is open for writing. */
@@ -80,10 +81,7 @@ export class JournalFolder {
   }
 
   segments(): readonly FoundSegment[] {
-    return this.#files('.segment').flatMap((path) => {
-      const header = readSegmentHeader(path)
-      return header === undefined ? [] : [{ path, header }]
-    })
+    return segmentsIn(this.path)
   }
 
   /** The size of all files in the folder. */
@@ -130,9 +128,7 @@ export class JournalFolder {
   }
 
   #files(ending: string): string[] {
-    return readdirSync(this.path)
-      .filter((name) => name.endsWith(ending))
-      .map((name) => join(this.path, name))
+    return filesIn(this.path, ending)
   }
 
   /** Renames a spare file of this size to `own`. Returns false if there is none. */
@@ -148,6 +144,30 @@ export class JournalFolder {
     }
     return false
   }
+}
+
+/** Whether the folder contains a journal with records. Changes nothing. @throws StoreError */
+export function hasJournalRecords(folder: string): boolean {
+  try {
+    return segmentsIn(folder).some(hasRecords)
+  } catch (error) {
+    const { code, path } = error as NodeJS.ErrnoException
+    if (code === 'ENOENT' && path === folder) return false
+    throw journalError(error, folder)
+  }
+}
+
+function segmentsIn(folder: string): readonly FoundSegment[] {
+  return filesIn(folder, '.segment').flatMap((path) => {
+    const header = readSegmentHeader(path)
+    return header === undefined ? [] : [{ path, header }]
+  })
+}
+
+function filesIn(folder: string, ending: string): string[] {
+  return readdirSync(folder)
+    .filter((name) => name.endsWith(ending))
+    .map((name) => join(folder, name))
 }
 
 /**

@@ -2,7 +2,7 @@
  * Composes a node from the packages that its configuration names. Only this file and found-store.ts load those
  * packages; everything else uses them through their ports.
  */
-import { dirname, join, resolve } from 'node:path'
+import { join } from 'node:path'
 import type { CertificateFiles } from '@synod/certificates'
 import {
   createEventMachine,
@@ -23,7 +23,7 @@ import { ConfigError } from '../config/config-error.ts'
 import { loadPackage } from '../config/load-package.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { openCertificates } from '../config/open-certificates.ts'
-import { createStore, foundingProtocol, genesisOf, loadLoglet } from './found-store.ts'
+import { createStore, foundingProtocol, genesisOf, journalFolder, loadLoglet, refuseUsedJournal } from './found-store.ts'
 import { openNode, type OpenNode } from './open-node.ts'
 
 /**
@@ -181,6 +181,7 @@ export async function restoreStore(
   const readSide = await createReadSide(config, configFile)
   const keys = createKeyStore(config, configFile) ?? noKeyStore(configFile)
   try {
+    await refuseUsedJournal(store, config, configFile)
     const { point, position } = await findRestorePoint({ folder: options.folder, newest, readSide }, until)
     if ((await store.genesis()) === undefined) await beforeFounding?.()
     await restoreBackup({ ...options, point, genesis, store, machine: createEventMachine({ readSide, keys }).snapshots })
@@ -235,8 +236,4 @@ async function createJournaledStore(
     lock: lockFolder,
     ...(onCommit !== undefined && { onCommit }),
   })
-}
-
-function journalFolder({ id, journal = { folder: `journal-${id}` } }: NodeConfig, configFile: string): string | undefined {
-  return journal === 'none' ? undefined : resolve(dirname(configFile), journal.folder)
 }

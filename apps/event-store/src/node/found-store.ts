@@ -3,8 +3,10 @@
  * found the stores of all nodes before it runs them. That process runs no node itself, so this file avoids importing
  * the rest of a node's code.
  */
+import { dirname, resolve } from 'node:path'
 import { hostProtocol, type ProtocolDefinition } from '@synod/consensus'
 import { votersMax, type Genesis, type LogletFactory, type LogStore, type LogStoreFactory, type LogStoreOptions } from '@synod/log'
+import { hasJournalRecords } from '@synod/log-journal'
 import { ConfigError } from '../config/config-error.ts'
 import { isPlaceholderId } from '../config/random-id.ts'
 import { loadPackage } from '../config/load-package.ts'
@@ -20,10 +22,31 @@ export async function initStore(config: NodeConfig, configFile: string): Promise
   const genesis = await genesisOf(config, configFile)
   const store = await createStore(config, configFile)
   try {
+    await refuseUsedJournal(store, config, configFile)
     await store.writeGenesis(genesis)
   } finally {
     await store.close()
   }
+}
+
+/**
+ * Refuses to found an empty store if the journal folder has records, because they belong to another store. The node
+ * would take itself for an older copy and not vote, and it would delete records that the other store may still need.
+ * @throws ConfigError, StoreError
+ */
+export async function refuseUsedJournal(store: LogStore, config: NodeConfig, configFile: string): Promise<void> {
+  const folder = journalFolder(config, configFile)
+  if (folder === undefined || (await store.genesis()) !== undefined || !hasJournalRecords(folder)) return
+  throw new ConfigError(
+    'config_invalid',
+    `the store of ${config.id} is empty, but ${folder} contains the journal of another store. ` +
+      `If ${config.id} is already a member of a cluster, connect it to its database. If that database is lost, start the node, and run "synod members replace ${config.id}". ` +
+      'To found a new cluster, set journal.folder to another folder. Or, if no node uses this folder, move it away and keep it, because it may contain keys for personal data',
+  )
+}
+
+export function journalFolder({ id, journal = { folder: `journal-${id}` } }: NodeConfig, configFile: string): string | undefined {
+  return journal === 'none' ? undefined : resolve(dirname(configFile), journal.folder)
 }
 
 /** Returns the genesis record of a node. @throws ConfigError */

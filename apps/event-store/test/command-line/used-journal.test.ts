@@ -1,0 +1,52 @@
+import { mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { BackupFolder } from '@synod/log/backup'
+import { composeNode } from 'synod'
+import { expect, test } from 'vitest'
+import { readNodeConfig } from '../../src/config/read-node-config.ts'
+import { writeSoloConfig } from '../fixtures/write-solo-config.ts'
+import { runSynodHere } from './run-synod-here.ts'
+
+/** Writes a config with an empty store. All configs in one folder have the same journal. */
+async function configIn(folder: string): Promise<string> {
+  const store = { package: join(import.meta.dirname, '../fixtures/memory-adapters.ts'), options: { disk: crypto.randomUUID() } }
+  return (await writeSoloConfig(folder, { store, journal: { folder: 'journal' } })).file
+}
+
+async function runUntil(state: string, file: string): Promise<void> {
+  const node = await composeNode(readNodeConfig(file), file, { onFailure: () => {}, warn: () => {} })
+  try {
+    await expect.poll(() => node.log.status().state, { timeout: 20_000 }).toBe(state)
+    await node.events?.subjects.forget('somebody') // any write gives the journal a record
+  } finally {
+    await node.close()
+  }
+}
+
+test.for(['init', 'init --new', 'restore --new'])('%s refuses an empty store beside the journal of another store', async (command) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
+  const old = await configIn(folder.path)
+  await runSynodHere(['init', '--config', old], [])
+  await runUntil('serving', old)
+  expect(await runSynodHere(['init', '--config', old], [])).toMatchObject({ code: 0 })
+
+  const backups = join(folder.path, 'backups')
+  await new BackupFolder(backups).add(Buffer.from('manifest'), 'n1', new Date())
+  const file = await configIn(folder.path)
+  const before = readFileSync(file, 'utf8')
+  const given = [...command.split(' '), ...(command.startsWith('restore') ? [backups] : []), '--config', file]
+  const { code, err } = await runSynodHere(given, [])
+  expect(err).toContain(`${join(folder.path, 'journal')} contains the journal of another store`)
+  expect(code).toBe(1)
+  expect(readFileSync(file, 'utf8')).toBe(before)
+  await runUntil('wiped', file)
+})
+
+test('init accepts the journal of a node that was started too early, because that journal has no records', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
+  const file = await configIn(folder.path)
+  await runUntil('wiped', file)
+  expect(await runSynodHere(['init', '--config', file], [])).toMatchObject({ code: 0 })
+  await runUntil('serving', file)
+})
