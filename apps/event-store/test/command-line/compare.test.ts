@@ -40,3 +40,30 @@ test('compare continues where a node has run out of time among hidden events', a
   const urls = [one, other].map((server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}`)
   expect((await runSynodHere(['compare', ...urls, '--timeout', '0.3'], urls)).out).toContain('the first difference is at position 1')
 })
+
+/** Opens a server that answers like node n1 in a container, where the process id is always 1. */
+async function openContainer(state: string, events: number): Promise<Server & { url: string }> {
+  const all = Array.from({ length: events }, (_, at) => ({ stream: 's', revision: at, position: at + 1, id: '0a1b', type: 'T', data: 1 }))
+  const node = { cluster: '00', id: 'n1', version: '0.1.0', pid: 1, operating: 'http://127.0.0.1:2213', state }
+  const server = createServer(({ url = '' }, response) => {
+    if (url === '/node') response.end(JSON.stringify({ ...node, decidedSlot: 0, appliedSlot: 0, position: events, appended: 0 }))
+    else response.end(JSON.stringify({ events: url.includes('backward') ? all.slice(-1) : all }))
+  }).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  return Object.assign(server, { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` })
+}
+
+test('compare tells an old copy in a container from its replacement, and says which of them has more events', async () => {
+  await using old = await openContainer('diverged', 2)
+  await using replacement = await openContainer('serving', 1)
+  const compare = (...more: string[]) => runSynodHere(['compare', old.url, replacement.url, ...more], [])
+  expect(await compare()).toMatchObject({ code: 0, out: `both have the same events up to position 1; ${old.url} has more\n` })
+  expect(JSON.parse((await compare('--json')).out)).toEqual({ same: true, position: 1, hasMore: old.url })
+})
+
+test('compare says what to do if it cannot tell two copies of a node apart', async () => {
+  await using one = await openContainer('serving', 1)
+  await using other = await openContainer('serving', 1)
+  const { code, err } = await runSynodHere(['compare', one.url, other.url], [])
+  expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/or copies of it.*another member/) as string })
+})

@@ -45,7 +45,10 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
     // themselves do not show where to stop: a short page may just have reached its size limit, and an empty page may
     // never come while clients keep appending.
     const ends = (await readBoth({ direction: 'backward', limit: 1 })).map(({ events }) => events[0]?.position ?? 0)
-    if (await isSameNode(one, other, run)) throw new UsageError(`${one} and ${other} are the same node: name two different nodes`)
+    if (await isSameNode(one, other, run))
+      throw new UsageError(
+        `${one} and ${other} are the same node, or copies of it that cannot be told apart: compare one of them with another member`,
+      )
     let reportedAt = performance.now()
     for (let last = options.from - 1; ;) {
       const [left, right] = await readBoth({ direction: 'forward', from: last + 1, limit: pageEvents })
@@ -63,7 +66,7 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       if (common === 0 || last >= Math.min(...ends)) {
         const further = [one, other].find((_, index) => ends[index]! > last)
         await print(
-          { same: true, position: last },
+          { same: true, position: last, hasMore: further },
           `both have the same events up to position ${last}${further === undefined ? '' : `; ${further} has more`}`,
         )
         return exitCodes.ok
@@ -77,13 +80,14 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
 
 /**
  * Whether both URLs lead to the same process. The node's id alone does not show that, because an old copy of a node may
- * run beside its replacement. If the URLs differ and either node fails to identify itself, returns false.
+ * run beside its replacement. In containers, the two can even have the same process id and address, so the state counts
+ * too. If the URLs differ and either node fails to identify itself, returns false.
  */
 async function isSameNode(one: string, other: string, { signal, token }: CommandRun): Promise<boolean> {
   if (one === other) return true
   const asking = { signal, token: await token?.() }
   const [left, right] = await Promise.all([one, other].map((url) => describeNode(url, describeMilliseconds, asking)))
-  return left !== undefined && (['cluster', 'id', 'pid', 'operating'] as const).every((key) => left[key] === right?.[key])
+  return left !== undefined && (['cluster', 'id', 'pid', 'operating', 'state'] as const).every((key) => left[key] === right?.[key])
 }
 
 /** Reads one page. If the node runs out of time while skipping events, asks again from where the node stopped. */
