@@ -38,7 +38,8 @@ export async function backUp({ path, keep, ...options }: BackUpOptions): Promise
   mkdirSync(dirname(path), { recursive: true })
   mkdirSync(path, { recursive: true, mode: 0o700 })
   const folder = new BackupFolder(path)
-  const lock = lockFolder(join(path, 'lock'))
+  // The name must be one that no other program uses, because a file without a running owner is deleted as a stale lock.
+  const lock = lockFolder(join(path, 'synod-backup.lock'))
   try {
     const taken = await takeMeasured({ ...options, folder })
     return { ...taken, deleted: keep === undefined ? 0 : (await folder.keepNewest(keep, taken.file)).backups }

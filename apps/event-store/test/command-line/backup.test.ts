@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { syncBuiltinESMExports } from 'node:module'
 import type { AddressInfo } from 'node:net'
@@ -72,6 +72,13 @@ test('the leader is asked last, and the backup fails only if no node can send a 
   expect(await backUp('-')).toMatchObject({ code: 0, err: expect.stringMatching(/from n2.*from n3.*from n1/s) as string })
   unable.add('n1')
   expect(await backUp()).toMatchObject({ code: 69, err: expect.stringMatching(/error: .*n1 cannot send/) as string })
+})
+
+test('a backup leaves a file named lock alone, which may belong to another program such as flock', async () => {
+  const { folder, backUp } = await threeNodes()
+  writeFileSync(join(folder, 'lock'), '')
+  expect(await backUp()).toMatchObject({ code: 0 })
+  expect(readFileSync(join(folder, 'lock'), 'utf8')).toBe('')
 })
 
 test.for([1, 20])('an archive of %i files reports why its output has failed', async (files) => {
