@@ -40,6 +40,8 @@ export interface CommandRun {
   readonly signal: AbortSignal
   /** Prints a human-readable line on standard error. Does nothing with --json. */
   readonly note: (text: string) => void
+  /** Prints on standard error why the result may not be what the user expects. With --json, the line is JSON. */
+  readonly warn: (message: string) => void
 }
 
 const silenceMilliseconds = 2000
@@ -60,6 +62,9 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
   const note = (text: string): void => {
     if (!isJson) process.stderr.write(`${styleText('dim', text, { stream: process.stderr })}\n`)
   }
+  const warn = (message: string): void => {
+    process.stderr.write(`${isJson ? printableJson(toJsonText({ kind: 'warning', message })) : `warning: ${printable(message)}`}\n`)
+  }
   const credentials = new Credentials(options)
   const stopWatching = watchRequestErrors()
   let exitCode: number
@@ -78,7 +83,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     const silenceTimer = reportSilence(client, nodes, note)
     try {
       exitCode =
-        (await work({ client, token: credentials.token, ask: credentials.ask, output, signal: ending.signal, note })) ?? exitCodes.ok
+        (await work({ client, token: credentials.token, ask: credentials.ask, output, signal: ending.signal, note, warn })) ?? exitCodes.ok
       // Flush before reporting success, because writing the remaining output may fail, for example on a full disk.
       await output.flush()
       if (ending.signal.reason instanceof InputError) throw ending.signal.reason

@@ -127,6 +127,8 @@ export function testStreamCommands({ folder, url, synod: run, started }: Command
   test('forgetting warns about a subject that no event has', async () => {
     await synod('append person-1 Registered 1 --subject person-1')
     expect(await synod('subjects forget person1')).toMatchObject({ code: 0, err: expect.stringContaining('check its spelling') as string })
+    const { err } = await synod('subjects forget person1 --json')
+    expect(JSON.parse(err)).toEqual({ kind: 'warning', message: expect.stringContaining('check its spelling') as string })
     expect(await synod('subjects forget person-1')).toMatchObject({ code: 0, err: '' })
   })
 }

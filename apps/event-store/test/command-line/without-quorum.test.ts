@@ -35,6 +35,7 @@ test('audit asks a node that is serving, even if another one answers first', asy
 
 test.each(['wiped', 'diverged'])('if no node is serving, audit prefers one that is not %s, and warns', async (state) => {
   const urls = [await openNode('n1', state), await openNode('n2', 'unavailable', 100)]
+  expect((await runSynodHere(['audit', '--json'], urls)).err).toMatch(/^{"kind":"warning","message":"none of the nodes/)
   const { code, out, err } = await runSynodHere(['audit'], urls)
   expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('n2 asked to delete s') })
   expect(err).toContain('the newest changes may be missing')

@@ -39,7 +39,7 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
         await run.output.line(options.json === true ? JSON.stringify(change) : textOf(change))
         printed++
       }
-      if (page.isReclaimed) return run.note(`the log before slot ${page.from} was reclaimed, so earlier changes cannot be shown`)
+      if (page.isReclaimed) return run.warn(`the log before slot ${page.from} was reclaimed, so earlier changes cannot be shown`)
       if (page.from === 1) return
       before = page.from
       if (page.changes.length === 0) run.note(`no further changes found back to slot ${before}: still searching`)
@@ -48,11 +48,11 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
 }
 
 /** Returns the URL of a node that is serving. During an outage, falls back to the node with the most reliable log. */
-async function nodeToAsk(urls: readonly string[], { signal, ask: send, note }: CommandRun): Promise<string> {
+async function nodeToAsk(urls: readonly string[], { signal, ask: send, warn }: CommandRun): Promise<string> {
   const { url, state, answer } = (await findNode(urls, signal, send)).best
   if (!statesWithLog.includes(state)) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
   const warning = state === 'diverged' ? "that node's history differs from that of the others" : 'the newest changes may be missing'
-  if (state !== 'serving') note(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
+  if (state !== 'serving') warn(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
   return url
 }
 

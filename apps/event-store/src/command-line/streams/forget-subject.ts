@@ -3,7 +3,7 @@ import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions } from '../run-command.ts'
 
 export function forgetSubject(subject: string, options: ClusterOptions): Promise<number> {
-  return runCommand(options, async ({ client, output, signal, note }) => {
+  return runCommand(options, async ({ client, output, signal, warn }) => {
     const forgotten = await client.forgetSubject(subject, { signal })
     await output.line(
       options.json ? toJsonText(forgotten) : `the data of ${printable(subject)} is forgotten, up to position ${forgotten.position}`,
@@ -12,6 +12,6 @@ export function forgetSubject(subject: string, options: ClusterOptions): Promise
     // example if the user lacks the right to read. Its failure is ignored, because the subject is already forgotten.
     const found = client.readAll({ filter: { items: [{ tags: [subject] }] }, limit: 1, signal })
     const events = await Array.fromAsync(found).catch(() => undefined)
-    if (events?.length === 0) note(`warning: no event that you can read has the subject ${printable(subject)}: check its spelling`)
+    if (events?.length === 0) warn(`no event that you can read has the subject ${subject}: check its spelling`)
   })
 }
