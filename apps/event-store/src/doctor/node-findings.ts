@@ -223,7 +223,7 @@ function disks({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
       steps: [
         site.on(
           id,
-          'find out what takes up the space. Delete what is not needed, or enlarge the disk. The node then continues on its own:',
+          'enlarge the disk, or delete files of other programs. The node then continues on its own. Never delete files of Postgres (such as pg_wal) or files in the journal folder, because the node would lose data. See what takes up the space:',
           `du -xah "$(df --output=target ${quoteForShell(folder)} | tail -1)" 2>/dev/null | sort -h | tail -20`,
         ),
       ],

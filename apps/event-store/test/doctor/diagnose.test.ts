@@ -357,6 +357,12 @@ describe('the doctor finds', () => {
     expect(diagnose(observed).flatMap(commands).join('\n')).not.toMatch(/force|dropdb|rm -rf|keep-history/)
   })
 
+  test('that the files of Postgres and the journal must not be deleted to free space', () => {
+    const disks = [{ of: 'store' as const, bytes: 1000, freeBytes: 99 }]
+    const [finding] = diagnose(cluster({ n2: node('n2', { checkup: checkup('n2', { disks }) }) }))
+    expect(finding!.steps[0]?.what).toMatch(/Never delete .*pg_wal.*journal/)
+  })
+
   test('that empty stores may be the wrong ones, so that their databases and journals must not be deleted', () => {
     const [n2, n3] = [node('n2', { state: 'wiped' }), node('n3', { state: 'wiped' })]
     for (const n1 of [node('n1', unavailable), node('n1', { state: 'wiped' }), node('n1', { state: 'recovering' })]) {
