@@ -7,7 +7,7 @@ import type { Formats } from '@synod/log'
 import { WarningThrottle } from '@synod/transport'
 import type { Asked } from './access/audit.ts'
 import type { BackupResult } from './back-up.ts'
-import { destination, pino, stdTimeFunctions, type DestinationStream, type Logger } from 'pino'
+import { destination, pino, stdSerializers, stdTimeFunctions, type DestinationStream, type Logger } from 'pino'
 
 type Level = 'info' | 'warn' | 'error' | 'fatal'
 
@@ -107,6 +107,9 @@ export function openLogger(): Logger {
       base: { pid: process.pid },
       timestamp: stdTimeFunctions.isoTime,
       formatters: { level: (level) => ({ level }) },
+      // By default, pino appends the messages of an error's causes, which our messages already quote. The stack still
+      // lists the causes.
+      serializers: { err: (error: unknown) => (error instanceof Error ? { ...stdSerializers.err(error), message: error.message } : error) },
     },
     standardError(),
   )
