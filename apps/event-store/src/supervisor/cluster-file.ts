@@ -60,9 +60,11 @@ export function openClusterFile(data: string, wanted: WantedCluster): ClusterFil
     refuseOther(data, found, wanted)
     return found
   }
-  // Refuse to start if there is a database but no cluster.json. Founding a new cluster on top of that database could
-  // make the node forget what it has promised.
-  const orphan = Array.from({ length: 15 }, (_, index) => join(data, `n${index + 1}`, 'postgres')).find((folder) => !isMissing(folder))
+  // Refuse to start if there is a database or a journal but no cluster.json. Founding a new cluster on top of them
+  // could make the node forget what it has promised.
+  const orphan = Array.from({ length: 15 }, (_, index) => `n${index + 1}`)
+    .flatMap((id) => [join(data, id, 'postgres'), join(data, id, `journal-${id}`)])
+    .find((folder) => !isMissing(folder))
   if (orphan !== undefined) {
     throw new StartError(`${orphan} exists but ${path} does not: restore that file, or choose another folder with SYNOD_DATA`)
   }
