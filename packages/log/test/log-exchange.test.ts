@@ -2,16 +2,16 @@ import { ByteWriter } from '@synod/codec'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
-import { answerMs, LogExchange } from '../src/peers/log-exchange.ts'
+import { answerMs, LogExchange, type AnswerTimeout } from '../src/peers/log-exchange.ts'
 import type { PeerNetwork } from '../src/peers/peer-network.ts'
 import { openExchanges } from './support/open-exchanges.ts'
 
 function openPair(transport?: Parameters<typeof openExchanges>[0]) {
   const { scheduler, faults, asker, answerer } = openExchanges(transport)
   /** Asks once. The returned function resolves with the length of the answer, or with the error. */
-  const ask = (forMs = answerMs) => {
+  const ask = (timeout: number | AnswerTimeout = answerMs) => {
     let ended: number | string | undefined
-    asker.ask('n2', 'entries', new Uint8Array(0), forMs).then(
+    asker.ask('n2', 'entries', new Uint8Array(0), timeout).then(
       ({ length }) => (ended = length),
       ({ message }: Error) => (ended = message),
     )
@@ -23,11 +23,11 @@ function openPair(transport?: Parameters<typeof openExchanges>[0]) {
   return { scheduler, faults, answerer, ask }
 }
 
-function askOverSlowLink(answerBytes: number, bytesPerSecond: number, forMs = answerMs) {
+function askOverSlowLink(answerBytes: number, bytesPerSecond: number, timeout?: number | AnswerTimeout) {
   const { faults, answerer, ask } = openPair()
   faults.set({}, { bytesPerSecond, delayMsMin: 200, delayMsMax: 200 })
   answerer.answer('entries', () => new Uint8Array(answerBytes))
-  return { faults, outcome: ask(forMs) }
+  return { faults, outcome: ask(timeout) }
 }
 
 function slowPeer(readMs: number) {
@@ -65,17 +65,32 @@ it('a node gives up on an answer whose parts stop arriving', async () => {
   expect(await outcome(answerMs)).toMatch(/^n2 did not answer/)
 })
 
-it('parts that arrive long after later parts do not keep a question open', async () => {
-  const { faults, answerer, ask } = openPair({ frameBytesMax: 2048 })
-  faults.set({ from: 'n2' }, { lossRate: 0.01, stragglerRate: 0.1, stragglerMsMax: 20_000 })
-  answerer.answer('entries', () => new Uint8Array(3_000_000))
-  expect(await ask()(2 * answerMs)).toMatch(/^n2 did not answer/)
+/** Many parts of the answer arrive long after the parts that follow them. */
+function peerWithStragglers() {
+  const pair = openPair({ frameBytesMax: 2048 })
+  pair.faults.set({ from: 'n2' }, { stragglerRate: 0.1, stragglerMsMax: 10_000 })
+  pair.answerer.answer('entries', () => new Uint8Array(3_000_000))
+  return pair
+}
+
+it('a node that can use a late answer does not wait for delayed parts, and still gets the answer', async () => {
+  const { scheduler, ask } = peerWithStragglers()
+  let isOverdue = false
+  const outcome = ask({ forMs: answerMs, lateMs: 60_000, onOverdue: () => (isOverdue = true), onWorking: () => {} })
+  await scheduler.run(2 * answerMs)
+  expect(isOverdue).toBe(true)
+  expect(await outcome(10_000)).toBe(3_000_000)
 })
 
-it('a node waits for an answer whose parts arrive out of order over a slow link', async () => {
-  const { faults, outcome } = askOverSlowLink(3_000_000, 300_000)
-  faults.set({}, { delayMsMax: 600, duplicateRate: 0.1 })
-  expect(await outcome(13_000)).toBe(3_000_000)
+it('a node that cannot use a late answer waits for delayed parts', async () => {
+  expect(await peerWithStragglers().ask()(11_000)).toBe(3_000_000)
+})
+
+it('a node that can use a late answer waits while parts arrive in order', async () => {
+  let isOverdue = false
+  const timeout = { forMs: answerMs, lateMs: 60_000, onOverdue: () => (isOverdue = true), onWorking: () => {} }
+  expect(await askOverSlowLink(3_000_000, 300_000, timeout).outcome(11_000)).toBe(3_000_000)
+  expect(isOverdue).toBe(false)
 })
 
 it('a node gives up after a minute, even if parts still arrive', async () => {

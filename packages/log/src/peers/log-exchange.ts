@@ -5,11 +5,14 @@
  *
  * An answer may hold many megabytes, and a slow link may take longer to carry it than any sensible timeout. If the
  * asker gave up and asked again, the copies would fill the link and no answer would ever arrive in time. So large
- * answers are sent in parts. Each part that arrives in order (`PeerNetwork.onPart`) restarts the timeouts of all
- * questions to that peer, because their answers may be queued behind it. There is one exception. If the peer has
- * answered a question that was asked much later, the earlier question or its answer is presumed lost, and parts no
- * longer restart its timeout. The exception does not apply while the peer reports that it is still working on the
- * earlier question.
+ * answers are sent in parts. Each part restarts the timeouts of all questions to that peer, because their answers may
+ * be queued behind it. There is one exception. If the peer has answered a question that was asked much later, the
+ * earlier question or its answer is presumed lost, and parts no longer restart its timeout. The exception does not
+ * apply while the peer reports that it is still working on the earlier question.
+ *
+ * Delayed parts can trickle in for a long time, even if another part of their answer is lost. So an asker that can use
+ * a late answer counts only the parts that arrive in order, and is then free to ask another peer. Any other asker
+ * counts all parts, because it might otherwise never get an answer over a link that reorders frames.
  *
  * A slow disk causes a similar problem: reading the data for an answer may take longer than the timeout on every
  * attempt. So a node that is still working on an answer sends a notice at short intervals, and each notice restarts the
@@ -119,6 +122,8 @@ export class LogExchange {
   readonly #questions = new Map<number, Question>()
   /** When the latest part of a large message arrived from each peer. */
   readonly #partAt = new Map<NodeId, number>()
+  /** Like `#partAt`, but counts only the parts that arrived in order. */
+  readonly #partInOrderAt = new Map<NodeId, number>()
   /** For each peer, the `askedAt` of the newest question that the peer has answered. */
   readonly #answeredUpTo = new Map<NodeId, number>()
   /** How long notices can keep a question open, by peer and topic, if `firstWorkMs` was too short. */
@@ -140,7 +145,10 @@ export class LogExchange {
     this.#network = network
     this.#scheduler = scheduler
     this.#asked = (nonce % 2 ** 31) * 2 ** 22
-    network.onPart = (from) => this.#partAt.set(from, scheduler.now())
+    network.onPart = (from, isInOrder) => {
+      this.#partAt.set(from, scheduler.now())
+      if (isInOrder) this.#partInOrderAt.set(from, scheduler.now())
+    }
     network.on(this.#channels.question, (from, body) => this.#onQuestion(from, body))
     network.on(this.#channels.answer, (from, body) => this.#onAnswer(from, body))
     network.on(this.#channels.hint, (from, body) => this.onHint(from, body))
@@ -205,9 +213,9 @@ export class LogExchange {
    * Returns the time at which the peer last sent a notice or a part. Notices count only during the first `workMs` after
    * the question was asked, and parts only during the first `answerMsMax`.
    */
-  #heardAt({ peer, askedAt, workMs, noticeAt }: Question): number {
+  #heardAt({ peer, askedAt, workMs, noticeAt, onOverdue }: Question): number {
     const workingAt = Math.min(noticeAt, askedAt + workMs)
-    const partAt = this.#partAt.get(peer) ?? askedAt
+    const partAt = (onOverdue === undefined ? this.#partAt : this.#partInOrderAt).get(peer) ?? askedAt
     const isOvertaken = (this.#answeredUpTo.get(peer) ?? askedAt) > noticeAt + answerMs
     return partAt - askedAt < answerMsMax && !isOvertaken ? Math.max(workingAt, partAt) : workingAt
   }

@@ -111,10 +111,10 @@ export class PeerNetwork {
   /** The number of the last split message. */
   #messages: number
   /**
-   * Called when a split message makes progress, before it is delivered. A part that arrives after a later part of its
-   * message is not progress. It was delayed or duplicated, so it does not show that the rest is on its way.
+   * Called for each part of a split message, before the message is delivered. `isInOrder` is false if this part or a
+   * later one has already arrived.
    */
-  onPart: (from: NodeId) => void = () => {}
+  onPart: (from: NodeId, isInOrder: boolean) => void = () => {}
 
   constructor(options: PeerNetworkOptions) {
     this.#options = options
@@ -321,10 +321,8 @@ export class PeerNetwork {
       peer.assemblyBytes += bytes
     }
     if (assembly.channel !== channel || assembly.parts.length !== parts) throw new MalformedError('the parts of a message are inconsistent')
-    if (part > assembly.highestPart) {
-      assembly.highestPart = part
-      this.onPart(from)
-    }
+    this.onPart(from, part > assembly.highestPart)
+    assembly.highestPart = Math.max(assembly.highestPart, part)
     if (assembly.parts[part] !== undefined) return undefined
     assembly.parts[part] = body
     assembly.missing--
