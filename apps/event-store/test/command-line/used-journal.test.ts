@@ -5,12 +5,13 @@ import { BackupFolder } from '@synod/log/backup'
 import { composeNode } from 'synod'
 import { expect, test } from 'vitest'
 import { readNodeConfig } from '../../src/config/read-node-config.ts'
+import { adapters } from '../fixtures/solo-config.ts'
 import { writeSoloConfig } from '../fixtures/write-solo-config.ts'
 import { runSynodHere } from './run-synod-here.ts'
 
 /** Writes a config with an empty store. All configs in one folder have the same journal. */
 async function configIn(folder: string): Promise<string> {
-  const store = { package: join(import.meta.dirname, '../fixtures/memory-adapters.ts'), options: { disk: crypto.randomUUID() } }
+  const store = { package: adapters, options: { disk: crypto.randomUUID() } }
   return (await writeSoloConfig(folder, { store, journal: { folder: 'journal' } })).file
 }
 
