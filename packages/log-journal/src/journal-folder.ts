@@ -67,7 +67,7 @@ export class JournalFolder {
       writeSync(this.#owner, this.#mark, 0, ownerBytes, 0)
       fsyncSync(this.#owner)
       // The previous owner may have left incomplete files.
-      for (const unready of this.#files('.new')) rmSync(unready, { force: true })
+      for (const unready of filesIn(this.path, '.new')) rmSync(unready, { force: true })
     } catch (error) {
       this.close()
       throw error
@@ -86,7 +86,7 @@ export class JournalFolder {
 
   /** The size of all files in the folder. */
   get bytes(): number {
-    return this.#files('').reduce((sum, path) => sum + (statSync(path, { throwIfNoEntry: false })?.size ?? 0), 0)
+    return filesIn(this.path, '').reduce((sum, path) => sum + (statSync(path, { throwIfNoEntry: false })?.size ?? 0), 0)
   }
 
   /**
@@ -119,7 +119,7 @@ export class JournalFolder {
   /** Deletes a segment that is no longer needed, or keeps its file as a spare. The file may already be gone. */
   release(path: string): void {
     const isOrdinary = statSync(path, { throwIfNoEntry: false })?.size === this.#segmentBytes
-    if (isOrdinary && this.#files('.spare').length < sparesMax) renameSync(path, path.replace(/segment$/, 'spare'))
+    if (isOrdinary && filesIn(this.path, '.spare').length < sparesMax) renameSync(path, path.replace(/segment$/, 'spare'))
     else rmSync(path, { force: true })
   }
 
@@ -127,13 +127,9 @@ export class JournalFolder {
     closeSync(this.#owner)
   }
 
-  #files(ending: string): string[] {
-    return filesIn(this.path, ending)
-  }
-
   /** Renames a spare file of this size to `own`. Returns false if there is none. */
   #takeSpare(own: string, bytes: number): boolean {
-    for (const spare of this.#files('.spare')) {
+    for (const spare of filesIn(this.path, '.spare')) {
       try {
         if (statSync(spare).size !== bytes) continue
         renameSync(spare, own)
