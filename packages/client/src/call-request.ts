@@ -13,19 +13,14 @@ import type { RequestSubject } from './refusals.ts'
 
 export interface Call {
   readonly method: string
-  /** Keys whose value is undefined are not sent. */
+  /** Keys whose value is undefined are not sent. If `consistency` is `local`, any node may answer. */
   readonly argument: Readonly<Record<string, unknown>> & RequestSubject
   /**
    * `none` marks a read. A `repeatable` change may be sent again even if its outcome is unknown. A `once` change is
    * sent again only if it has certainly not been carried out.
    */
   readonly effect: 'none' | 'repeatable' | 'once'
-  /** Whether any node may answer, even one that does not serve linearizable reads. */
-  readonly isLocal?: boolean
 }
-
-/** Sends a call to the cluster and returns the answer as JSON text. */
-export type SendCall = (call: Call, signal: AbortSignal | undefined) => Promise<string>
 
 export class CallRequest extends PendingRequest<string> {
   readonly #call: Call

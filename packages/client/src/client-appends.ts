@@ -16,29 +16,17 @@ import {
 } from './arguments.ts'
 import type { AppendOptions, AppendRequest } from './client.ts'
 import { ClientClosedError, ConditionFailedError, InvalidArgumentError } from './client-error.ts'
-import type { ClientReads } from './client-reads.ts'
-import type { ClientCounters } from './client-status.ts'
+import { ClientReads } from './client-reads.ts'
 import type { AppendedEvents } from './decision.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { NewEvent, RecordedEvent } from './event-types.ts'
 import { hasTelemetry } from './observe-operation.ts'
-import { PendingAppend, type AppendMessage } from './pending-append.ts'
-import type { PendingRequest } from './pending-request.ts'
+import type { AppendMessage } from './pending-append.ts'
 import type { SignalOption } from './signal-option.ts'
 import { traceAppend } from './trace-append.ts'
 import type { Appended } from './vocabulary.ts'
 import { addedMetadata, type AddedMetadata } from './with-metadata.ts'
-
-export interface AppendContext {
-  readonly counters: ClientCounters
-  readonly reads: Pick<ClientReads, 'query'>
-  isClosed(): boolean
-  /**
-   * Submits the request, or fails it if the signal has aborted or the client was closed. Either may happen during an
-   * asynchronous schema check.
-   */
-  submit(request: PendingRequest<unknown>, signal: AbortSignal | undefined): void
-}
 
 type Events = NewEvent | readonly NewEvent[]
 
@@ -51,11 +39,11 @@ interface UnencodedWrite {
 
 export class ClientAppends {
   readonly #codec: EventCodec
-  readonly #context: AppendContext
+  readonly #dispatcher: Dispatcher
 
-  constructor(codec: EventCodec, context: AppendContext) {
+  constructor(codec: EventCodec, dispatcher: Dispatcher) {
     this.#codec = codec
-    this.#context = context
+    this.#dispatcher = dispatcher
   }
 
   toStream(stream: string, events: Events, options: AppendOptions): Promise<Appended> {
@@ -87,7 +75,7 @@ export class ClientAppends {
       const { writes } = given
       const { signal } = options
       signal?.throwIfAborted()
-      if (this.#context.isClosed()) throw new ClientClosedError()
+      if (this.#dispatcher.isClosed) throw new ClientClosedError()
       const submit = (records: readonly Bytes[]): Promise<Appended> => {
         const message = { ...given, writes: withRecords(writes, records) }
         onEncoded(message)
@@ -121,7 +109,10 @@ export class ClientAppends {
       } catch (error) {
         if (!(error instanceof ConditionFailedError)) throw error
       }
-      const { events, position } = await this.#context.reads.query(query, { from: BigInt(after ?? 0) + 1n, signal })
+      // Use the unchecked codec, because a condition applies to all events, including those for which this client has
+      // no schema.
+      const reads = new ClientReads(this.#codec.unchecked, this.#dispatcher)
+      const { events, position } = await reads.query(query, { from: BigInt(after ?? 0) + 1n, signal })
       if (events[0] !== undefined) throw new ConditionFailedError(events[0].position)
       after = Number(position)
     }
@@ -134,9 +125,7 @@ export class ClientAppends {
     const lists = [writes, checks, visible, ...writes.map(({ records }) => records)]
     checkEntryCount('append', lists, condition?.failIfEventsMatch.items)
     checkByteSize('the append', bytes)
-    const request = new PendingAppend(message, { bytes, signal }, this.#context.counters)
-    this.#context.submit(request, signal)
-    return request.promise
+    return this.#dispatcher.append(message, { bytes, signal })
   }
 }
 

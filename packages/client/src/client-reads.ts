@@ -1,14 +1,13 @@
 /** Checks the arguments of reads, and fetches the events page by page. */
-import type { PageParameters } from '@synod/client-protocol'
 import { consistencies, directions } from '@synod/event-record'
 import { toChoice, toCount, toFilter, toLimit, toOptions, toPlace, toQuery, toStream } from './arguments.ts'
 import type { QueryOptions, QueryResult, ReadAllOptions } from './client.ts'
 import type { EventTaker } from './decision.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { EventFilter, EventQuery } from './vocabulary.ts'
 import { EventReading, type ReadRange } from './event-reading.ts'
 import type { RecordedEvent } from './event-types.ts'
-import type { PageRequest } from './page-request.ts'
 
 /** The maximum number of events that one query returns. The limit exists because the whole result is held in memory. */
 const queryEventsMax = 65_536
@@ -16,15 +15,13 @@ const queryEventsDefault = 4096
 /** The options that queries share with other reads. */
 const queryKeys = ['from', 'limit', 'consistency', 'atLeast'] as const
 
-type RequestPage = (parameters: PageParameters, signal: AbortSignal | undefined) => PageRequest
-
 export class ClientReads {
   readonly #codec: EventCodec
-  readonly #ask: RequestPage
+  readonly #dispatcher: Dispatcher
 
-  constructor(codec: EventCodec, ask: RequestPage) {
+  constructor(codec: EventCodec, dispatcher: Dispatcher) {
     this.#codec = codec
-    this.#ask = ask
+    this.#dispatcher = dispatcher
   }
 
   /** @throws InvalidArgumentError immediately; every other error is thrown during iteration */
@@ -42,7 +39,11 @@ export class ClientReads {
     return { events, position: reading.reached ?? 0n, isEnd: reading.isAtEnd }
   }
 
-  /** Reads all events of a stream or a query for a decision (`DecisionStore` in decision.ts). */
+  /**
+   * Reads all events of a stream or a query. For a stream, returns the revision of its last event, even if the client
+   * leaves that event out, or undefined if no event is visible. For a query, returns the position up to which all
+   * events were searched.
+   */
   async read(source: string | EventQuery, { take, onLeftOut }: EventTaker, signal: AbortSignal | undefined): Promise<bigint | undefined> {
     const range = typeof source === 'string' ? toRange(toStream(source), {}) : toRange(undefined, { filter: toQuery(source) })
     const reading = this.#begin({ ...range, signal, onLeftOut })
@@ -51,8 +52,7 @@ export class ClientReads {
   }
 
   #begin(range: ReadRange): EventReading {
-    const filter = range.filter && this.#codec.upcasting.widen(range.filter)
-    return new EventReading(range, this.#codec, (parameters) => this.#ask({ ...parameters, filter }, range.signal))
+    return new EventReading(range, this.#codec, this.#dispatcher)
   }
 }
 

@@ -13,18 +13,9 @@
  */
 import { AddressBook, type Address } from './address-book.ts'
 import type { ClientCounters, ClientStatus } from './client-status.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import { NodeConnection, type ConnectionOwner, type ConnectionRequest, type Topology } from './node-connection.ts'
 import { backoffTicks, backoffTicksMax, tickMilliseconds, type Ticker } from './ticker.ts'
-
-interface ConnectionNeeds {
-  /** Whether any request needs a node. */
-  readonly any: boolean
-  /**
-   * Whether the client wants a connection to the leader. True if the client has appended recently, because appends are
-   * fastest at the leader.
-   */
-  readonly leader: boolean
-}
 
 /** The client warns once requests have waited this many ticks without any connection. */
 const unreachableTicks = 2000 / tickMilliseconds
@@ -40,25 +31,8 @@ const idleTicksMax = 10_000 / tickMilliseconds
  */
 const denialTicks = 2000 / tickMilliseconds
 
-export interface ClusterConnectionsOptions {
-  readonly nodes: readonly string[]
-  /** Gets the token for a new connection. Undefined if the client has no token. */
-  readonly token: (() => Promise<string>) | undefined
-  readonly ticker: Ticker
-  readonly counters: ClientCounters
-  readonly needs: () => ConnectionNeeds
-  /**
-   * Called after a change that may allow the waiting requests to be sent. `servesAgain` is true if a node has started
-   * serving requests. In that case, refused requests can be retried immediately.
-   */
-  readonly onChange: (servesAgain: boolean) => void
-  /** Called when no node accepts the client's token. The message says what to do. */
-  readonly onDenied: (message: string) => void
-  readonly warn: (message: string) => void
-}
-
 export class ClusterConnections implements ConnectionOwner {
-  readonly #options: ClusterConnectionsOptions
+  readonly #dispatcher: Dispatcher
   readonly #ticker: Ticker
   readonly #counters: ClientCounters
   readonly #addresses: AddressBook
@@ -82,11 +56,11 @@ export class ClusterConnections implements ConnectionOwner {
    */
   #deniedSince: number | undefined
 
-  constructor(options: ClusterConnectionsOptions) {
-    this.#options = options
-    this.#ticker = options.ticker
-    this.#counters = options.counters
-    this.#addresses = new AddressBook(options.nodes)
+  constructor(dispatcher: Dispatcher) {
+    this.#dispatcher = dispatcher
+    this.#ticker = dispatcher.ticker
+    this.#counters = dispatcher.counters
+    this.#addresses = new AddressBook(dispatcher.settings.nodes)
   }
 
   /**
@@ -214,7 +188,7 @@ export class ClusterConnections implements ConnectionOwner {
   #connect(address: Address): void {
     this.#ticker.start()
     try {
-      address.connection = new NodeConnection(address.url, this.#options.token, this, this.#counters)
+      address.connection = new NodeConnection(address.url, this.#dispatcher.settings.token, this, this.#counters)
     } catch (error) {
       // This happens, for example, when a browser forbids an https page to connect to a node over plain http.
       this.#onLost(address, `${address.url}: ${(error as Error).message}`, false)
@@ -244,11 +218,11 @@ export class ClusterConnections implements ConnectionOwner {
     // node can be reached.
     this.#unreachableTicks = -backoffTicksMax
     if (addresses.some(({ failures }) => failures === 0)) return
-    const hasToken = this.#options.token !== undefined
+    const hasToken = this.#dispatcher.settings.token !== undefined
     const waitTicks = addresses.some(({ connection }) => connection) ? 3 * denialTicks : hasToken ? denialTicks : 0
     if (this.#ticker.now - this.#deniedSince < waitTicks) return
     this.#deniedSince = undefined
-    this.#options.onDenied(
+    this.#dispatcher.deny(
       hasToken
         ? `no node accepts the token of this client (${denial}): pass connect() a valid one (docs/security.md)`
         : 'the nodes need a token: pass it as connect({ nodes, token }) (docs/security.md)',
@@ -283,21 +257,21 @@ export class ClusterConnections implements ConnectionOwner {
 
   /** Whether the client already has all connections that it needs. */
   #isSatisfied(): boolean {
-    const needs = this.#options.needs()
-    if (!needs.any && !needs.leader) return true
+    const { isBusy, wantsLeader } = this.#dispatcher
+    if (!isBusy && !wantsLeader) return true
     const target = this.#trustedTarget
     if (target === undefined) return false
-    return !needs.leader || this.#leader === undefined || this.#isLeader(target)
+    return !wantsLeader || this.#leader === undefined || this.#isLeader(target)
   }
 
   #warnIfUnreachable(): void {
-    const isCutOff = !this.#isClosed && this.#options.needs().any && !this.#isConnected
+    const isCutOff = !this.#isClosed && this.#dispatcher.isBusy && !this.#isConnected
     this.#unreachableTicks = isCutOff ? this.#unreachableTicks + 1 : 0
     if (this.#unreachableTicks !== unreachableTicks) return
     const urls = this.#addresses.all().map(({ url }) => url)
     // The caller's function may throw or reject. This code runs in a timer, where that would end a Node process.
     Promise.resolve(`no Synod node can be reached at ${urls.join(', ')}, so requests are waiting${this.why}`)
-      .then(this.#options.warn)
+      .then(this.#dispatcher.settings.warn)
       .catch(() => undefined)
   }
 
@@ -321,10 +295,12 @@ export class ClusterConnections implements ConnectionOwner {
     return this.#leader !== undefined && topology?.node === this.#leader
   }
 
+  /** `servesAgain` is true if a node has started serving requests, so that refused requests can be retried at once. */
   #changed(servesAgain: boolean): void {
     this.#refresh()
     this.dial()
-    this.#options.onChange(servesAgain)
+    if (servesAgain) this.#dispatcher.wake()
+    else this.#dispatcher.pump()
   }
 
   #refresh(): void {

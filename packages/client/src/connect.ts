@@ -1,9 +1,10 @@
 import type { Client } from './client.ts'
 import { InvalidArgumentError } from './client-error.ts'
+import { Dispatcher } from './dispatcher.ts'
 import { EventCodec } from './event-codec.ts'
 import { EventStoreClient } from './event-store-client.ts'
 import type { EventSchemas, EventType, InputsOf, OutputsOf, Stored } from './event-types.ts'
-import { connectKeys, toLimits, toNodes, toTokenSource, type ConnectOptions, type SchemaOptions, type UpcastOptions } from './options.ts'
+import { connectKeys, toSettings, type ConnectOptions, type SchemaOptions, type UpcastOptions } from './options.ts'
 import { toChoice, toStrictObject, wrongArgument } from './arguments.ts'
 
 /**
@@ -27,7 +28,7 @@ export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSch
     throw new InvalidArgumentError('this platform has no WebSocket: use Node 22 or newer, or a browser')
   }
   toStrictObject(options, 'options', connectKeys)
-  const { events, parseJson, warn = console.warn } = options
+  const { events, parseJson } = options
   if (
     events !== undefined &&
     Object.values(events).some((schema) => (schema as Partial<typeof schema> | undefined)?.['~standard'] === undefined)
@@ -38,7 +39,6 @@ export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSch
   }
   if (parseJson !== undefined && typeof parseJson !== 'function')
     throw wrongArgument('parseJson', 'a function such as JSON.parse', parseJson)
-  if (typeof warn !== 'function') throw wrongArgument('warn', 'a function such as console.warn', warn)
   const codec = new EventCodec(events, toChoice(options.undeclared, 'undeclared', ['refuse', 'skip']), parseJson, options.upcast)
-  return new EventStoreClient({ nodes: toNodes(options.nodes), token: toTokenSource(options.token), warn }, toLimits(options), codec)
+  return new EventStoreClient(codec, new Dispatcher(toSettings(options)))
 }

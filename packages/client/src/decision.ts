@@ -12,7 +12,9 @@
  */
 import { contentMatches } from '@synod/event-record'
 import { toCount } from './arguments.ts'
-import type { AppendRequest, StreamWrite } from './client.ts'
+import type { ClientAppends } from './client-appends.ts'
+import type { ClientReads } from './client-reads.ts'
+import type { StreamWrite } from './client.ts'
 import {
   ConditionFailedError,
   EventHiddenError,
@@ -23,7 +25,7 @@ import {
 } from './client-error.ts'
 import { DecisionIds } from './decision-ids.ts'
 import type { EventType, NewEvent, RecordedEvent } from './event-types.ts'
-import type { StreamInfo, StreamInfoOptions } from './stream-facts.ts'
+import type { StreamCalls } from './stream-calls.ts'
 import type { Appended, EventPlace, EventQuery } from './vocabulary.ts'
 
 /** The rules for building a state. They know nothing about the store and may be called several times. */
@@ -100,14 +102,9 @@ export interface EventTaker {
 export interface DecisionStore {
   /** A conflict is not retried once the decision has been running for this long. */
   readonly timeoutMs: number
-  append(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents>
-  /**
-   * Reads all events of a stream or a query. For a stream, returns the revision of its last event, even if the client
-   * leaves that event out, or undefined if no event is visible. For a query, returns the position up to which all
-   * events were searched.
-   */
-  read(source: string | EventQuery, taker: EventTaker, signal: AbortSignal | undefined): Promise<bigint | undefined>
-  streamInfo(stream: string, options: StreamInfoOptions): Promise<Pick<StreamInfo, 'lastRevision'>>
+  readonly appends: ClientAppends
+  readonly reads: ClientReads
+  readonly streams: StreamCalls
 }
 
 const backoffMillisecondsMin = 10
@@ -131,7 +128,7 @@ export async function runDecision<S>(
   for (let attempts = 1; ; attempts++) {
     const folding = new StateFolder(decider, ids)
     // This is the last revision of the stream, or the last position that the query has considered.
-    const last = await (isStream ? readStream(store, source, folding, signal) : store.read(source, folding, signal))
+    const last = await (isStream ? readStream(store, source, folding, signal) : store.reads.read(source, folding, signal))
     if (folding.former.length > 0) return { ...folding.repeat(), attempts }
     // A decider for a stream returns events. A decider for a query returns `StreamWrite` objects.
     const decided = toList<object>(await decider.decide(folding.state)) as readonly (NewEvent & StreamWrite)[]
@@ -141,7 +138,7 @@ export async function runDecision<S>(
       : { writes: withIds(decided, ids, source), condition: { failIfEventsMatch: source, after: last! } }
     // Catch conflicts around this append only. The caller's own functions may throw a conflict error too, and that must
     // end the decision instead of causing a retry.
-    const result = await store.append({ ...request, visible: folding.visible }, signal).catch((error: unknown) => {
+    const result = await store.appends.appendAndRead({ ...request, visible: folding.visible }, signal).catch((error: unknown) => {
       if (!isConflict(error)) throw error
       if (attempts === attemptsMax || performance.now() > end) throw new TooManyConflictsError(attempts, error)
     })
@@ -251,13 +248,13 @@ async function readStream<S>(
   folding: StateFolder<S>,
   signal: AbortSignal | undefined,
 ): Promise<bigint | undefined> {
-  const read = (): Promise<bigint | undefined> => store.read(stream, folding, signal)
+  const read = (): Promise<bigint | undefined> => store.reads.read(stream, folding, signal)
   try {
     const revision = await read()
     if (revision !== undefined) return revision
     // The stream exists, but all of its events are hidden. Look up its last revision. Then read again, because that
     // revision may belong to an event that was appended after the first read.
-    const { lastRevision } = await store.streamInfo(stream, { signal })
+    const { lastRevision } = await store.streams.streamInfo(stream, { signal })
     return (await read()) ?? lastRevision
   } catch (error) {
     if (!(error instanceof StreamNotFoundError)) throw error

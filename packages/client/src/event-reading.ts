@@ -8,6 +8,7 @@ import type { Page, PageParameters } from '@synod/client-protocol'
 import { describePlace, type StoredRecord } from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import { ProtocolViolationError } from './client-error.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
 import type { PageRequest } from './page-request.ts'
@@ -33,7 +34,7 @@ export interface ReadRange extends PageParameters {
 export class EventReading implements AsyncIterator<RecordedEvent, undefined, undefined> {
   readonly #range: ReadRange
   readonly #codec: EventCodec
-  readonly #ask: (parameters: PageParameters) => PageRequest
+  readonly #dispatcher: Dispatcher
   /**
    * Returns the number by which the read is ordered: an event's revision when reading a stream, and its position when
    * reading all events.
@@ -67,10 +68,10 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   #taken = 0
   #isOver = false
 
-  constructor(range: ReadRange, codec: EventCodec, ask: (parameters: PageParameters) => PageRequest) {
+  constructor(range: ReadRange, codec: EventCodec, dispatcher: Dispatcher) {
     this.#range = range
     this.#codec = codec
-    this.#ask = ask
+    this.#dispatcher = dispatcher
     this.#step = range.direction === 'forward' ? 1 : -1
     this.#left = range.limit
     this.#atLeast = range.atLeast
@@ -128,7 +129,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
 
   #requestNextPage(): void {
     if (this.#requested !== undefined || this.#left <= 0 || this.#isOver || this.#isAtEnd) return
-    const { stream } = this.#range
+    const { stream, filter, signal } = this.#range
     const reached = this.#reached
     const from = reached === undefined ? this.#range.from : reached + this.#step
     // Stop if a backward read has already reached the first event.
@@ -136,7 +137,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     // If many events are being skipped, request larger pages, so that each page still yields enough events.
     const limit = Math.min(Math.max(this.#left, this.#leftOut), reached === undefined ? firstPageEvents : pageEventsMax)
     this.#requestedMax = limit
-    this.#requested = this.#ask({ ...this.#range, from, limit, atLeast: this.#atLeast })
+    const parameters = { ...this.#range, filter: filter && this.#codec.upcasting.widen(filter), from, limit, atLeast: this.#atLeast }
+    this.#requested = this.#dispatcher.read(parameters, signal)
     // Prevent an unhandled rejection. The reader still gets the error when it needs this page. If it stops reading
     // before then, the error does not matter.
     this.#requested.promise.catch(() => undefined)

@@ -10,20 +10,22 @@
  * remaining parts. Such a checkpoint has no fingerprint, unless it comes from a notice (a message other than an event).
  *
  * The node may send events only while it has credit, which is measured in bytes. The client grants new credit as the
- * reader takes events. So a slow reader buffers at most `bytesMax` plus one frame, and does not hold up other requests
- * on the connection.
+ * reader takes events. So a slow reader buffers at most `subscriptionBytesMax` plus one frame, and does not hold up
+ * other requests on the connection.
  */
 import { checkpointText, frameBytesMax, type Checkpoint, type ClientMessage, type Selection, type Start } from '@synod/client-protocol'
 import { describePlace, fingerprintOf, type StoredRecord } from '@synod/event-record'
 import type { SubscriptionStart } from './arguments.ts'
 import type { SubscriptionMessage } from './client.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
-import { LongRequest, type CallerOptions, type LongRequestContext } from './long-request.ts'
+import { LongRequest } from './long-request.ts'
 import { MessageBuffer, type Notice } from './message-buffer.ts'
 import type { AnswerMessage } from './node-connection.ts'
+import type { SignalOption } from './signal-option.ts'
 
-export type SubscriptionRange = CallerOptions & Selection & SubscriptionStart
+export type SubscriptionRange = SignalOption & Selection & SubscriptionStart
 
 export class EventSubscription extends LongRequest<StoredRecord | Notice, SubscriptionMessage> {
   readonly #range: SubscriptionRange
@@ -36,8 +38,8 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
   #received: Checkpoint | undefined
   #lastRevision = -1
 
-  constructor(range: SubscriptionRange, codec: EventCodec, context: LongRequestContext) {
-    super({ what: 'a subscription', subject: { stream: range.stream }, ...range }, context)
+  constructor(range: SubscriptionRange, codec: EventCodec, dispatcher: Dispatcher) {
+    super({ what: 'a subscription', subject: { stream: range.stream }, signal: range.signal }, dispatcher)
     this.#range = range
     this.#codec = codec
     if (range.start.kind === 'afterPosition') this.#received = range.start
@@ -110,7 +112,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
   }
 
   #onEvents(events: readonly StoredRecord[]): void {
-    const { stream, bytesMax } = this.#range
+    const { stream } = this.#range
     for (const stored of events) {
       const { position, revision } = stored
       const isOfStream = stream === undefined || (stored.stream === stream && revision > this.#lastRevision)
@@ -123,8 +125,9 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
       if (stream !== undefined) this.#lastRevision = revision
       this.#buffer.addEvent(stored)
     }
-    if (this.#buffer.bytes > bytesMax + frameBytesMax) return this.violate('it sent more events than it had credit for')
-    this.context.counters.eventsReceived += events.length
+    if (this.#buffer.bytes > this.dispatcher.settings.subscriptionBytesMax + frameBytesMax)
+      return this.violate('it sent more events than it had credit for')
+    this.dispatcher.counters.eventsReceived += events.length
     this.wakeReader()
   }
 

@@ -4,7 +4,7 @@
  */
 import { parseJsonExactly } from '@synod/codec'
 import type * as shared from '@synod/event-record'
-import type { SendCall, Call } from './call-request.ts'
+import type { Call } from './call-request.ts'
 import { ProtocolViolationError } from './client-error.ts'
 import type {
   ConsumeOptions,
@@ -20,20 +20,15 @@ import type {
   PartitionStatus,
   Rejection,
 } from './consumer-groups.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { GroupHandling } from './group-handling.ts'
 import { GroupIteration } from './group-iteration.ts'
-import type { WaitingDelivery } from './group-membership.ts'
+import { GroupMembership } from './group-membership.ts'
 import { toArray, toCount, toFilter, toLimit, toName, toObject, toOptions, toPlace } from './arguments.ts'
 import type { SignalOption } from './signal-option.ts'
 import type { EventFilter } from './vocabulary.ts'
-
-type Join = (
-  group: string,
-  filter: EventFilter | undefined,
-  options: ConsumeOptions,
-) => AsyncIterator<WaitingDelivery, undefined, undefined>
 
 /** The number of parked events requested per page. */
 const parkedPageEvents = 256
@@ -43,8 +38,7 @@ const consumeKeys = ['consumer', 'onFailure'] as const
 
 export class GroupClient implements ConsumerGroups {
   readonly #codec: EventCodec
-  readonly #ask: SendCall
-  readonly #join: Join
+  readonly #dispatcher: Dispatcher
   /**
    * The filters of the groups for which this client has called `put`. A node can filter only by the types under which
    * events are stored. So if a delivered event is upcast to several events, the client uses the filter to select the
@@ -52,10 +46,9 @@ export class GroupClient implements ConsumerGroups {
    */
   readonly #filters = new Map<string, EventFilter | undefined>()
 
-  constructor(codec: EventCodec, ask: SendCall, join: Join) {
+  constructor(codec: EventCodec, dispatcher: Dispatcher) {
     this.#codec = codec
-    this.#ask = ask
-    this.#join = join
+    this.#dispatcher = dispatcher
   }
 
   async put(group: string, definition: GroupDefinition = {}, options: SignalOption = {}): Promise<GroupStatus> {
@@ -77,7 +70,7 @@ export class GroupClient implements ConsumerGroups {
 
   async list(options: SignalOption = {}): Promise<readonly GroupSummary[]> {
     const { signal } = toOptions(options)
-    const json = await this.#ask({ method: 'listGroups', argument: {}, effect: 'none' }, signal)
+    const json = await this.#dispatcher.call({ method: 'listGroups', argument: {}, effect: 'none' }, signal)
     return (JSON.parse(json) as readonly shared.GroupSummary[]).map(toSummary)
   }
 
@@ -106,7 +99,7 @@ export class GroupClient implements ConsumerGroups {
 
   consume(group: string, options: ConsumeOptions = {}): GroupConsumption {
     checkNames(group, toOptions(options, ...consumeKeys))
-    return this.#codec.iterable(() => new GroupIteration(this.#join(group, this.#filters.get(group), options), options.onFailure))
+    return this.#codec.iterable(() => new GroupIteration(this.#join(group, options), options.onFailure))
   }
 
   async handle(
@@ -124,8 +117,12 @@ export class GroupClient implements ConsumerGroups {
     toCount(concurrencyMax, 'concurrencyMax', concurrencyLimit)
     checkNames(group, rest)
     // The membership does not get the signal, because it must stay open until the running handlers have finished.
-    const membership = this.#join(group, this.#filters.get(group), rest)
+    const membership = this.#join(group, rest)
     await new GroupHandling(group, handler, concurrencyMax, onFailure, retryDelay).run(membership, signal)
+  }
+
+  #join(group: string, { consumer, signal }: ConsumeOptions): GroupMembership {
+    return new GroupMembership({ group, consumer, filter: this.#filters.get(group), signal }, this.#codec, this.#dispatcher)
   }
 
   async *#parked(
@@ -160,7 +157,7 @@ export class GroupClient implements ConsumerGroups {
     effect: Call['effect'],
     signal: AbortSignal | undefined,
   ): Promise<string> {
-    return this.#ask({ method, argument: { group: toName(group, 'a group'), ...argument }, effect }, signal)
+    return this.#dispatcher.call({ method, argument: { group: toName(group, 'a group'), ...argument }, effect }, signal)
   }
 }
 

@@ -14,14 +14,16 @@ import { rejections, type GroupRecord } from '@synod/event-record'
 import { wrongArgument } from './arguments.ts'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'
 import { deliveryParts } from './delivery-parts.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
-import { LongRequest, type CallerOptions, type LongRequestContext } from './long-request.ts'
+import { LongRequest } from './long-request.ts'
 import type { AnswerMessage } from './node-connection.ts'
+import type { SignalOption } from './signal-option.ts'
 import { tickMilliseconds } from './ticker.ts'
 import type { EventFilter } from './vocabulary.ts'
 
-export interface MembershipOptions extends CallerOptions {
+export interface MembershipOptions extends SignalOption {
   readonly group: string
   readonly consumer: string | undefined
   readonly filter: EventFilter | undefined
@@ -100,14 +102,14 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   readonly #waiting = new Map<string, PromiseWithResolvers<boolean>>()
   #leaving: (PromiseWithResolvers<void> & { readonly dueTick: number }) | undefined
 
-  constructor(options: MembershipOptions, codec: EventCodec, context: LongRequestContext) {
-    super({ what: `the consumer of group ${JSON.stringify(options.group)}`, subject: { group: options.group }, ...options }, context)
+  constructor(options: MembershipOptions, codec: EventCodec, dispatcher: Dispatcher) {
+    super({ what: `the consumer of group ${JSON.stringify(options.group)}`, subject: options, signal: options.signal }, dispatcher)
     this.#options = options
     this.#codec = codec
   }
 
   override tick(): void {
-    if (this.#leaving !== undefined && this.context.ticker.now >= this.#leaving.dueTick) this.#leaving.resolve()
+    if (this.#leaving !== undefined && this.dispatcher.ticker.now >= this.#leaving.dueTick) this.#leaving.resolve()
     super.tick()
   }
 
@@ -179,7 +181,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   /** Waits for the outcome of pending acknowledgements before the consumer leaves. */
   protected override onReturn(): Promise<void> | undefined {
     if (this.#waiting.size === 0) return undefined
-    this.#leaving ??= { ...Promise.withResolvers<void>(), dueTick: this.context.ticker.now + leaveTicksMax }
+    this.#leaving ??= { ...Promise.withResolvers<void>(), dueTick: this.dispatcher.ticker.now + leaveTicksMax }
     return this.#leaving.promise
   }
 
@@ -214,8 +216,9 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
       this.#bytes += stored.record.length
       if (this.#answered.has(stored.position)) this.#drop(stored.position)
     }
-    if (this.#bytes > this.#options.bytesMax + frameBytesMax) return this.violate('it sent more events than it had credit for')
-    this.context.counters.eventsReceived += events.length
+    if (this.#bytes > this.dispatcher.settings.subscriptionBytesMax + frameBytesMax)
+      return this.violate('it sent more events than it had credit for')
+    this.dispatcher.counters.eventsReceived += events.length
     this.wakeReader()
   }
 

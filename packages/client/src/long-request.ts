@@ -7,43 +7,16 @@
 import type { ClientMessage } from '@synod/client-protocol'
 import { abortable } from './abortable.ts'
 import { ProtocolViolationError, UnavailableError } from './client-error.ts'
-import type { ClientCounters } from './client-status.ts'
-import type { ClusterConnections } from './cluster-connections.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import type { AnswerMessage, ConnectionRequest, NodeConnection } from './node-connection.ts'
 import { isRetryable, toClientError, type RequestSubject, type RefusedMessage } from './refusals.ts'
-import { backoffTicks, tickMilliseconds, type Ticker } from './ticker.ts'
+import { backoffTicks, tickMilliseconds } from './ticker.ts'
 
-/** The services of the client that a long request uses. */
-export interface LongRequestContext {
-  readonly ticker: Ticker
-  readonly connections: ClusterConnections
-  readonly counters: ClientCounters
-  /**
-   * Registers the request when the caller asks for its first message. The request stays registered until `leave` is
-   * called. Returns an error if the client accepts no more requests.
-   */
-  enter(request: ActiveRequest): Error | undefined
-  leave(request: ActiveRequest): void
-}
-
-/** The methods that the client calls on its long requests. */
-export type ActiveRequest = Pick<LongRequest<unknown, unknown>, 'place' | 'wake' | 'tick' | 'fail'>
-
-export interface CallerOptions {
-  /**
-   * The maximum number of bytes of events that have been received but not yet taken. The buffer may exceed this limit
-   * by one frame.
-   */
-  readonly bytesMax: number
-  /** How long to wait for a node to accept the request for the first time, in milliseconds. */
-  readonly timeout: number
-  readonly signal: AbortSignal | undefined
-}
-
-export interface LongRequestOptions extends CallerOptions {
+export interface LongRequestOptions {
   /** Describes the request in error messages, for example `a subscription`. */
   readonly what: string
   readonly subject: RequestSubject
+  readonly signal: AbortSignal | undefined
 }
 
 /**
@@ -60,7 +33,7 @@ const refusalTicks = 1000 / tickMilliseconds
 
 export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined, undefined>, ConnectionRequest {
   graceTicks = 0
-  protected readonly context: LongRequestContext
+  protected readonly dispatcher: Dispatcher
   readonly #options: LongRequestOptions
   #connection: NodeConnection | undefined
   #number = 0
@@ -69,7 +42,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   #hasStarted = false
   #wasPlaced = false
   #placedAt = 0
-  /** Whether a node has accepted the request. From then on, `timeout` no longer applies. */
+  /** Whether a node has accepted the request. From then on, `readTimeout` no longer applies. */
   #wasTaken = false
   #dueTick = 0
   #backoffUntil = 0
@@ -80,9 +53,9 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   readonly #opened: T[] = []
   #woken: PromiseWithResolvers<void> | undefined
 
-  constructor(options: LongRequestOptions, context: LongRequestContext) {
+  constructor(options: LongRequestOptions, dispatcher: Dispatcher) {
     this.#options = options
-    this.context = context
+    this.dispatcher = dispatcher
   }
 
   /** Creates the message that starts the request on a node and gives that node `creditBytes` of credit. */
@@ -124,7 +97,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
         this.#opened.push(...opened)
       }
     } catch (error) {
-      return Promise.reject(this.#failToOpen(error))
+      return Promise.reject(this.#failNow(error))
     }
   }
 
@@ -152,16 +125,16 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
 
   /** Sends the request to a node, if a node is available and the buffer is less than half full. */
   place(): void {
-    const { bytesMax } = this.#options
-    if (this.#isOver || this.#connection !== undefined || this.context.ticker.now < this.#backoffUntil) return
+    const bytesMax = this.dispatcher.settings.subscriptionBytesMax
+    if (this.#isOver || this.#connection !== undefined || this.dispatcher.ticker.now < this.#backoffUntil) return
     if (this.bufferedBytes() * 2 >= bytesMax) return
-    const connection = this.context.connections.any()
+    const connection = this.dispatcher.connections.any()
     if (connection === undefined) return
     this.#connection = connection
     this.#number = connection.open(this)
     this.#bytesTaken = 0
-    this.#placedAt = this.context.ticker.now
-    if (this.#wasPlaced) this.context.counters.resumptions++
+    this.#placedAt = this.dispatcher.ticker.now
+    if (this.#wasPlaced) this.dispatcher.counters.resumptions++
     this.#wasPlaced = true
     connection.send(this.message(this.#number, bytesMax - this.bufferedBytes()))
   }
@@ -173,10 +146,10 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   tick(): void {
     const connection = this.#connection
     if (connection === undefined) {
-      if (!this.#wasTaken && this.context.ticker.now >= this.#dueTick) this.fail(this.#timeoutError())
+      if (!this.#wasTaken && this.dispatcher.ticker.now >= this.#dueTick) this.fail(this.#timeoutError())
       return
     }
-    const age = this.context.ticker.now - this.#placedAt
+    const age = this.dispatcher.ticker.now - this.#placedAt
     if (age >= refusalTicks) {
       this.#wasTaken = true
       // The backoff is reset only after `refusalTicks` without a refusal. An answer does not reset it, because a node
@@ -186,7 +159,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     // Let `graceTicks` expire even if no event arrives. A consumer may get no events for a long time, and while its
     // `graceTicks` is above 0, the client takes longer to give up on a node that has failed.
     if (age > 2 * this.graceTicks) this.graceTicks = 0
-    if (connection.notServingTicks > notServingTicksMax && this.context.connections.serving() !== undefined) this.#leave()
+    if (connection.notServingTicks > notServingTicksMax && this.dispatcher.connections.serving() !== undefined) this.#leave()
   }
 
   onAnswer(answer: AnswerMessage): void {
@@ -229,7 +202,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   protected giveCredit(bytes: number): void {
     this.#bytesTaken += bytes
     if (this.#connection === undefined) return this.place()
-    if (this.#bytesTaken * 2 < this.#options.bytesMax) return
+    if (this.#bytesTaken * 2 < this.dispatcher.settings.subscriptionBytesMax) return
     this.#connection.send({ kind: 'credit', request: this.#number, bytes: this.#bytesTaken })
     this.#bytesTaken = 0
   }
@@ -252,7 +225,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.#failure = failure
     this.#leave()
     this.#options.signal?.removeEventListener('abort', this)
-    this.context.leave(this)
+    this.dispatcher.leave(this)
     this.wakeReader()
   }
 
@@ -277,13 +250,13 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     try {
       this.#opened.push(...(await abortable(opening, this.#options.signal)))
     } catch (error) {
-      throw this.#failToOpen(error)
+      throw this.#failNow(error)
     }
     return this.next()
   }
 
-  /** Ends the request with an error when `open` has failed to convert an item. Returns the error. */
-  #failToOpen(error: unknown): unknown {
+  /** Ends the request because it could not start, or because an item could not be converted. Returns the error. */
+  #failNow(error: unknown): unknown {
     this.#dropItems()
     this.#finish(undefined)
     // The caller gets only one error, even if the request has also failed, for example because of the same abort.
@@ -299,18 +272,19 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   #start(): void {
     if (this.#hasStarted) return
     this.#hasStarted = true
-    const { signal, timeout } = this.#options
-    if (signal?.aborted) return this.fail(signal.reason)
-    const refused = this.context.enter(this)
-    if (refused !== undefined) return this.fail(refused)
+    const { signal } = this.#options
+    signal?.throwIfAborted()
+    this.dispatcher.enter(this)
     signal?.addEventListener('abort', this)
-    this.#dueTick = this.context.ticker.after(timeout)
+    this.#dueTick = this.dispatcher.ticker.after(this.dispatcher.settings.readTimeout)
     this.place()
   }
 
   #timeoutError(): UnavailableError {
-    const { what, timeout } = this.#options
-    return new UnavailableError(`no node accepted ${what} within ${timeout} ms${this.context.connections.why}: start it again`)
+    const { settings, connections } = this.dispatcher
+    return new UnavailableError(
+      `no node accepted ${this.#options.what} within ${settings.readTimeout} ms${connections.why}: start it again`,
+    )
   }
 
   #onRefused(refused: RefusedMessage): void {
@@ -319,8 +293,8 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     connection?.release(this.#number)
     this.onLost()
     // After the first refusal, try another node at once. After each further refusal, wait longer.
-    if (this.#backoffs++ > 0) this.#backoffUntil = this.context.ticker.now + backoffTicks(this.#backoffs)
-    if (connection !== undefined) this.context.connections.suspect(connection, `${refused.code}: ${refused.message}`)
+    if (this.#backoffs++ > 0) this.#backoffUntil = this.dispatcher.ticker.now + backoffTicks(this.#backoffs)
+    if (connection !== undefined) this.dispatcher.connections.suspect(connection, `${refused.code}: ${refused.message}`)
     this.place()
   }
 

@@ -68,7 +68,15 @@ export interface UpcastOptions<E extends EventType = EventType> {
 }
 
 /** The numeric options, with the defaults filled in. */
-export type ClientLimits = Required<Omit<ConnectOptions, 'nodes' | 'token' | 'parseJson' | 'warn'>>
+type ClientLimits = Required<Omit<ConnectOptions, 'nodes' | 'token' | 'parseJson' | 'warn'>>
+
+/** The checked options for requests and connections. */
+export interface ClientSettings extends ClientLimits {
+  readonly nodes: readonly string[]
+  /** Gets the token for a new connection. Undefined if the client has no token. */
+  readonly token: (() => Promise<string>) | undefined
+  readonly warn: (message: string) => void
+}
 
 const mebibyte = 1024 * 1024
 const nodesMax = 64
@@ -93,17 +101,19 @@ export const optionValueMax = 2 ** 31 - 1
 export const connectKeys = ['nodes', 'token', 'events', 'undeclared', 'upcast', 'parseJson', 'warn', ...Object.keys(defaults)]
 
 /** @throws InvalidArgumentError that names the option */
-export function toLimits(options: ConnectOptions): ClientLimits {
-  const limits = { ...defaults }
+export function toSettings(options: ConnectOptions): ClientSettings {
+  const { warn = console.warn } = options
+  if (typeof warn !== 'function') throw wrongArgument('warn', 'a function such as console.warn', warn)
+  const settings = { ...defaults, nodes: toNodes(options.nodes), token: toTokenSource(options.token), warn }
   for (const name of Object.keys(defaults) as (keyof ClientLimits)[]) {
     const { [name]: value = defaults[name] } = options
-    limits[name] = toCount(value, name, optionValueMax)
+    settings[name] = toCount(value, name, optionValueMax)
   }
-  return limits
+  return settings
 }
 
 /** Returns a function that gets the token for a new connection. @throws InvalidArgumentError */
-export function toTokenSource(token: unknown): (() => Promise<string>) | undefined {
+function toTokenSource(token: unknown): (() => Promise<string>) | undefined {
   if (token === undefined) return undefined
   if (typeof token === 'function') return async () => checkToken(await (token as () => unknown)())
   const checked = checkToken(token)
@@ -119,7 +129,7 @@ function checkToken(token: unknown): string {
 }
 
 /** Removes trailing slashes and duplicates. @throws InvalidArgumentError */
-export function toNodes(nodes: unknown): readonly string[] {
+function toNodes(nodes: unknown): readonly string[] {
   if (!Array.isArray(nodes) || nodes.length === 0 || nodes.length > nodesMax) {
     throw new InvalidArgumentError(`nodes must be a list of 1 to ${nodesMax} URLs, such as ['http://127.0.0.1:2113']`)
   }

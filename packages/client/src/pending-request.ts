@@ -19,6 +19,7 @@ export interface RequestOptions {
 export abstract class PendingRequest<T> implements ConnectionRequest {
   readonly promise: Promise<T>
   readonly bytes: number
+  readonly signal: AbortSignal | undefined
   graceTicks = 0
   /** Whether the last answer was a refusal from a node that was too busy. */
   protected wasBusy = false
@@ -37,7 +38,6 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   next: PendingRequest<unknown> | undefined
 
   readonly #subject: RequestSubject
-  readonly #signal: AbortSignal | undefined
   /** Accepts a T. Declared with `never` so that every PendingRequest<T> is assignable to PendingRequest<unknown>. */
   #resolve!: (value: never) => void
   #reject!: (error: unknown) => void
@@ -50,7 +50,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
       this.#reject = reject
     })
     this.#subject = subject
-    this.#signal = signal
+    this.signal = signal
     signal?.addEventListener('abort', this)
   }
 
@@ -88,7 +88,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
 
   /** The abort signal's listener. */
   handleEvent(): void {
-    this.fail(this.#signal?.reason)
+    this.fail(this.signal?.reason)
   }
 
   onLost(): void {
@@ -115,7 +115,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   #end(): boolean {
     if (this.#isSettled) return false
     this.#isSettled = true
-    this.#signal?.removeEventListener('abort', this)
+    this.signal?.removeEventListener('abort', this)
     this.lane?.onSettled(this)
     return true
   }

@@ -5,13 +5,11 @@
  * Request timeouts are measured by the client's `Ticker`.
  */
 import { BusyError, UnauthenticatedError } from './client-error.ts'
-import type { ClientCounters } from './client-status.ts'
-import type { ClusterConnections } from './cluster-connections.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import { isRenewalDue } from './is-renewal-due.ts'
 import type { NodeConnection } from './node-connection.ts'
 import type { PendingRequest } from './pending-request.ts'
 import { RequestQueue } from './request-queue.ts'
-import type { Ticker } from './ticker.ts'
 
 interface LaneLimits {
   readonly timeoutMs: number
@@ -19,15 +17,6 @@ interface LaneLimits {
   readonly bytesInFlightMax: number
   readonly waitingMax: number
   readonly bytesWaitingMax: number
-}
-
-export interface LaneOptions {
-  readonly limits: LaneLimits
-  readonly ticker: Ticker
-  /** The connection to use now. Undefined while there is none; `pump` is called when that changes. */
-  readonly target: () => NodeConnection | undefined
-  readonly connections: ClusterConnections
-  readonly counters: ClientCounters
 }
 
 const backoffMillisecondsMin = 25
@@ -39,7 +28,10 @@ const backoffMillisecondsMax = 1000
 const busyBackoffsMax = 6
 
 export class RequestLane {
-  readonly #options: LaneOptions
+  readonly #dispatcher: Dispatcher
+  readonly #limits: LaneLimits
+  /** Returns the connection to use now, or undefined while there is none. `pump` is called when that changes. */
+  readonly #target: () => NodeConnection | undefined
   /**
    * All requests that are not settled, oldest first. They all have the same timeout, so they also expire in this
    * order.
@@ -56,8 +48,10 @@ export class RequestLane {
   #bytesInFlight = 0
   #onEmpty: (() => void) | undefined
 
-  constructor(options: LaneOptions) {
-    this.#options = options
+  constructor(dispatcher: Dispatcher, limits: LaneLimits, target: () => NodeConnection | undefined) {
+    this.#dispatcher = dispatcher
+    this.#limits = limits
+    this.#target = target
   }
 
   /** The number of requests that have neither succeeded nor failed yet. */
@@ -75,16 +69,18 @@ export class RequestLane {
 
   /** Adds a request to the queue, or fails it with a BusyError if too many are waiting. */
   submit(request: PendingRequest<unknown>): void {
-    const { limits, ticker } = this.#options
+    const limits = this.#limits
     const { size, bytes } = this.#waiting
     if (size >= limits.waitingMax || (size > 0 && bytes + request.bytes > limits.bytesWaitingMax)) {
       request.fail(
-        new BusyError(`${size} requests with ${bytes} bytes are already waiting: await some of them first${this.#options.connections.why}`),
+        new BusyError(
+          `${size} requests with ${bytes} bytes are already waiting: await some of them first${this.#dispatcher.connections.why}`,
+        ),
       )
       return
     }
     request.lane = this
-    request.dueTick = ticker.after(limits.timeoutMs)
+    request.dueTick = this.#dispatcher.ticker.after(limits.timeoutMs)
     if (isRenewalDue(++this.#submitted, this.#open.size)) this.#open = new Set(this.#open)
     this.#open.add(request)
     this.#waiting.push(request)
@@ -96,7 +92,7 @@ export class RequestLane {
     for (;;) {
       const next = this.#returned.first ?? this.#waiting.first
       if (next === undefined || !this.#hasRoom(next.bytes)) return
-      const connection = this.#options.target()
+      const connection = this.#target()
       if (connection === undefined) return
       next.queue?.remove(next)
       this.#send(next, connection)
@@ -113,8 +109,8 @@ export class RequestLane {
 
   tick(): void {
     for (const request of this.#open) {
-      if (request.dueTick > this.#options.ticker.now) return
-      request.fail(request.timeoutError(`within ${this.#options.limits.timeoutMs} ms${this.#options.connections.why}`))
+      if (request.dueTick > this.#dispatcher.ticker.now) return
+      request.fail(request.timeoutError(`within ${this.#limits.timeoutMs} ms${this.#dispatcher.connections.why}`))
     }
   }
 
@@ -158,7 +154,7 @@ export class RequestLane {
   onLost(request: PendingRequest<unknown>): void {
     if (request.connection !== undefined) this.#leave(request, request.connection)
     this.#returned.push(request)
-    this.#options.counters.retries++
+    this.#dispatcher.counters.retries++
   }
 
   /**
@@ -170,14 +166,14 @@ export class RequestLane {
     request.isAnswered = false
     this.#backingOff.push(request)
     this.#backOff()
-    this.#options.counters.retries++
+    this.#dispatcher.counters.retries++
     if (connection === undefined) return
     this.#leave(request, connection)
-    if (!isBusy || this.#backoffs > busyBackoffsMax) this.#options.connections.suspect(connection, problem)
+    if (!isBusy || this.#backoffs > busyBackoffsMax) this.#dispatcher.connections.suspect(connection, problem)
   }
 
   #hasRoom(bytes: number): boolean {
-    const { inFlightMax, bytesInFlightMax } = this.#options.limits
+    const { inFlightMax, bytesInFlightMax } = this.#limits
     return this.#inFlight === 0 || (this.#inFlight < inFlightMax && this.#bytesInFlight + bytes <= bytesInFlightMax)
   }
 

@@ -7,6 +7,7 @@ import { consistencies, streamOrders } from '@synod/event-record'
 import type * as shared from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import type { Call } from './call-request.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
 import { toChoice, toExpected, toLimit, toNonEmptyText, toOptions, toPlace, toStream, toStrictObject, toText } from './arguments.ts'
 import type { SignalOption } from './signal-option.ts'
@@ -26,13 +27,12 @@ const listedStreamsDefault = 256
 
 export abstract class StreamCalls {
   protected readonly codec: EventCodec
+  readonly #dispatcher: Dispatcher
 
-  constructor(codec: EventCodec) {
+  constructor(codec: EventCodec, dispatcher: Dispatcher) {
     this.codec = codec
+    this.#dispatcher = dispatcher
   }
-
-  /** Sends a call to the cluster and returns the answer as JSON text. */
-  protected abstract ask(call: Call, signal: AbortSignal | undefined): Promise<string>
 
   async streamInfo(stream: string, options: StreamInfoOptions = {}): Promise<StreamInfo> {
     const { atLeast, signal } = toOptions(options, 'consistency', 'atLeast')
@@ -88,7 +88,7 @@ export abstract class StreamCalls {
   async forgetSubject(subject: string, options: SignalOption = {}): Promise<ForgottenSubject> {
     const { signal } = toOptions(options)
     const call: Call = { method: 'forgetSubject', argument: { subject: toNonEmptyText(subject, 'subject') }, effect: 'repeatable' }
-    const { position } = JSON.parse(await this.ask(call, signal)) as { readonly position: number }
+    const { position } = JSON.parse(await this.#dispatcher.call(call, signal)) as { readonly position: number }
     return { subject, position: BigInt(position) }
   }
 
@@ -101,13 +101,14 @@ export abstract class StreamCalls {
   /** Makes a call that changes nothing, with the consistency that the caller chose. */
   #read(method: string, argument: Call['argument'], options: MetadataOptions): Promise<string> {
     const consistency = toChoice(options.consistency, 'consistency', consistencies)
-    const isLocal = consistency === 'local'
-    return this.ask({ method, argument: { ...argument, consistency }, effect: 'none', isLocal }, options.signal)
+    return this.#dispatcher.call({ method, argument: { ...argument, consistency }, effect: 'none' }, options.signal)
   }
 
   /** Makes a call that changes a stream. It is retried only if it has certainly not been carried out. */
   async #change(method: string, stream: string, argument: Call['argument'], signal: AbortSignal | undefined): Promise<StreamMetadataState> {
-    return toMetadataState(await this.ask({ method, argument: { stream: toStream(stream), ...argument }, effect: 'once' }, signal))
+    return toMetadataState(
+      await this.#dispatcher.call({ method, argument: { stream: toStream(stream), ...argument }, effect: 'once' }, signal),
+    )
   }
 }
 
