@@ -39,7 +39,7 @@ export class Dispatcher {
   readonly #linearizableReads: RequestLane
   readonly #localReads: RequestLane
   readonly #lanes: readonly RequestLane[]
-  readonly #active = new Set<LongRequest<unknown, unknown>>()
+  readonly #active = new Set<LongRequest<unknown>>()
   #wantsLeaderUntil = 0
   #closing: Promise<void> | undefined
 
@@ -103,7 +103,7 @@ export class Dispatcher {
    * Registers a long request until `leave` is called.
    * @throws ClientClosedError, BusyError
    */
-  enter(request: LongRequest<unknown, unknown>): void {
+  enter(request: LongRequest<unknown>): void {
     if (this.isClosed) throw new ClientClosedError()
     if (this.#active.size >= subscriptionsMax)
       throw new BusyError(`at most ${subscriptionsMax} subscriptions can be open: end some of them first`)
@@ -111,7 +111,7 @@ export class Dispatcher {
     this.ticker.start()
   }
 
-  leave(request: LongRequest<unknown, unknown>): void {
+  leave(request: LongRequest<unknown>): void {
     this.#active.delete(request)
   }
 

@@ -13,7 +13,7 @@
  * reader takes events. So a slow reader buffers at most `subscriptionBytesMax` plus one frame, and does not hold up
  * other requests on the connection.
  */
-import { checkpointText, frameBytesMax, type Checkpoint, type ClientMessage, type Selection, type Start } from '@synod/client-protocol'
+import { checkpointText, type Checkpoint, type ClientMessage, type Selection, type Start } from '@synod/client-protocol'
 import { describePlace, fingerprintOf, type StoredRecord } from '@synod/event-record'
 import type { SubscriptionStart } from './arguments.ts'
 import type { SubscriptionMessage } from './client.ts'
@@ -27,7 +27,7 @@ import type { SignalOption } from './signal-option.ts'
 
 export type SubscriptionRange = SignalOption & Selection & SubscriptionStart
 
-export class EventSubscription extends LongRequest<StoredRecord | Notice, SubscriptionMessage> {
+export class EventSubscription extends LongRequest<SubscriptionMessage> {
   readonly #range: SubscriptionRange
   readonly #codec: EventCodec
   readonly #buffer = new MessageBuffer()
@@ -58,7 +58,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
       case 'caughtUp':
       case 'checkpoint':
       case 'fellBehind': {
-        const reached = { position: answer.position, log: this.log, fingerprint: answer.fingerprint }
+        const reached = { position: answer.position, log: this.#log, fingerprint: answer.fingerprint }
         // A notice may have the position after which the subscription started. If the reader had already taken parts of
         // the next event, the notice's checkpoint must count those parts.
         const place = toResumePoint(reached, this.#partsTakenAfter(answer.position))
@@ -71,11 +71,9 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
     }
   }
 
-  protected take(): StoredRecord | Notice | undefined {
-    return this.#buffer.take()
-  }
-
-  protected open(item: StoredRecord | Notice): readonly SubscriptionMessage[] | Promise<readonly SubscriptionMessage[]> {
+  protected take(): readonly SubscriptionMessage[] | Promise<readonly SubscriptionMessage[]> | undefined {
+    const item = this.#buffer.take()
+    if (item === undefined) return undefined
     if ('kind' in item) return [item]
     this.giveCredit(item.record.length)
     const checkpoint = { position: item.position, log: this.#received?.log, fingerprint: fingerprintOf(item.record) }
@@ -85,12 +83,9 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
       : this.#toMessages(events, checkpoint)
   }
 
-  protected bufferedBytes(): number {
-    return this.#buffer.bytes
-  }
-
   protected dropBuffer(): void {
     this.#buffer.clear()
+    this.bufferedBytes = 0
   }
 
   /** Creates the messages for one stored event. `events` is the result of upcasting it. */
@@ -121,14 +116,12 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
       }
       // Only the last event of the message needs a fingerprint here. A message always arrives whole, so the
       // subscription never has to resume in the middle of a message.
-      this.#received = { position, log: this.log, fingerprint: stored === events.at(-1) ? fingerprintOf(stored.record) : undefined }
+      this.#received = { position, log: this.#log, fingerprint: stored === events.at(-1) ? fingerprintOf(stored.record) : undefined }
       if (stream !== undefined) this.#lastRevision = revision
       this.#buffer.addEvent(stored)
+      this.bufferedBytes += stored.record.length
     }
-    if (this.#buffer.bytes > this.dispatcher.settings.subscriptionBytesMax + frameBytesMax)
-      return this.violate('it sent more events than it had credit for')
-    this.dispatcher.counters.eventsReceived += events.length
-    this.wakeReader()
+    this.onBuffered(events.length)
   }
 
   #onNotice(notice: Notice, reached: Checkpoint): void {
@@ -136,6 +129,11 @@ export class EventSubscription extends LongRequest<StoredRecord | Notice, Subscr
     if (notice.kind !== 'fellBehind') this.#received = reached
     this.#buffer.addNotice(notice)
     this.wakeReader()
+  }
+
+  /** Identifies the connected node's log. Undefined if there is no connection, or the node has not named its log. */
+  get #log(): string | undefined {
+    return this.connection?.topology?.log || undefined
   }
 
   get #position(): number {

@@ -9,7 +9,7 @@
  * reports the outcome for that position. If the connection is lost first, the promise resolves to false, because the
  * event may be delivered again.
  */
-import { frameBytesMax, type ClientMessage } from '@synod/client-protocol'
+import type { ClientMessage } from '@synod/client-protocol'
 import { rejections, type GroupRecord } from '@synod/event-record'
 import { wrongArgument } from './arguments.ts'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'
@@ -35,11 +35,14 @@ export interface MembershipOptions extends SignalOption {
  */
 interface Assignment {
   readonly generation: number
-}
-
-interface Delivered {
-  readonly assignment: Assignment
-  readonly stored: GroupRecord
+  /** The positions of the begun and the acknowledged events that have not been reported to the node yet. */
+  readonly unreported: Readonly<Record<'begin' | 'acknowledge', number[]>>
+  /**
+   * The positions of events that this consumer has acknowledged, parked or skipped. A position is kept until the node
+   * confirms the outcome. If the node resends one of these events because its deadline has passed, this consumer drops
+   * the duplicate.
+   */
+  readonly answered: Set<number>
 }
 
 /** An event that has been received but whose handler has not begun. */
@@ -75,26 +78,13 @@ const acknowledgedAtOnceMax = 4096
  */
 const reasonLengthMax = 1024
 
-export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
+export class GroupMembership extends LongRequest<WaitingDelivery> {
   readonly #options: MembershipOptions
   readonly #codec: EventCodec
   #assignment: Assignment | undefined
-  /** Events received but not yet taken by the reader, by position. */
-  readonly #items = new Map<number, Delivered>()
-  #bytes = 0
-  /**
-   * The positions that have not been reported to the node yet: one list for begun events, and one for acknowledged
-   * events.
-   */
-  #begun: number[] = []
-  #acknowledged: number[] = []
+  /** The events of the current assignment that the reader has not taken yet, by position. */
+  readonly #items = new Map<number, GroupRecord>()
   #beginning: Promise<void> | undefined
-  /**
-   * The positions of events that this consumer has acknowledged, parked or skipped in the current `Assignment`. A
-   * position is kept until the node confirms the outcome. If the node resends one of these events because its deadline
-   * has passed, this consumer drops the duplicate.
-   */
-  readonly #answered = new Set<number>()
   /**
    * The outcomes of acknowledgements that the node has yet to report, by generation and position. This map is bounded,
    * because the node limits how many events this consumer can have in flight.
@@ -124,8 +114,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
         if (answer.generation < (this.#assignment?.generation ?? 0)) {
           return this.violate(`it assigned generation ${answer.generation} after generation ${this.#assignment?.generation}`)
         }
-        this.#beginAssignment({ generation: answer.generation })
-        return
+        return this.#beginAssignment(answer.generation)
       case 'groupEvents':
         return this.#onEvents(answer.generation, answer.events)
       case 'settled':
@@ -137,41 +126,35 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     }
   }
 
-  protected take(): Delivered | undefined {
-    const [item] = this.#items.values()
-    if (item === undefined) return undefined
-    this.#items.delete(item.stored.position)
-    this.#bytes -= item.stored.record.length
-    return item
-  }
-
-  protected open(item: Delivered): readonly WaitingDelivery[] | Promise<readonly WaitingDelivery[]> {
-    this.giveCredit(item.stored.record.length)
-    const fail = (error: unknown): readonly WaitingDelivery[] => this.#toWaiting(item, [this.#codec.decodeAsStored(item.stored)], { error })
+  protected take(): readonly WaitingDelivery[] | Promise<readonly WaitingDelivery[]> | undefined {
+    const assignment = this.#assignment
+    const [stored] = this.#items.values()
+    if (assignment === undefined || stored === undefined) return undefined
+    this.#drop(stored.position)
+    const finish = (events: readonly RecordedEvent[]) => this.#toWaiting(assignment, stored, events)
+    const fail = (error: unknown) => this.#toWaiting(assignment, stored, [this.#codec.decodeAsStored(stored)], { error })
     try {
-      const events = this.#codec.decode(item.stored, this.#options.filter)
-      return events instanceof Promise ? events.then((decoded) => this.#toWaiting(item, decoded), fail) : this.#toWaiting(item, events)
+      const events = this.#codec.decode(stored, this.#options.filter)
+      return events instanceof Promise ? events.then(finish, fail) : finish(events)
     } catch (error) {
       // @fault event-that-does-not-fit-ends-its-consumer
       return fail(error)
     }
   }
 
-  protected bufferedBytes(): number {
-    return this.#bytes
-  }
-
   protected dropBuffer(): void {
     this.#items.clear()
-    this.#bytes = 0
+    this.bufferedBytes = 0
   }
 
-  protected override onLeave(): void {
-    this.#sendAcknowledged()
+  protected override leave(): void {
+    this.#report('acknowledge')
+    super.leave()
   }
 
-  protected override onUnplaced(): void {
-    this.#setAssignment(undefined)
+  override onLost(): void {
+    super.onLost()
+    this.#assignment = undefined
     this.dropBuffer()
     for (const outcome of this.#waiting.values()) outcome.resolve(false)
     this.#waiting.clear()
@@ -186,19 +169,11 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   }
 
   /** Starts a new generation and drops the buffered events of the old one. */
-  #beginAssignment(assignment: Assignment): void {
-    this.#sendAcknowledged()
-    this.#setAssignment(assignment)
-    const bytes = this.#bytes
-    this.dropBuffer()
-    if (bytes > 0) this.giveCredit(bytes)
-  }
-
-  #setAssignment(assignment: Assignment | undefined): void {
-    this.#assignment = assignment
-    this.#begun = []
-    this.#acknowledged = []
-    this.#answered.clear()
+  #beginAssignment(generation: number): void {
+    this.#report('acknowledge')
+    this.#assignment = { generation, unreported: { begin: [], acknowledge: [] }, answered: new Set() }
+    this.#items.clear()
+    this.giveCredit(this.bufferedBytes)
   }
 
   #onEvents(generation: number, events: readonly GroupRecord[]): void {
@@ -212,27 +187,24 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
       // An earlier delivery of this event may still be buffered. Drop that delivery first, so that its credit goes back
       // to the node.
       this.#drop(stored.position)
-      this.#items.set(stored.position, { assignment, stored })
-      this.#bytes += stored.record.length
-      if (this.#answered.has(stored.position)) this.#drop(stored.position)
+      this.#items.set(stored.position, stored)
+      this.bufferedBytes += stored.record.length
+      if (assignment.answered.has(stored.position)) this.#drop(stored.position)
     }
-    if (this.#bytes > this.dispatcher.settings.subscriptionBytesMax + frameBytesMax)
-      return this.violate('it sent more events than it had credit for')
-    this.dispatcher.counters.eventsReceived += events.length
-    this.wakeReader()
+    this.onBuffered(events.length)
   }
 
-  /** Drops a buffered event, if there is one at this position. */
+  /** Removes the event at this position from the buffer, if it is there, and gives its credit back to the node. */
   #drop(position: number): void {
-    const bytes = this.#items.get(position)?.stored.record.length
+    const bytes = this.#items.get(position)?.record.length
     if (bytes === undefined) return
     this.#items.delete(position)
-    this.#bytes -= bytes
     this.giveCredit(bytes)
   }
 
   #toWaiting(
-    { assignment, stored }: Delivered,
+    assignment: Assignment,
+    stored: GroupRecord,
     events: readonly RecordedEvent[],
     problem?: WaitingDelivery['problem'],
   ): readonly WaitingDelivery[] {
@@ -263,27 +235,24 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
 
   #begin(assignment: Assignment, position: number): Promise<void> {
     if (this.#assignment !== assignment) return Promise.resolve()
-    this.#begun.push(position)
+    assignment.unreported.begin.push(position)
     this.#beginning ??= Promise.resolve().then(() => this.#sendBegun())
     return this.#beginning
   }
 
   #sendBegun(): void {
     this.#beginning = undefined
-    this.#sendAcknowledged()
-    const { generation } = this.#assignment ?? {}
-    const positions = this.#begun
-    if (generation === undefined || positions.length === 0) return
-    this.#begun = []
-    this.send((request) => ({ kind: 'begin', request, generation, positions }))
-    this.flush()
+    this.#report('acknowledge')
+    this.#report('begin')
+    this.connection?.flush()
   }
 
   #acknowledge(assignment: Assignment, position: number): Promise<boolean> {
     if (this.#assignment !== assignment) return Promise.resolve(false)
-    this.#answer(position)
-    if (this.#acknowledged.push(position) === 1) queueMicrotask(() => this.#sendAcknowledged())
-    else if (this.#acknowledged.length >= acknowledgedAtOnceMax) this.#sendAcknowledged()
+    this.#answer(assignment, position)
+    const count = assignment.unreported.acknowledge.push(position)
+    if (count === 1) queueMicrotask(() => this.#report('acknowledge'))
+    else if (count >= acknowledgedAtOnceMax) this.#report('acknowledge')
     const key = `${assignment.generation} ${position}`
     const outcome = this.#waiting.get(key) ?? Promise.withResolvers()
     this.#waiting.set(key, outcome)
@@ -294,17 +263,17 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
    * Records that this consumer has acknowledged, parked or skipped the event, so that it is not delivered again in the
    * current `Assignment`.
    */
-  #answer(position: number): void {
-    this.#answered.add(position)
+  #answer(assignment: Assignment, position: number): void {
+    assignment.answered.add(position)
     this.#drop(position)
   }
 
-  #sendAcknowledged(): void {
-    const assignment = this.#assignment
-    const positions = this.#acknowledged
-    if (assignment === undefined || positions.length === 0) return
-    this.#acknowledged = []
-    this.send((request) => ({ kind: 'acknowledge', request, generation: assignment.generation, positions }))
+  /** Tells the node which events have been begun or acknowledged since the last report of that kind. */
+  #report(kind: keyof Assignment['unreported']): void {
+    if (this.#assignment === undefined) return
+    const { generation, unreported } = this.#assignment
+    const positions = unreported[kind].splice(0)
+    if (positions.length > 0) this.connection?.send({ kind, request: this.number, generation, positions })
   }
 
   #reject(assignment: Assignment, position: number, rejection: Rejection, reason: string): void {
@@ -312,13 +281,14 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
       throw wrongArgument('a rejection', `one of ${rejections.join(', ')}`, rejection)
     }
     if (this.#assignment !== assignment) return
-    if (rejection !== 'retry') this.#answer(position)
+    if (rejection !== 'retry') this.#answer(assignment, position)
     const short = reason.slice(0, reasonLengthMax).toWellFormed()
-    this.send((request) => ({ kind: 'reject', request, generation: assignment.generation, position, rejection, reason: short }))
+    const { generation } = assignment
+    this.connection?.send({ kind: 'reject', request: this.number, generation, position, rejection, reason: short })
   }
 
   #onOutcome(generation: number, position: number, isSettled: boolean): void {
-    if (generation === this.#assignment?.generation) this.#answered.delete(position)
+    if (generation === this.#assignment?.generation) this.#assignment.answered.delete(position)
     const key = `${generation} ${position}`
     this.#waiting.get(key)?.resolve(isSettled)
     this.#waiting.delete(key)

@@ -4,7 +4,7 @@
  * cannot serve for a while, the request starts again on another connection. This class handles starting, waiting,
  * credit and ending. Subclasses define the request, the meaning of the answers, and the buffer.
  */
-import type { ClientMessage } from '@synod/client-protocol'
+import { frameBytesMax, type ClientMessage } from '@synod/client-protocol'
 import { abortable } from './abortable.ts'
 import { ProtocolViolationError, UnavailableError } from './client-error.ts'
 import type { Dispatcher } from './dispatcher.ts'
@@ -31,16 +31,18 @@ const notServingTicksMax = 3000 / tickMilliseconds
  */
 const refusalTicks = 1000 / tickMilliseconds
 
-export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined, undefined>, ConnectionRequest {
+export abstract class LongRequest<T> implements AsyncIterator<T, undefined, undefined>, ConnectionRequest {
   graceTicks = 0
   protected readonly dispatcher: Dispatcher
+  protected connection: NodeConnection | undefined
+  /** Identifies the request on its connection. It is 0 until the request is sent for the first time. */
+  protected number = 0
+  /** The total size of the buffered events. Subclasses add to it, and `giveCredit` subtracts from it. */
+  protected bufferedBytes = 0
   readonly #options: LongRequestOptions
-  #connection: NodeConnection | undefined
-  #number = 0
   /** The number of bytes that the reader has consumed since the node was last given credit. */
   #bytesTaken = 0
   #hasStarted = false
-  #wasPlaced = false
   #placedAt = 0
   /** Whether a node has accepted the request. From then on, `readTimeout` no longer applies. */
   #wasTaken = false
@@ -62,18 +64,13 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   protected abstract message(request: number, creditBytes: number): ClientMessage
   /** Handles an answer other than a refusal. Call `violate` if the answer does not belong to this kind of request. */
   protected abstract onMessage(answer: Exclude<AnswerMessage, RefusedMessage>): void
-  /** Removes the next item from the buffer. Returns undefined if the buffer is empty. */
-  protected abstract take(): Item | undefined
-  /** Converts a buffered item to the values that the caller receives. Returns an empty list if the item is skipped. */
-  protected abstract open(item: Item): readonly T[] | Promise<readonly T[]>
-  /** The total size of the buffered events. */
-  protected abstract bufferedBytes(): number
+  /**
+   * Removes the next item from the buffer, and converts it to the values that the caller receives. Returns an empty
+   * list if the item is skipped, and undefined if the buffer is empty.
+   */
+  protected abstract take(): readonly T[] | Promise<readonly T[]> | undefined
   /** Drops the buffered items. */
   protected abstract dropBuffer(): void
-  /** Called before the request leaves its connection. A last message can still be sent. */
-  protected onLeave(): void {}
-  /** Called when the request has left or lost its connection. */
-  protected onUnplaced(): void {}
   /** Called when the reader stops iterating. The request ends when the returned promise resolves. */
   protected onReturn(): Promise<void> | undefined {
     return undefined
@@ -89,9 +86,8 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
       for (;;) {
         const value = this.#opened.shift()
         if (value !== undefined) return Promise.resolve({ done: false, value })
-        const item = this.take()
-        if (item === undefined) return this.#wait()
-        const opened = this.open(item)
+        const opened = this.take()
+        if (opened === undefined) return this.#wait()
         if (opened instanceof Promise) return this.#finishOpening(opened)
         if (opened.length === 1) return Promise.resolve({ done: false, value: opened[0]! })
         this.#opened.push(...opened)
@@ -126,17 +122,16 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   /** Sends the request to a node, if a node is available and the buffer is less than half full. */
   place(): void {
     const bytesMax = this.dispatcher.settings.subscriptionBytesMax
-    if (this.#isOver || this.#connection !== undefined || this.dispatcher.ticker.now < this.#backoffUntil) return
-    if (this.bufferedBytes() * 2 >= bytesMax) return
+    if (this.#isOver || this.connection !== undefined || this.dispatcher.ticker.now < this.#backoffUntil) return
+    if (this.bufferedBytes * 2 >= bytesMax) return
     const connection = this.dispatcher.connections.any()
     if (connection === undefined) return
-    this.#connection = connection
-    this.#number = connection.open(this)
+    if (this.number !== 0) this.dispatcher.counters.resumptions++
+    this.connection = connection
+    this.number = connection.open(this)
     this.#bytesTaken = 0
     this.#placedAt = this.dispatcher.ticker.now
-    if (this.#wasPlaced) this.dispatcher.counters.resumptions++
-    this.#wasPlaced = true
-    connection.send(this.message(this.#number, bytesMax - this.bufferedBytes()))
+    connection.send(this.message(this.number, bytesMax - this.bufferedBytes))
   }
 
   /**
@@ -144,7 +139,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
    * `place` to send the request to a new node.
    */
   tick(): void {
-    const connection = this.#connection
+    const connection = this.connection
     if (connection === undefined) {
       if (!this.#wasTaken && this.dispatcher.ticker.now >= this.#dueTick) this.fail(this.#timeoutError())
       return
@@ -159,7 +154,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     // Let `graceTicks` expire even if no event arrives. A consumer may get no events for a long time, and while its
     // `graceTicks` is above 0, the client takes longer to give up on a node that has failed.
     if (age > 2 * this.graceTicks) this.graceTicks = 0
-    if (connection.notServingTicks > notServingTicksMax && this.dispatcher.connections.serving() !== undefined) this.#leave()
+    if (connection.notServingTicks > notServingTicksMax && this.dispatcher.connections.serving() !== undefined) this.leave()
   }
 
   onAnswer(answer: AnswerMessage): void {
@@ -171,28 +166,22 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.onMessage(answer)
   }
 
+  /** Called when the request has left or lost its connection. */
   onLost(): void {
-    this.#connection = undefined
-    this.onUnplaced()
+    this.connection = undefined
   }
 
   handleEvent(): void {
     this.fail(this.#options.signal?.reason)
   }
 
-  /** Identifies the connected node's log. Undefined if there is no connection, or the node has not named its log. */
-  protected get log(): string | undefined {
-    return this.#connection?.topology?.log || undefined
-  }
-
-  /** Sends a message to the node that is serving the request. Does nothing if the request has no connection. */
-  protected send(message: (request: number) => ClientMessage): void {
-    this.#connection?.send(message(this.#number))
-  }
-
-  /** Sends the collected messages immediately, without waiting for the current turn of the event loop to end. */
-  protected flush(): void {
-    this.#connection?.flush()
+  /** Call this after adding the events of a message to the buffer. The buffer may exceed its limit by one frame. */
+  protected onBuffered(eventCount: number): void {
+    const { settings, counters } = this.dispatcher
+    if (this.bufferedBytes > settings.subscriptionBytesMax + frameBytesMax)
+      return this.violate('it sent more events than it had credit for')
+    counters.eventsReceived += eventCount
+    this.wakeReader()
   }
 
   /**
@@ -200,30 +189,31 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
    * has accumulated.
    */
   protected giveCredit(bytes: number): void {
+    this.bufferedBytes -= bytes
     this.#bytesTaken += bytes
-    if (this.#connection === undefined) return this.place()
+    if (this.connection === undefined) return this.place()
     if (this.#bytesTaken * 2 < this.dispatcher.settings.subscriptionBytesMax) return
-    this.#connection.send({ kind: 'credit', request: this.#number, bytes: this.#bytesTaken })
+    this.connection.send({ kind: 'credit', request: this.number, bytes: this.#bytesTaken })
     this.#bytesTaken = 0
   }
 
   /**
    * Ends the request because its node broke the protocol. The reader first gets the buffered items, and then the error.
-   * A subclass may drop those items in `onUnplaced`.
+   * A subclass may drop those items in `onLost`.
    */
   protected violate(what: string): void {
-    this.#finish({ error: new ProtocolViolationError(`${this.#connection?.url}: ${what}; start again after the last event received`) })
+    this.#finish({ error: new ProtocolViolationError(`${this.connection?.url}: ${what}; start again after the last event received`) })
   }
 
   /**
-   * Ends the request. The reader can still take the buffered items, unless `onUnplaced` drops them. It then gets the
+   * Ends the request. The reader can still take the buffered items, unless `onLost` drops them. It then gets the
    * error in `failure`, if there is one.
    */
   #finish(failure: { readonly error: unknown } | undefined): void {
     if (this.#isOver) return
     this.#isOver = true
     this.#failure = failure
-    this.#leave()
+    this.leave()
     this.#options.signal?.removeEventListener('abort', this)
     this.dispatcher.leave(this)
     this.wakeReader()
@@ -288,9 +278,9 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   }
 
   #onRefused(refused: RefusedMessage): void {
-    const connection = this.#connection
+    const connection = this.connection
     if (!isRetryable(refused.code)) return this.fail(toClientError(refused, this.#options.subject))
-    connection?.release(this.#number)
+    connection?.release(this.number)
     this.onLost()
     // After the first refusal, try another node at once. After each further refusal, wait longer.
     if (this.#backoffs++ > 0) this.#backoffUntil = this.dispatcher.ticker.now + backoffTicks(this.#backoffs)
@@ -298,11 +288,10 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.place()
   }
 
-  #leave(): void {
-    if (this.#connection === undefined) return
-    this.onLeave()
-    this.#connection.release(this.#number)
-    this.#connection.send({ kind: 'cancel', request: this.#number })
+  protected leave(): void {
+    if (this.connection === undefined) return
+    this.connection.release(this.number)
+    this.connection.send({ kind: 'cancel', request: this.number })
     this.onLost()
   }
 }

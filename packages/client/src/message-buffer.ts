@@ -12,16 +12,9 @@ export type Notice = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
 export class MessageBuffer {
   #items: (StoredRecord | Notice)[] = []
   #at = 0
-  #bytes = 0
-
-  /** The total size of the buffered records. */
-  get bytes(): number {
-    return this.#bytes
-  }
 
   addEvent(stored: StoredRecord): void {
     this.#items.push(stored)
-    this.#bytes += stored.record.length
   }
 
   addNotice(notice: Notice): void {
@@ -42,12 +35,11 @@ export class MessageBuffer {
       this.#items = this.#items.slice(this.#at)
       this.#at = 0
     }
-    if (!('kind' in item)) this.#bytes -= item.record.length
     return item
   }
 
   clear(): void {
     this.#items = []
-    this.#at = this.#bytes = 0
+    this.#at = 0
   }
 }
