@@ -113,7 +113,9 @@ export class ClusterConnections implements ConnectionOwner {
     const free = this.#addresses.all().filter((address) => this.#addresses.isFree(address, this.#ticker.now))
     const mustWait = !isParallel && this.#addresses.connections().some(({ isOpen }) => !isOpen)
     const next = free.find(({ node }) => node !== undefined && node === leader) ?? (mustWait ? undefined : free[0])
-    if (next !== undefined) this.#connect(next)
+    if (next === undefined) return
+    this.#ticker.start()
+    next.connection = new NodeConnection(next.url, this.#dispatcher.settings.token, this, this.#counters)
   }
 
   tick(): void {
@@ -183,16 +185,6 @@ export class ClusterConnections implements ConnectionOwner {
     for (const request of requests) request.onLost()
     if (connection.wasUnauthenticated) this.#checkDenied(problem)
     this.#changed(false)
-  }
-
-  #connect(address: Address): void {
-    this.#ticker.start()
-    try {
-      address.connection = new NodeConnection(address.url, this.#dispatcher.settings.token, this, this.#counters)
-    } catch (error) {
-      // This happens, for example, when a browser forbids an https page to connect to a node over plain http.
-      this.#onLost(address, `${address.url}: ${(error as Error).message}`, false)
-    }
   }
 
   #onLost(address: Address, problem: string, hadGreeted: boolean): void {

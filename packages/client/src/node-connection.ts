@@ -113,13 +113,11 @@ export class NodeConnection {
   #flushedAt = 0
   #quietTurns = 0
 
-  /** @throws whatever error the platform's WebSocket raises for the address */
   constructor(url: string, token: (() => Promise<string>) | undefined, owner: ConnectionOwner, counters: ClientCounters) {
     this.url = url
     this.#owner = owner
     this.#counters = counters
-    if (token === undefined) this.#open([subprotocol])
-    else void this.#openWith(token)
+    void this.#openWith(token)
   }
 
   /** Undefined until the node has sent its first message. The client sends nothing before that. */
@@ -211,10 +209,11 @@ export class NodeConnection {
     this.#socket?.send(frame as Uint8Array<ArrayBuffer>)
   }
 
-  async #openWith(token: () => Promise<string>): Promise<void> {
-    let offered: string
+  async #openWith(getToken: (() => Promise<string>) | undefined): Promise<void> {
+    let token: string | undefined
     try {
-      offered = `${tokenSubprotocol}${await token()}`
+      // This yields even without a token, so the owner never hears of a failure before the constructor has returned.
+      token = await getToken?.()
     } catch (error) {
       // The caller's function may reject with any value.
       return this.#end(`the token function failed: ${messageOf(error)}`)
@@ -222,8 +221,9 @@ export class NodeConnection {
     if (this.#isClosed) return
     this.#silentTicks = 0
     try {
-      this.#open([subprotocol, offered])
+      this.#open(token === undefined ? [subprotocol] : [subprotocol, tokenSubprotocol + token])
     } catch (error) {
+      // This happens, for example, when a browser forbids an https page to connect to a node over plain http.
       this.#end((error as Error).message)
     }
   }
