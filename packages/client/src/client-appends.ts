@@ -47,21 +47,24 @@ export class ClientAppends {
   }
 
   toStream(stream: string, events: Events, options: AppendOptions): Promise<Appended> {
-    return this.#append(() => ({ writes: [toWrite(stream, events, toOptions(options, 'expected').expected, 'an append')] }), options)
+    // This method is not async, because that would cost every append an additional promise.
+    try {
+      const { expected, signal } = toOptions(options, 'expected')
+      return this.#append({ writes: [toWrite(stream, events, expected, 'an append')] }, signal)
+    } catch (error) {
+      return Promise.reject(error)
+    }
   }
 
   async append(request: AppendRequest, options: SignalOption = {}): Promise<Appended> {
-    return this.#append(() => toUnencodedAppend(request), toOptions(options))
+    const { signal } = toOptions(options)
+    return this.#append(toUnencodedAppend(request), signal)
   }
 
   /** Like `append`, but also returns the new events. */
   async appendAndRead(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents> {
     let sent!: AppendMessage
-    const appended = await this.#append(
-      () => toUnencodedAppend(request),
-      { signal },
-      (message) => (sent = message),
-    )
+    const appended = await this.#append(toUnencodedAppend(request), signal, (message) => (sent = message))
     const events: RecordedEvent[] = []
     for (const stored of storedRecords(sent, appended)) {
       events.push(...(await this.#codec.decode(stored)))
@@ -69,26 +72,20 @@ export class ClientAppends {
     return { appended, events }
   }
 
-  #append(check: () => UnencodedAppend, options: SignalOption, onEncoded: (message: AppendMessage) => void = () => {}): Promise<Appended> {
-    try {
-      const given = check()
-      const { writes } = given
-      const { signal } = options
-      signal?.throwIfAborted()
-      if (this.#dispatcher.isClosed) throw new ClientClosedError()
-      const submit = (records: readonly Bytes[]): Promise<Appended> => {
-        const message = { ...given, writes: withRecords(writes, records) }
-        onEncoded(message)
-        return this.#codec.upcasting.isEmpty ? this.#submit(message, signal) : this.#submitUpcast(message, signal)
-      }
-      const append = (metadata: AddedMetadata | undefined): Promise<Appended> => {
-        const records = this.#codec.encode(writes.length === 1 ? writes[0]!.events : writes.flatMap(({ events }) => events), metadata)
-        return records instanceof Promise ? abortable(records, signal).then(submit) : submit(records)
-      }
-      return hasTelemetry() ? traceAppend(writes, append) : append(addedMetadata())
-    } catch (error) {
-      return Promise.reject(error)
+  #append(given: UnencodedAppend, signal: AbortSignal | undefined, onEncoded?: (message: AppendMessage) => void): Promise<Appended> {
+    const { writes } = given
+    signal?.throwIfAborted()
+    if (this.#dispatcher.isClosed) throw new ClientClosedError()
+    const submit = (records: readonly Bytes[]): Promise<Appended> => {
+      const message = { ...given, writes: withRecords(writes, records) }
+      onEncoded?.(message)
+      return this.#codec.upcasting.isEmpty ? this.#submit(message, signal) : this.#submitUpcast(message, signal)
     }
+    const append = (metadata: AddedMetadata | undefined): Promise<Appended> => {
+      const records = this.#codec.encode(writes.length === 1 ? writes[0]!.events : writes.flatMap(({ events }) => events), metadata)
+      return records instanceof Promise ? abortable(records, signal).then(submit) : submit(records)
+    }
+    return hasTelemetry() ? traceAppend(writes, append) : append(addedMetadata())
   }
 
   /**
