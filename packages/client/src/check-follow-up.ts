@@ -15,7 +15,7 @@ export function checkFollowUp(stream: string, event: NewEvent, due: Date): void 
   if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
     throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
   toStream(stream)
-  void new EventCodec(undefined, 'refuse').encode([event])
+  void new EventCodec().encode([event])
   // The whole event is stored as JSON, including the keys that an append ignores, such as `position`.
   toJson(event, 'the follow-up')
   due.toISOString() // throws if the time is invalid

@@ -5,7 +5,7 @@ import { EventCodec } from './event-codec.ts'
 import { EventStoreClient } from './event-store-client.ts'
 import type { EventSchemas, EventType, InputsOf, OutputsOf, Stored } from './event-types.ts'
 import { connectKeys, toSettings, type ConnectOptions, type SchemaOptions, type UpcastOptions } from './options.ts'
-import { toChoice, toStrictObject, wrongArgument } from './arguments.ts'
+import { toStrictObject, wrongArgument } from './arguments.ts'
 
 /**
  * Creates a client for a cluster. It connects when it is first used. One client is enough for a whole process; close it
@@ -39,6 +39,5 @@ export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSch
   }
   if (parseJson !== undefined && typeof parseJson !== 'function')
     throw wrongArgument('parseJson', 'a function such as JSON.parse', parseJson)
-  const codec = new EventCodec(events, toChoice(options.undeclared, 'undeclared', ['refuse', 'skip']), parseJson, options.upcast)
-  return new EventStoreClient(codec, new Dispatcher(toSettings(options)))
+  return new EventStoreClient(new EventCodec(options), new Dispatcher(toSettings(options)))
 }

@@ -17,11 +17,12 @@ import {
   type EventPlace,
   type StoredRecord,
 } from '@synod/event-record'
-import { toNonEmptyText, toStrictObject, toText, toTexts, wrongArgument } from './arguments.ts'
+import { toChoice, toNonEmptyText, toStrictObject, toText, toTexts, wrongArgument } from './arguments.ts'
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { EventUpcasting } from './event-upcasting.ts'
 import { isBytes, isPlainJson, toJson } from './json.ts'
+import type { ConnectOptions, SchemaOptions } from './options.ts'
 import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
@@ -74,6 +75,11 @@ type EventIterator<T> = Required<Omit<AsyncIterator<T, undefined, undefined>, 't
 
 type Decoded = readonly RecordedEvent[] | Promise<readonly RecordedEvent[]>
 
+/** The options of `connect` that concern events (options.ts). */
+interface CodecOptions extends Partial<SchemaOptions<EventSchemas>>, Pick<ConnectOptions, 'parseJson'> {
+  readonly upcast?: Upcasters | undefined
+}
+
 export class EventCodec {
   readonly upcasting: EventUpcasting
   /** A codec that upcasts in the same way, but has no schemas. It neither refuses nor skips undeclared types. */
@@ -82,16 +88,11 @@ export class EventCodec {
   readonly #skipsUndeclared: boolean
   readonly #parseJson: (text: string) => unknown
 
-  constructor(
-    schemas: EventSchemas | undefined,
-    undeclared: 'refuse' | 'skip',
-    parseJson: (text: string) => unknown = (text) => JSON.parse(text),
-    upcasters?: Upcasters,
-  ) {
-    this.upcasting = new EventUpcasting(upcasters, schemas)
-    this.unchecked = schemas === undefined ? this : new EventCodec(undefined, undeclared, parseJson, upcasters)
-    this.#schemas = schemas
-    this.#skipsUndeclared = undeclared === 'skip'
+  constructor({ events, undeclared, upcast, parseJson = JSON.parse }: CodecOptions = {}) {
+    this.upcasting = new EventUpcasting(upcast, events)
+    this.unchecked = events === undefined ? this : new EventCodec({ upcast, parseJson })
+    this.#schemas = events
+    this.#skipsUndeclared = toChoice(undeclared, 'undeclared', ['refuse', 'skip']) === 'skip'
     this.#parseJson = parseJson
   }
 

@@ -37,7 +37,7 @@ export const followUpEvents: Readonly<Record<FollowUpEvent['type'], EventSchemas
  * Follow-ups are read with this codec instead of the client's. They are appended again, so they must keep the form in
  * which they were stored, but the client's `parseJson` may round numbers or return values that are not JSON.
  */
-const exactCodec = new EventCodec(undefined, 'refuse', parseJsonExactly)
+const exactCodec = new EventCodec({ parseJson: parseJsonExactly })
 
 /** How many messages are read ahead. */
 const queueMax = 500

@@ -62,7 +62,7 @@ export interface Outcome<E extends EventType = EventType> {
   thenThrows(expected: string | RegExp | object | (new (...parameters: never[]) => Error)): void
 }
 
-const codec = new EventCodec(undefined, 'refuse')
+const codec = new EventCodec()
 
 /** Begins a test with the events that have happened, in their order. */
 export function given<E extends EventType = EventType>(...events: readonly GivenEvent<E>[]): Given<E> {
