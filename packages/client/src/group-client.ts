@@ -11,28 +11,24 @@ import type {
   ConsumerGroups,
   GroupConsumption,
   GroupDefinition,
-  GroupDelivery,
   GroupStatus,
   GroupSummary,
   HandleOptions,
   ParkedEvent,
   ParkedOptions,
   PartitionStatus,
-  Rejection,
 } from './consumer-groups.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
-import type { RecordedEvent } from './event-types.ts'
-import { GroupHandling } from './group-handling.ts'
+import { GroupHandling, type Handler } from './group-handling.ts'
 import { GroupIteration } from './group-iteration.ts'
 import { GroupMembership } from './group-membership.ts'
-import { toArray, toCount, toFilter, toLimit, toName, toObject, toOptions, toPlace } from './arguments.ts'
+import { toArray, toFilter, toLimit, toName, toObject, toOptions, toPlace } from './arguments.ts'
 import type { SignalOption } from './signal-option.ts'
 import type { EventFilter } from './vocabulary.ts'
 
 /** The number of parked events requested per page. */
 const parkedPageEvents = 256
-const concurrencyLimit = 1024
 /** The options that `consume` and `handle` share. */
 const consumeKeys = ['consumer', 'onFailure'] as const
 
@@ -99,29 +95,16 @@ export class GroupClient implements ConsumerGroups {
 
   consume(group: string, options: ConsumeOptions = {}): GroupConsumption {
     checkNames(group, toOptions(options, ...consumeKeys))
-    return this.#codec.iterable(() => new GroupIteration(this.#join(group, options), options.onFailure))
+    return this.#codec.iterable(() => new GroupIteration(this.#join(group, options.consumer, options.signal), options.onFailure))
   }
 
-  async handle(
-    group: string,
-    handler: (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void,
-    options: HandleOptions = {},
-  ): Promise<void> {
-    const {
-      concurrencyMax = 1,
-      onFailure,
-      retryDelay,
-      signal,
-      ...rest
-    } = toOptions(options, ...consumeKeys, 'concurrencyMax', 'retryDelay')
-    toCount(concurrencyMax, 'concurrencyMax', concurrencyLimit)
-    checkNames(group, rest)
+  async handle(group: string, handler: Handler, options: HandleOptions = {}): Promise<void> {
+    checkNames(group, toOptions(options, ...consumeKeys, 'concurrencyMax', 'retryDelay'))
     // The membership does not get the signal, because it must stay open until the running handlers have finished.
-    const membership = this.#join(group, rest)
-    await new GroupHandling(group, handler, concurrencyMax, onFailure, retryDelay).run(membership, signal)
+    await new GroupHandling(group, handler, options).run(this.#join(group, options.consumer), options.signal)
   }
 
-  #join(group: string, { consumer, signal }: ConsumeOptions): GroupMembership {
+  #join(group: string, consumer: string | undefined, signal?: AbortSignal): GroupMembership {
     return new GroupMembership({ group, consumer, filter: this.#filters.get(group), signal }, this.#codec, this.#dispatcher)
   }
 

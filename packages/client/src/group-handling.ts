@@ -15,13 +15,14 @@
  * redelivered to this consumer, it is acknowledged without running the handler a second time.
  */
 import { messageOf } from '@synod/codec'
+import { toCount } from './arguments.ts'
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { handleEvent } from './handle-event.ts'
 import { optionValueMax } from './options.ts'
-import type { WaitingDelivery } from './group-membership.ts'
+import type { GroupMembership, WaitingDelivery } from './group-membership.ts'
 
-type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void
+export type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void
 
 /**
  * The maximum number of events that have been taken from the group but not handled yet. The value is twice the largest
@@ -37,6 +38,7 @@ const unhandledMax = 512
  * consumer. But most of these events are redelivered to other consumers, so without a limit the set would keep growing.
  */
 const unsettledMax = 1024
+const concurrencyLimit = 1024
 
 export class GroupHandling {
   readonly #group: string
@@ -60,16 +62,10 @@ export class GroupHandling {
   /** Resolves when a handler has finished, or when the consumer has to stop. */
   #progress = Promise.withResolvers<void>()
 
-  constructor(
-    group: string,
-    handler: Handler,
-    concurrencyMax: number,
-    onFailure: HandleOptions['onFailure'],
-    retryDelay: HandleOptions['retryDelay'],
-  ) {
+  constructor(group: string, handler: Handler, { concurrencyMax = 1, onFailure, retryDelay }: HandleOptions) {
     this.#group = group
     this.#handler = handler
-    this.#concurrencyMax = concurrencyMax
+    this.#concurrencyMax = toCount(concurrencyMax, 'concurrencyMax', concurrencyLimit)
     this.#onFailure = onFailure
     this.#retryDelay = retryDelay
   }
@@ -78,14 +74,14 @@ export class GroupHandling {
    * Runs until the signal aborts or the membership fails. It then waits for the running handlers and sends their
    * acknowledgements.
    */
-  async run(membership: AsyncIterator<WaitingDelivery, undefined, undefined>, signal: AbortSignal | undefined): Promise<void> {
+  async run(membership: GroupMembership, signal: AbortSignal | undefined): Promise<void> {
     const onAbort = (): void => this.#stop(signal?.reason)
     if (signal?.aborted) onAbort()
     signal?.addEventListener('abort', onAbort)
     try {
       await Promise.race([this.#takeAll(membership), this.#ended.promise])
       while (this.#running.size > 0) await this.#progress.promise
-      await membership.return?.()
+      await membership.return()
     } finally {
       signal?.removeEventListener('abort', onAbort)
     }
@@ -93,7 +89,7 @@ export class GroupHandling {
   }
 
   /** Never rejects. */
-  async #takeAll(membership: AsyncIterator<WaitingDelivery, undefined, undefined>): Promise<void> {
+  async #takeAll(membership: GroupMembership): Promise<void> {
     try {
       while (this.#end === undefined) {
         const { value } = await membership.next()

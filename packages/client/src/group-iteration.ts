@@ -4,15 +4,15 @@
  */
 import type { ConsumeOptions, GroupDelivery } from './consumer-groups.ts'
 import { rejectFailed } from './group-handling.ts'
-import type { WaitingDelivery } from './group-membership.ts'
+import type { GroupMembership } from './group-membership.ts'
 
 export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, undefined> {
-  readonly #membership: AsyncIterator<WaitingDelivery, undefined, undefined>
+  readonly #membership: GroupMembership
   readonly #onFailure: ConsumeOptions['onFailure']
   /** If a stored event was upcast to several events, these are the parts that have not been returned yet. */
   readonly #parts: GroupDelivery[] = []
 
-  constructor(membership: AsyncIterator<WaitingDelivery, undefined, undefined>, onFailure: ConsumeOptions['onFailure']) {
+  constructor(membership: GroupMembership, onFailure: ConsumeOptions['onFailure']) {
     this.#membership = membership
     this.#onFailure = onFailure
   }
@@ -41,8 +41,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
     }
   }
 
-  async return(): Promise<IteratorResult<GroupDelivery, undefined>> {
-    await this.#membership.return?.()
-    return { done: true, value: undefined }
+  return(): Promise<IteratorReturnResult<undefined>> {
+    return this.#membership.return()
   }
 }

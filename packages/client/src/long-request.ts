@@ -97,7 +97,7 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     }
   }
 
-  async return(): Promise<IteratorResult<T, undefined>> {
+  async return(): Promise<IteratorReturnResult<undefined>> {
     this.#hasStarted = true
     this.#dropItems()
     const leaving = this.#isOver ? undefined : this.onReturn()
