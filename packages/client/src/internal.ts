@@ -2,6 +2,7 @@
 export { messageOf, parseJsonExactly } from '@synod/codec'
 export { abortable } from './abortable.ts'
 export { toFilter, toStrictObject } from './arguments.ts'
+export { backOff } from './back-off.ts'
 export { checkFollowUp } from './check-follow-up.ts'
 export { toUnencodedAppend } from './client-appends.ts'
 export { checkDecider } from './decision.ts'

@@ -4,6 +4,7 @@
  * Requests whose connection was lost are sent again in their original order, before those that have not been sent yet.
  * Request timeouts are measured by the client's `Ticker`.
  */
+import { backOff } from './back-off.ts'
 import { BusyError, UnauthenticatedError } from './client-error.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import { isRenewalDue } from './is-renewal-due.ts'
@@ -165,7 +166,8 @@ export class RequestLane {
     const { connection } = request
     request.isAnswered = false
     this.#backingOff.push(request)
-    this.#backOff()
+    // The pauses grow until some request is answered.
+    this.#backoffTimer ??= setTimeout(() => this.wake(), backOff(++this.#backoffs, backoffMillisecondsMin, backoffMillisecondsMax))
     this.#dispatcher.counters.retries++
     if (connection === undefined) return
     this.#leave(request, connection)
@@ -190,15 +192,5 @@ export class RequestLane {
     request.connection = undefined
     this.#inFlight--
     this.#bytesInFlight -= request.bytes
-  }
-
-  /**
-   * Starts the pause before refused requests are retried. The pauses grow, up to a limit, until some request is
-   * answered. They are randomised so that clients do not retry in lockstep.
-   */
-  #backOff(): void {
-    if (this.#backoffTimer !== undefined) return
-    const milliseconds = Math.min(backoffMillisecondsMin * 2 ** this.#backoffs++, backoffMillisecondsMax)
-    this.#backoffTimer = setTimeout(() => this.wake(), milliseconds * (0.5 + Math.random() / 2))
   }
 }

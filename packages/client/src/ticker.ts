@@ -1,3 +1,5 @@
+import { backOff } from './back-off.ts'
+
 /**
  * The clock for the timeouts of requests and connections, which are counted in ticks. If the process was busy or
  * suspended, all the ticks that it missed count as a single tick. This gives the client a chance to read the messages
@@ -43,10 +45,7 @@ export class Ticker {
  */
 export const backoffTicksMax = 2000 / tickMilliseconds
 
-/**
- * Returns how many ticks to wait after this many consecutive failures. The wait starts at 1 and doubles with each
- * failure, up to `backoffTicksMax`. Up to half of the wait is random, so that clients do not retry in lockstep.
- */
+/** Returns how many ticks to wait after this many consecutive failures. The result is at least 1. */
 export function backoffTicks(failures: number): number {
-  return Math.ceil(Math.min(2 ** Math.max(0, failures - 1), backoffTicksMax) * (0.5 + Math.random() / 2))
+  return Math.ceil(backOff(failures, 1, backoffTicksMax))
 }

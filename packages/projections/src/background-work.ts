@@ -4,8 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ClientClosedError } from '@synod/client'
-import { messageOf } from '@synod/client/internal'
-import { backOff } from './back-off.ts'
+import { backOff, messageOf } from '@synod/client/internal'
 
 /**
  * The signal aborts when the work is stopped. It also aborts when the function returns or throws, so that any

@@ -1,6 +1,5 @@
 import type { Client, EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
-import { messageOf, reactorKeys, toStrictObject } from '@synod/client/internal'
-import { backOff } from './back-off.ts'
+import { backOff, messageOf, reactorKeys, toStrictObject } from '@synod/client/internal'
 import { BackgroundWork, toReporter } from './background-work.ts'
 import { FollowUps } from './follow-ups.ts'
 import { idempotencyKey } from './idempotency-key.ts'
