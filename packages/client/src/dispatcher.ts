@@ -73,7 +73,7 @@ export class Dispatcher {
 
   /** Whether any request needs a node. */
   get isBusy(): boolean {
-    return this.#active.size > 0 || this.#lanes.some((lane) => lane.open > 0)
+    return this.#active.size > 0 || this.#lanes.some((lane) => lane.open.size > 0)
   }
 
   /**
@@ -129,7 +129,7 @@ export class Dispatcher {
 
   /** Fails all requests because no node accepts the client's token. The message says what to do. */
   deny(message: string): void {
-    for (const lane of this.#lanes) lane.denyAll(message)
+    for (const lane of this.#lanes) for (const request of lane.open) request.deny(new UnauthenticatedError(message))
     for (const request of this.#active) request.fail(new UnauthenticatedError(message))
   }
 
@@ -139,7 +139,7 @@ export class Dispatcher {
       ...this.connections.status(),
       appendsInFlight: this.#appendLane.inFlight,
       appendBytesInFlight: this.#appendLane.bytesInFlight,
-      appendsWaiting: this.#appendLane.open - this.#appendLane.inFlight,
+      appendsWaiting: this.#appendLane.open.size - this.#appendLane.inFlight,
       subscriptions: this.#active.size,
       counters: { ...this.counters },
     }
@@ -151,10 +151,8 @@ export class Dispatcher {
   }
 
   async #close(): Promise<void> {
-    const closed = (): Error => new ClientClosedError()
-    for (const request of this.#active) request.fail(closed())
-    this.#linearizableReads.failAll(closed)
-    this.#localReads.failAll(closed)
+    for (const request of [...this.#active, ...this.#linearizableReads.open, ...this.#localReads.open])
+      request.fail(new ClientClosedError())
     await this.#appendLane.drain()
     this.connections.close()
     this.ticker.stop()

@@ -89,6 +89,10 @@ function unreachable(url: string): string {
 export class NodeConnection {
   /** The address of the node's HTTP API. */
   readonly url: string
+  /** Undefined until the node has sent its first message. The client sends nothing before that. */
+  topology: Topology | undefined
+  /** Whether the node closed the connection because it rejected the client's token, either at the start or later. */
+  wasUnauthenticated = false
   /**
    * The sequence number of the newest topology message on this connection. The numbers come from one counter that all
    * connections share.
@@ -104,8 +108,6 @@ export class NodeConnection {
   #socket: WebSocket | undefined
   #requests = new Map<number, ConnectionRequest>()
   readonly #writer = clientFrameWriter()
-  #topology: Topology | undefined
-  #wasUnauthenticated = false
   #isClosed = false
   #silentTicks = 0
   #lastNumber = 0
@@ -120,22 +122,12 @@ export class NodeConnection {
     void this.#openWith(token)
   }
 
-  /** Undefined until the node has sent its first message. The client sends nothing before that. */
-  get topology(): Topology | undefined {
-    return this.#topology
-  }
-
   get isOpen(): boolean {
-    return this.#topology !== undefined && !this.#isClosed
+    return this.topology !== undefined && !this.#isClosed
   }
 
   get isServing(): boolean {
-    return this.isOpen && this.#topology?.isServing === true
-  }
-
-  /** Whether the node closed the connection because it rejected the client's token, either at the start or later. */
-  get wasUnauthenticated(): boolean {
-    return this.#wasUnauthenticated
+    return this.isOpen && this.topology?.isServing === true
   }
 
   get openRequests(): number {
@@ -178,7 +170,7 @@ export class NodeConnection {
     if (this.#isClosed) return
     this.#silentTicks++
     if (this.isOpen && this.#requests.size === 0) this.idleTicks++
-    if (this.#topology?.isServing === false) this.notServingTicks++
+    if (this.topology?.isServing === false) this.notServingTicks++
     if (this.#socket === undefined) {
       if (this.#silentTicks > tokenTicksMax) this.#end('the token function takes too long')
       return
@@ -187,7 +179,7 @@ export class NodeConnection {
     if (this.#silentTicks > ticksMax && [...this.#requests.values()].every(({ graceTicks }) => this.#silentTicks > graceTicks)) {
       for (const request of this.#requests.values()) request.graceTicks = Math.min(2 * this.#silentTicks, graceTicksMax)
       this.#end(`it was silent for ${(this.#silentTicks * tickMilliseconds) / 1000} s`)
-    } else if (this.notServingTicks > balancedTicksMax && !this.#topology?.members.some(({ url }) => url === this.url)) {
+    } else if (this.notServingTicks > balancedTicksMax && !this.topology?.members.some(({ url }) => url === this.url)) {
       this.#end('it is not serving')
     } else if (this.isOpen && this.#silentTicks % pingTicks === 0) this.send({ kind: 'ping' })
   }
@@ -232,10 +224,10 @@ export class NodeConnection {
     const socket = new WebSocket(`${this.url.replace(/^http/, 'ws')}${connectionPath}`, subprotocols)
     socket.binaryType = 'arraybuffer'
     socket.onmessage = ({ data }: { readonly data: unknown }) => this.#onFrame(data)
-    socket.onerror = () => this.#end(this.#topology === undefined ? unreachable(this.url) : 'the connection is broken')
+    socket.onerror = () => this.#end(this.topology === undefined ? unreachable(this.url) : 'the connection is broken')
     socket.onclose = ({ code, reason }) => {
-      this.#wasUnauthenticated = code === unauthenticatedCode
-      this.#end(this.#wasUnauthenticated ? reason : `it closed the connection (${code}${reason && `: ${reason}`})`)
+      this.wasUnauthenticated = code === unauthenticatedCode
+      this.#end(this.wasUnauthenticated ? reason : `it closed the connection (${code}${reason && `: ${reason}`})`)
     }
     this.#socket = socket
   }
@@ -273,9 +265,9 @@ export class NodeConnection {
   }
 
   #onTopology(topology: Topology): void {
-    const before = this.#topology
+    const before = this.topology
     if (before === undefined) this.#counters.connectionsOpened++
-    this.#topology = topology
+    this.topology = topology
     if (topology.isServing) this.notServingTicks = 0
     this.#owner.onTopology(this, topology, before)
   }

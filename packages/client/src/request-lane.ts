@@ -5,7 +5,7 @@
  * Request timeouts are measured by the client's `Ticker`.
  */
 import { backOff } from './back-off.ts'
-import { BusyError, UnauthenticatedError } from './client-error.ts'
+import { BusyError } from './client-error.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import { isRenewalDue } from './is-renewal-due.ts'
 import type { NodeConnection } from './node-connection.ts'
@@ -29,15 +29,17 @@ const backoffMillisecondsMax = 1000
 const busyBackoffsMax = 6
 
 export class RequestLane {
-  readonly #dispatcher: Dispatcher
-  readonly #limits: LaneLimits
-  /** Returns the connection to use now, or undefined while there is none. `pump` is called when that changes. */
-  readonly #target: () => NodeConnection | undefined
   /**
    * All requests that are not settled, oldest first. They all have the same timeout, so they also expire in this
    * order.
    */
-  #open = new Set<PendingRequest<unknown>>()
+  open = new Set<PendingRequest<unknown>>()
+  inFlight = 0
+  bytesInFlight = 0
+  readonly #dispatcher: Dispatcher
+  readonly #limits: LaneLimits
+  /** Returns the connection to use now, or undefined while there is none. `pump` is called when that changes. */
+  readonly #target: () => NodeConnection | undefined
   #submitted = 0
   readonly #waiting = new RequestQueue()
   readonly #backingOff = new RequestQueue()
@@ -45,27 +47,12 @@ export class RequestLane {
   readonly #returned = new RequestQueue()
   #backoffTimer: ReturnType<typeof setTimeout> | undefined
   #backoffs = 0
-  #inFlight = 0
-  #bytesInFlight = 0
   #onEmpty: (() => void) | undefined
 
   constructor(dispatcher: Dispatcher, limits: LaneLimits, target: () => NodeConnection | undefined) {
     this.#dispatcher = dispatcher
     this.#limits = limits
     this.#target = target
-  }
-
-  /** The number of requests that have neither succeeded nor failed yet. */
-  get open(): number {
-    return this.#open.size
-  }
-
-  get inFlight(): number {
-    return this.#inFlight
-  }
-
-  get bytesInFlight(): number {
-    return this.#bytesInFlight
   }
 
   /** Adds a request to the queue, or fails it with a BusyError if too many are waiting. */
@@ -82,8 +69,8 @@ export class RequestLane {
     }
     request.lane = this
     request.dueTick = this.#dispatcher.ticker.after(limits.timeoutMs)
-    if (isRenewalDue(++this.#submitted, this.#open.size)) this.#open = new Set(this.#open)
-    this.#open.add(request)
+    if (isRenewalDue(++this.#submitted, this.open.size)) this.open = new Set(this.open)
+    this.open.add(request)
     this.#waiting.push(request)
     this.pump()
   }
@@ -109,28 +96,19 @@ export class RequestLane {
   }
 
   tick(): void {
-    for (const request of this.#open) {
+    for (const request of this.open) {
       if (request.dueTick > this.#dispatcher.ticker.now) return
       request.fail(request.timeoutError(`within ${this.#limits.timeoutMs} ms${this.#dispatcher.connections.why}`))
     }
   }
 
-  failAll(error: () => Error): void {
-    for (const request of this.#open) request.fail(error())
-  }
-
-  /** Fails all requests because no node accepts the client's token. */
-  denyAll(message: string): void {
-    for (const request of this.#open) request.deny(new UnauthenticatedError(message))
-  }
-
   /** Resolves when no request is open. */
   async drain(): Promise<void> {
-    if (this.#open.size > 0) await new Promise<void>((resolve) => (this.#onEmpty = resolve))
+    if (this.open.size > 0) await new Promise<void>((resolve) => (this.#onEmpty = resolve))
   }
 
   onSettled(request: PendingRequest<unknown>): void {
-    this.#open.delete(request)
+    this.open.delete(request)
     request.queue?.remove(request)
     const { connection } = request
     if (connection !== undefined) {
@@ -141,7 +119,7 @@ export class RequestLane {
     // Send more requests only if this request was answered. After an abort or a timeout, the queued requests may be
     // about to fail for the same reason, so leave them until the next answer or tick.
     if (request.isAnswered) this.pump()
-    if (this.#open.size > 0) return
+    if (this.open.size > 0) return
     clearTimeout(this.#backoffTimer)
     this.#backoffTimer = undefined
     this.#backoffs = 0
@@ -176,12 +154,12 @@ export class RequestLane {
 
   #hasRoom(bytes: number): boolean {
     const { inFlightMax, bytesInFlightMax } = this.#limits
-    return this.#inFlight === 0 || (this.#inFlight < inFlightMax && this.#bytesInFlight + bytes <= bytesInFlightMax)
+    return this.inFlight === 0 || (this.inFlight < inFlightMax && this.bytesInFlight + bytes <= bytesInFlightMax)
   }
 
   #send(request: PendingRequest<unknown>, connection: NodeConnection): void {
-    this.#inFlight++
-    this.#bytesInFlight += request.bytes
+    this.inFlight++
+    this.bytesInFlight += request.bytes
     request.connection = connection
     request.number = connection.open(request)
     connection.send(request.message(request.number))
@@ -190,7 +168,7 @@ export class RequestLane {
   #leave(request: PendingRequest<unknown>, connection: NodeConnection): void {
     connection.release(request.number)
     request.connection = undefined
-    this.#inFlight--
-    this.#bytesInFlight -= request.bytes
+    this.inFlight--
+    this.bytesInFlight -= request.bytes
   }
 }
