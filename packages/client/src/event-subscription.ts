@@ -21,16 +21,20 @@ import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { LongRequest } from './long-request.ts'
-import { MessageBuffer, type Notice } from './message-buffer.ts'
 import type { AnswerMessage } from './node-connection.ts'
 import type { SignalOption } from './signal-option.ts'
 
 export type SubscriptionRange = SignalOption & Selection & SubscriptionStart
 
+/** A message of a subscription other than an event. */
+type Notice = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
+
 export class EventSubscription extends LongRequest<SubscriptionMessage> {
   readonly #range: SubscriptionRange
   readonly #codec: EventCodec
-  readonly #buffer = new MessageBuffer()
+  /** The received messages, in order. The reader has already taken those before the index `#at`. */
+  #buffer: (StoredRecord | Notice)[] = []
+  #at = 0
   /**
    * The checkpoint up to which all wanted events have been received. Undefined before the first message, unless the
    * subscription started after a position.
@@ -72,8 +76,14 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
   }
 
   protected take(): readonly SubscriptionMessage[] | Promise<readonly SubscriptionMessage[]> | undefined {
-    const item = this.#buffer.take()
+    const item = this.#buffer[this.#at]
     if (item === undefined) return undefined
+    this.#at++
+    // Remove the taken items in one batch, once they make up half of the array.
+    if (this.#at * 2 >= this.#buffer.length) {
+      this.#buffer = this.#buffer.slice(this.#at)
+      this.#at = 0
+    }
     if ('kind' in item) return [item]
     this.giveCredit(item.record.length)
     const checkpoint = { position: item.position, log: this.#received?.log, fingerprint: fingerprintOf(item.record) }
@@ -84,8 +94,8 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
   }
 
   protected dropBuffer(): void {
-    this.#buffer.clear()
-    this.bufferedBytes = 0
+    this.#buffer = []
+    this.#at = this.bufferedBytes = 0
   }
 
   /** Creates the messages for one stored event. `events` is the result of upcasting it. */
@@ -118,7 +128,7 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
       // subscription never has to resume in the middle of a message.
       this.#received = { position, log: this.#log, fingerprint: stored === events.at(-1) ? fingerprintOf(stored.record) : undefined }
       if (stream !== undefined) this.#lastRevision = revision
-      this.#buffer.addEvent(stored)
+      this.#buffer.push(stored)
       this.bufferedBytes += stored.record.length
     }
     this.onBuffered(events.length)
@@ -127,7 +137,13 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
   #onNotice(notice: Notice, reached: Checkpoint): void {
     if (reached.position < this.#position) return this.violate(`it reported position ${reached.position} after position ${this.#position}`)
     if (notice.kind !== 'fellBehind') this.#received = reached
-    this.#buffer.addNotice(notice)
+    // Among consecutive notices, keep only the newest of each kind.
+    for (let at = this.#buffer.length - 1; at >= this.#at; at--) {
+      const item = this.#buffer[at]
+      if (item === undefined || !('kind' in item)) break
+      if (item.kind === notice.kind) this.#buffer.splice(at, 1)
+    }
+    this.#buffer.push(notice)
     this.wakeReader()
   }
 
