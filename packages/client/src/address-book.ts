@@ -45,13 +45,18 @@ export class AddressBook {
     return this.all().flatMap(({ connection }) => (connection === undefined ? [] : [connection]))
   }
 
+  /** Returns the open connections to this node. There are none if the node is undefined. */
+  openTo(node: string | undefined): NodeConnection[] {
+    return this.connections().filter(({ isOpen, topology }) => isOpen && topology?.node === node)
+  }
+
   /**
    * Whether to dial this address now. Dialling is unnecessary if the client is already connected to the same node at
    * another address.
    */
   isFree(address: Address, now: number): boolean {
     if (address.connection !== undefined || address.dueTick > now) return false
-    return address.node === undefined || !this.connections().some(({ isOpen, topology }) => isOpen && topology?.node === address.node)
+    return this.openTo(address.node).length === 0
   }
 
   /**

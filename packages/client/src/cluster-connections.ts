@@ -14,7 +14,7 @@
 import { AddressBook, type Address } from './address-book.ts'
 import type { ClientCounters, ClientStatus } from './client-status.ts'
 import type { Dispatcher } from './dispatcher.ts'
-import { NodeConnection, type ConnectionOwner, type ConnectionRequest, type Topology } from './node-connection.ts'
+import { NodeConnection, type ConnectionRequest, type Topology } from './node-connection.ts'
 import { backoffTicks, backoffTicksMax, tickMilliseconds, type Ticker } from './ticker.ts'
 
 /** The client warns once requests have waited this many ticks without any connection. */
@@ -31,7 +31,7 @@ const idleTicksMax = 10_000 / tickMilliseconds
  */
 const denialTicks = 2000 / tickMilliseconds
 
-export class ClusterConnections implements ConnectionOwner {
+export class ClusterConnections {
   readonly #dispatcher: Dispatcher
   readonly #ticker: Ticker
   readonly #counters: ClientCounters
@@ -115,7 +115,7 @@ export class ClusterConnections implements ConnectionOwner {
     const next = free.find(({ node }) => node !== undefined && node === leader) ?? (mustWait ? undefined : free[0])
     if (next === undefined) return
     this.#ticker.start()
-    next.connection = new NodeConnection(next.url, this.#dispatcher.settings.token, this, this.#counters)
+    next.connection = new NodeConnection(next.url, this.#dispatcher)
   }
 
   tick(): void {
@@ -145,6 +145,7 @@ export class ClusterConnections implements ConnectionOwner {
     return { cluster: this.#cluster, leader: this.#leader, connections, lastProblem: this.#lastProblem }
   }
 
+  /** `before` is the node's previous topology. It is undefined for the first topology of a connection. */
   onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void {
     const address = this.#addresses.get(connection.url)
     if (address?.connection !== connection) return
@@ -158,13 +159,11 @@ export class ClusterConnections implements ConnectionOwner {
         `${connection.url}: it belongs to cluster ${topology.cluster}, not ${this.#cluster}: correct the list of nodes`,
       )
     }
-    const twin = this.#addresses
-      .connections()
-      .find((other) => other !== connection && other.isOpen && other.topology?.node === topology.node)
     address.node = topology.node
     address.failures = 0
     this.#deniedSince = undefined
-    if (twin !== undefined) return this.#drop(address, undefined)
+    // The client may already be connected to this node at another address.
+    if (this.#addresses.openTo(topology.node).length > 1) return this.#drop(address, undefined)
     connection.topologyNumber = ++this.#topologies
     this.#lastProblem = this.#addresses.learn(topology.members, topology.isServing) ?? this.#lastProblem
     const servesAgain = topology.isServing && before?.isServing !== true
@@ -172,6 +171,7 @@ export class ClusterConnections implements ConnectionOwner {
     this.#changed(servesAgain)
   }
 
+  /** Called once, when a connection has ended. `requests` are the requests that were still open on it. */
   onClosed(connection: NodeConnection, problem: string, requests: readonly ConnectionRequest[]): void {
     const address = this.#addresses.get(connection.url)
     // Handle the loss only if this is still the address's current connection. Otherwise, the client closed the

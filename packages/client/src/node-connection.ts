@@ -17,6 +17,8 @@ import {
 import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
 import { messageOf } from '@synod/codec'
 import type { ClientCounters } from './client-status.ts'
+import type { ClusterConnections } from './cluster-connections.ts'
+import type { Dispatcher } from './dispatcher.ts'
 import { isRenewalDue } from './is-renewal-due.ts'
 import { tickMilliseconds } from './ticker.ts'
 
@@ -35,16 +37,6 @@ export interface ConnectionRequest {
   onAnswer(message: AnswerMessage): void
   /** The connection is gone. If the request was not answered, it may or may not have been carried out. */
   onLost(): void
-}
-
-export interface ConnectionOwner {
-  /** `before` is the node's previous topology. It is undefined for the first topology of a connection. */
-  onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void
-  /**
-   * Called once, when the connection has ended. The owner must call `onLost` on each of the `requests` that were still
-   * open.
-   */
-  onClosed(connection: NodeConnection, problem: string, requests: readonly ConnectionRequest[]): void
 }
 
 const pingTicks = 1000 / tickMilliseconds
@@ -102,7 +94,7 @@ export class NodeConnection {
   idleTicks = 0
   /** How many ticks the node has been reporting that it is not serving. */
   notServingTicks = 0
-  readonly #owner: ConnectionOwner
+  readonly #owner: ClusterConnections
   readonly #counters: ClientCounters
   /** Undefined while the client waits for its token. */
   #socket: WebSocket | undefined
@@ -115,11 +107,11 @@ export class NodeConnection {
   #flushedAt = 0
   #quietTurns = 0
 
-  constructor(url: string, token: (() => Promise<string>) | undefined, owner: ConnectionOwner, counters: ClientCounters) {
+  constructor(url: string, { connections, counters, settings }: Dispatcher) {
     this.url = url
-    this.#owner = owner
+    this.#owner = connections
     this.#counters = counters
-    void this.#openWith(token)
+    void this.#openWith(settings.token)
   }
 
   get isOpen(): boolean {
