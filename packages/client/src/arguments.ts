@@ -50,18 +50,9 @@ export interface SubscriptionStart {
 
 export function toStart(from: unknown, after: unknown): SubscriptionStart {
   const place = toPlace(from, 'from')
-  const resumed = toAfter(after)
-  if (place !== undefined && resumed !== undefined)
-    throw new InvalidArgumentError('from and after cannot be combined: give only one of them')
-  if (resumed !== undefined) return resumed
-  return { start: place === undefined ? { kind: 'beginning' } : { kind: 'from', from: place }, partsTaken: 0 }
-}
-
-function toAfter(after: unknown): SubscriptionStart | undefined {
-  if (typeof after !== 'string') {
-    const position = toPlace(after, 'after')
-    return position === undefined ? undefined : { start: { kind: 'afterPosition', position }, partsTaken: 0 }
-  }
+  if (after === undefined) return { start: place === undefined ? { kind: 'beginning' } : { kind: 'from', from: place }, partsTaken: 0 }
+  if (place !== undefined) throw new InvalidArgumentError('from and after cannot be combined: give only one of them')
+  if (typeof after !== 'string') return { start: { kind: 'afterPosition', position: toPlace(after, 'after')! }, partsTaken: 0 }
   const [, text = after, parts = '0'] = /^(.*)\+(\d{1,9})$/.exec(after) ?? []
   const checkpoint = parseCheckpoint(text)
   if (checkpoint === undefined) throw wrongArgument('after', 'the checkpoint of a message, or a position as a bigint', after)
