@@ -75,7 +75,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   #refusals = 0
 
   constructor(given: TransportOptions, options: NatsOptions, own: Address, places: ReadonlyMap<NodeId, Address>) {
-    super(given, { options, zero: peerCountersFromZero })
+    super(given, options, peerCountersFromZero)
     this.#subject = own.subject
     this.#options = options
     this.#confirmBytes = Math.min(confirmBytesMax, (options.queueBytesMax - options.frameBytesMax) / 2)

@@ -55,7 +55,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   #incoming: Incoming | undefined
 
   constructor(given: TransportOptions, options: TcpOptions) {
-    super(given, { options, zero: peerCountersFromZero })
+    super(given, options, peerCountersFromZero)
     this.frameBytesMax = options.frameBytesMax
     this.#logIdentity = given.logIdentity ?? new Uint8Array(0)
     this.#credentials = given.credentials

@@ -1,6 +1,5 @@
-export { checkNodeId } from './check-node-id.ts'
 export { invalidOption, parseLinkOptions, type LinkOptions } from './link-options.ts'
-export { LinkedTransport, type Link } from './linked-transport.ts'
+export { checkNodeId, LinkedTransport, type Link } from './linked-transport.ts'
 export { WarningThrottle } from './warning-throttle.ts'
 export {
   TransportError,

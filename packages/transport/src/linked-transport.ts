@@ -2,8 +2,7 @@
  * The base class of transports that keep one link per peer. It manages the peers and their addresses, sends frames in
  * batches, delivers them to the listener, and counts them. A subclass opens the links and receives the frames.
  */
-import type { Bytes, NodeId } from '@synod/codec'
-import { checkNodeId } from './check-node-id.ts'
+import { isNodeId, type Bytes, type NodeId } from '@synod/codec'
 import type { LinkOptions } from './link-options.ts'
 import { TransportError, type LinkState, type Transport, type TransportOptions } from './transport.ts'
 
@@ -39,19 +38,15 @@ export interface Link<A> {
   leave(): void
 }
 
-interface LinkedTransportOptions<C> {
-  readonly options: LinkOptions
-  /** Returns the initial counters of a peer, which are all zero. */
-  readonly zero: () => C
-}
-
 export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesReceived: number }> implements Transport {
   abstract readonly frameBytesMax: number
   protected readonly self: NodeId
   protected readonly links = new Map<NodeId, L>()
   /** Counters that do not belong to a particular peer. */
   protected abstract readonly counts: { droppedNoListener: number }
-  readonly #with: LinkedTransportOptions<C>
+  readonly #options: LinkOptions
+  /** Returns the initial counters of a peer, which are all zero. */
+  readonly #zero: () => C
   readonly #onLink: NonNullable<TransportOptions['onLink']>
   /**
    * Counters by peer. The counters of a removed peer are kept, because they are part of the totals and because the peer
@@ -63,10 +58,11 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   #listener: ((from: NodeId, frame: Bytes) => void) | undefined
   #closed: Promise<void> | undefined
 
-  constructor({ self, onLink = () => {} }: TransportOptions, options: LinkedTransportOptions<C>) {
+  constructor({ self, onLink = () => {} }: TransportOptions, options: LinkOptions, zero: () => C) {
     this.self = self
     this.#onLink = onLink
-    this.#with = options
+    this.#options = options
+    this.#zero = zero
   }
 
   /** Throws a TransportError `invalid_options` if this is not a valid address for the peer. */
@@ -79,7 +75,7 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   /** Opens the links to the initial peers. */
   protected start(places: ReadonlyMap<NodeId, A>): void {
     for (const [peer, address] of places) if (peer !== this.self) this.#link(peer, [address])
-    this.#ticker = setInterval(() => this.tick(), this.#with.options.pingMs)
+    this.#ticker = setInterval(() => this.tick(), this.#options.pingMs)
   }
 
   protected tick(): void {
@@ -138,14 +134,14 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   }
 
   counters(): Readonly<Record<string, number>> {
-    const sums: Record<string, number> = { ...this.#with.zero() }
+    const sums: Record<string, number> = { ...this.#zero() }
     for (const counters of this.#peerCounters.values())
       for (const [name, count] of Object.entries<number>(counters)) sums[name] = (sums[name] ?? 0) + count
     return { ...this.counts, ...sums }
   }
 
   peerCounters(): ReadonlyMap<NodeId, Readonly<Record<string, number>>> {
-    const { queueBytesMax } = this.#with.options
+    const { queueBytesMax } = this.#options
     return new Map(
       [...this.links].map(([peer, { isUp, isProven, queueBytes }]) => [
         peer,
@@ -165,7 +161,7 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   }
 
   #link(peer: NodeId, addresses: readonly A[]): void {
-    const counters = this.#peerCounters.get(peer) ?? this.#with.zero()
+    const counters = this.#peerCounters.get(peer) ?? this.#zero()
     this.#peerCounters.set(peer, counters)
     this.links.set(
       peer,
@@ -195,4 +191,11 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
     if (addresses.length === 0) throw errors[0] ?? new TransportError('invalid_options', `${peer} has no address: give it one`)
     return addresses
   }
+}
+
+/** Throws a TransportError `invalid_options` if this is not a valid node id. */
+export function checkNodeId(node: NodeId): NodeId {
+  if (!isNodeId(node))
+    throw new TransportError('invalid_options', `a node id has 1 to 64 characters of a-z, 0-9 and -, not ${JSON.stringify(node)}`)
+  return node
 }
