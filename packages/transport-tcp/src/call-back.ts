@@ -4,19 +4,16 @@
  * connects to the member's known addresses, and asks the member whether it sent the greeting. The member recognises its
  * greeting by the link id in it. Each link has its own random id, which is sent only to the node at the other end.
  */
-import type { Bytes, NodeId } from '@synod/codec'
-import type { Credentials } from '@synod/transport'
+import type { Bytes } from '@synod/codec'
 import type { Address } from './address.ts'
 import { dial } from './dial.ts'
 import { decodeAnswer, encodeHello, greetingBytesMax, type Hello, type Verdict } from './greeting.ts'
+import type { LocalNode } from './tcp-transport.ts'
 
-export interface CallBackOptions {
-  readonly self: NodeId
-  readonly logIdentity: Bytes
+export interface CallBackOptions extends LocalNode {
   /** The greeting to confirm. */
   readonly greeted: Pick<Hello, 'from' | 'linkId'>
   readonly addresses: readonly Address[]
-  readonly credentials: Credentials | undefined
   readonly signal: AbortSignal
 }
 

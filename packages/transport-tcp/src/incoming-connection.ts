@@ -8,11 +8,11 @@
 import type { Socket } from 'node:net'
 import { type Bytes, MalformedError, type NodeId } from '@synod/codec'
 import type { IdentityCheck } from '@synod/transport/tls'
-import type { Counters, PeerCounters } from './counters.ts'
+import type { PeerCounters } from './counters.ts'
 import { FrameParser } from './frame-parser.ts'
 import { decodeHello, encodeAnswer, isSameLog, type Hello, type Verdict } from './greeting.ts'
-import { signOfLife } from './outgoing-link.ts'
-import type { TcpOptions } from './tcp-options.ts'
+import { signOfLife, type OutgoingLink } from './outgoing-link.ts'
+import type { LocalNode } from './tcp-transport.ts'
 
 /**
  * While frames are arriving, this node sends a sign of life at least this often, even if the peer does not ask for one.
@@ -25,21 +25,14 @@ const signOfLifeMsMin = 100
 const pingsMissedMax = 3
 const pingMsMax = 60_000
 
-export interface IncomingConnectionOptions {
-  readonly self: NodeId
-  /** The identity of this node's log. Empty until the node has joined a cluster. */
-  readonly logIdentity: Bytes
+export interface IncomingConnectionOptions extends LocalNode {
   readonly checkIdentity: IdentityCheck
-  readonly isPeer: (node: NodeId) => boolean
-  /** Whether this node's greetings to the peer contain this link id. */
-  readonly isOwnLinkId: (peer: NodeId, linkId: number) => boolean
+  /** This node's own links. There is one for each peer. */
+  readonly outgoing: ReadonlyMap<NodeId, OutgoingLink>
   /** Asks the peer whether it really sent a greeting with this link id. */
   readonly callBack: (greeted: Hello) => Promise<Verdict>
   /** Notes that the peer did not answer when it was asked about this link id. Returns true if this is a repeat. */
   readonly noteUnanswered: (peer: NodeId, linkId: number) => boolean
-  readonly options: TcpOptions
-  readonly counters: Counters
-  readonly countersOf: (peer: NodeId) => PeerCounters | undefined
   readonly warn: (message: string) => void
   /** Called when a greeting has arrived and is being confirmed. */
   readonly onGreeted: (from: NodeId, connection: IncomingConnection) => void
@@ -139,7 +132,7 @@ export class IncomingConnection {
     const { options, onWelcome } = this.#with
     this.#answer('welcome')
     this.#linkId = linkId
-    this.#peerCounters = this.#with.countersOf(from)
+    this.#peerCounters = this.#with.outgoing.get(from)?.peerCounters
     this.#ticksSilentMax = Math.ceil((pingsMissedMax * Math.min(pingMs, pingMsMax)) / options.pingMs) + 1
     this.#parser = new FrameParser(options.frameBytesMax, {
       // The `onFrame` callback may have closed this connection. If so, the rest of the chunk is dropped.
@@ -154,7 +147,7 @@ export class IncomingConnection {
   }
 
   #verdict({ kind, from, to, logIdentity, linkId }: Hello): Verdict {
-    const { self, checkIdentity, isPeer, isOwnLinkId } = this.#with
+    const { self, checkIdentity, outgoing } = this.#with
     if (to !== self) {
       this.#warn(`by ${from}, which wanted to reach ${to}: correct the address of ${to} in the config of ${from}`)
       return 'wrongAddress'
@@ -169,11 +162,12 @@ export class IncomingConnection {
       this.#warn(`by ${from}: ${why}`)
       return 'unproven'
     }
-    if (!isPeer(from)) {
+    const link = outgoing.get(from)
+    if (link === undefined) {
       this.#warn(`by ${from}, which is not a peer: add it to the config of ${self}, or correct the config of ${from}`)
       return 'notAPeer'
     }
-    return kind === 'hello' || isOwnLinkId(from, linkId) ? 'welcome' : 'notYou'
+    return kind === 'hello' || link.linkId === linkId ? 'welcome' : 'notYou'
   }
 
   #refuseImpostor({ from, linkId }: Hello, verdict: Verdict): void {

@@ -6,7 +6,7 @@
  * connections, because a broken network may leave old ones behind.
  */
 import { createServer, type Server, type Socket } from 'node:net'
-import { type Credentials, TransportError } from '@synod/transport'
+import { TransportError } from '@synod/transport'
 import type { IdentityCheck } from '@synod/transport/tls'
 import type { NodeId } from '@synod/codec'
 import type { Address } from './address.ts'
@@ -21,8 +21,6 @@ export interface IncomingOptions extends Omit<
   'checkIdentity' | 'noteUnanswered' | 'onGreeted' | 'onWelcome' | 'onClose'
 > {
   readonly address: Address
-  readonly credentials: Credentials | undefined
-  readonly onLink: (from: NodeId) => void
 }
 
 interface Stranger {
@@ -157,7 +155,7 @@ export class Incoming {
     this.#greeted.get(from)?.delete(link)
     for (const former of this.#links.get(from) ?? []) if (former.linkId !== link.linkId) former.destroy()
     this.#admit(this.#links, from, link)
-    this.#with.onLink(from)
+    this.#with.outgoing.get(from)?.reconnectNow()
   }
 
   /** Adds a connection from a node. If the node has too many, the oldest one is closed. */

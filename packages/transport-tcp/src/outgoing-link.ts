@@ -17,11 +17,11 @@ import { type Bytes, MalformedError, type NodeId } from '@synod/codec'
 import type { Credentials, Link, LinkState } from '@synod/transport'
 import { explainTlsError } from '@synod/transport/tls'
 import type { Address } from './address.ts'
-import type { Counters, PeerCounters } from './counters.ts'
+import type { PeerCounters } from './counters.ts'
 import { dial } from './dial.ts'
 import { FrameBatch } from './frame-batch.ts'
 import { decodeAnswer, encodeHello, greetingBytesMax, type Answer } from './greeting.ts'
-import type { TcpOptions } from './tcp-options.ts'
+import type { LocalNode } from './tcp-transport.ts'
 
 const reconnectMsMin = 50
 const reconnectMsMax = 1000
@@ -29,16 +29,10 @@ const probesMissedMax = 2
 /** The byte that a peer sends to show that it is reading. */
 export const signOfLife = 1
 
-export interface OutgoingLinkOptions {
-  readonly self: NodeId
+export interface OutgoingLinkOptions extends LocalNode {
   readonly peer: NodeId
   /** At least one address. The first one is the most likely to be right. */
   readonly addresses: readonly Address[]
-  readonly credentials: Credentials | undefined
-  /** The identity of this node's log. Empty until the node has joined a cluster. */
-  readonly logIdentity: Bytes
-  readonly options: TcpOptions
-  readonly counters: Counters
   readonly peerCounters: PeerCounters
   readonly warn: (message: string) => void
   readonly onState: (state: LinkState) => void
@@ -84,9 +78,8 @@ export class OutgoingLink implements Link<Address> {
       counters.droppedTooLargeForPeer++
       return false
     }
-    const waiting = this.#socket!.writableLength + this.#batch.bytes
     // @fault unbounded-send-queue
-    if (waiting + FrameBatch.sizeOf(frame) > options.queueBytesMax) {
+    if (this.queueBytes + FrameBatch.sizeOf(frame) > options.queueBytesMax) {
       counters.droppedQueueFull++
       return false
     }
@@ -101,6 +94,10 @@ export class OutgoingLink implements Link<Address> {
 
   get isProven(): boolean {
     return this.#up && this.#with.credentials !== undefined && !this.#isPlain
+  }
+
+  get peerCounters(): PeerCounters {
+    return this.#with.peerCounters
   }
 
   get addresses(): readonly Address[] {

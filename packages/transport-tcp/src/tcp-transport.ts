@@ -17,7 +17,7 @@ import { checkNodeId, LinkedTransport, WarningThrottle, TransportError, type Cre
 import type { TransportFactory, TransportOptions } from '@synod/transport'
 import { parseAddress, type Address } from './address.ts'
 import { callBack } from './call-back.ts'
-import { countersFromZero, peerCountersFromZero, type PeerCounters } from './counters.ts'
+import { countersFromZero, peerCountersFromZero, type Counters, type PeerCounters } from './counters.ts'
 import type { Hello, Verdict } from './greeting.ts'
 import { Incoming } from './incoming.ts'
 import { OutgoingLink } from './outgoing-link.ts'
@@ -39,12 +39,20 @@ export const transport: TransportFactory = {
   },
 }
 
+/** What all connections of a node have in common. */
+export interface LocalNode {
+  readonly self: NodeId
+  /** The identity of this node's log. Empty until the node has joined a cluster. */
+  readonly logIdentity: Bytes
+  readonly credentials: Credentials | undefined
+  readonly options: TcpOptions
+  readonly counters: Counters
+}
+
 class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> {
   readonly frameBytesMax: number
   protected readonly counts = countersFromZero()
-  readonly #logIdentity: Bytes
-  readonly #credentials: Credentials | undefined
-  readonly #options: TcpOptions
+  readonly #local: LocalNode
   /**
    * Warnings about the links to peers are rate-limited separately from warnings about incoming connections, which
    * anyone can open. This way, a flood of warnings caused by strangers cannot suppress a warning about a peer.
@@ -57,9 +65,8 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   constructor(given: TransportOptions, options: TcpOptions) {
     super(given, options, peerCountersFromZero)
     this.frameBytesMax = options.frameBytesMax
-    this.#logIdentity = given.logIdentity ?? new Uint8Array(0)
-    this.#credentials = given.credentials
-    this.#options = options
+    const { self, logIdentity = new Uint8Array(0), credentials } = given
+    this.#local = { self, logIdentity, credentials, options, counters: this.counts }
     this.#peerWarning = new WarningThrottle(given.warn)
     this.#strangerWarning = new WarningThrottle(given.warn)
   }
@@ -71,20 +78,13 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   async listen(places: ReadonlyMap<NodeId, Address>): Promise<void> {
     const own = places.get(this.self)
     if (own === undefined) throw TransportError.noOwnAddress(this.self)
-    const { listenHost: host = own.host } = this.#options
+    const { listenHost: host = own.host } = this.#local.options
     this.#incoming = await Incoming.listen({
-      self: this.self,
+      ...this.#local,
       address: { ...own, host },
-      options: this.#options,
-      counters: this.counts,
+      outgoing: this.links,
       warn: (message) => this.#strangerWarning.warn(message),
-      logIdentity: this.#logIdentity,
-      credentials: this.#credentials,
-      isPeer: (node) => this.links.has(node),
-      isOwnLinkId: (peer, linkId) => this.links.get(peer)?.linkId === linkId,
       callBack: (greeted) => this.#callBack(greeted),
-      countersOf: (node) => this.countersOf(node),
-      onLink: (from) => this.links.get(from)?.reconnectNow(),
       onFrame: (from, frame) => this.deliver(from, frame),
     })
     this.start(places)
@@ -105,18 +105,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
     peerCounters: PeerCounters,
     onState: (state: LinkState) => void,
   ): OutgoingLink {
-    return new OutgoingLink({
-      self: this.self,
-      peer,
-      addresses,
-      logIdentity: this.#logIdentity,
-      credentials: this.#credentials,
-      options: this.#options,
-      counters: this.counts,
-      peerCounters,
-      warn: (message) => this.#peerWarning.warn(message),
-      onState,
-    })
+    return new OutgoingLink({ ...this.#local, peer, addresses, peerCounters, onState, warn: (message) => this.#peerWarning.warn(message) })
   }
 
   protected defer(flush: () => void): void {
@@ -139,8 +128,8 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
    * which leaves enough time to answer the greeting.
    */
   #callBack(greeted: Hello): Promise<Verdict> {
-    const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(Math.floor(this.#options.greetingMsMax / 2))])
+    const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(Math.floor(this.#local.options.greetingMsMax / 2))])
     const addresses = this.links.get(greeted.from)?.addresses ?? []
-    return callBack({ self: this.self, logIdentity: this.#logIdentity, credentials: this.#credentials, greeted, addresses, signal })
+    return callBack({ ...this.#local, greeted, addresses, signal })
   }
 }

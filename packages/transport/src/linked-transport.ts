@@ -86,10 +86,6 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
     return this.#closed !== undefined
   }
 
-  protected countersOf(peer: NodeId): C | undefined {
-    return this.#peerCounters.get(peer)
-  }
-
   /**
    * Passes a frame to the listener. Returns false if no more frames from this sender are wanted, because the transport
    * was closed or the peer was removed.
