@@ -119,11 +119,10 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
 
   protected open(peer: NodeId, subjects: readonly string[], counters: PeerCounters, onState: (state: LinkState) => void): PeerLink {
     return new PeerLink({
-      self: this.self,
       peer,
       subjects,
       answerTo: this.#subject,
-      instance: this.#instance,
+      head: () => this.#headTo(peer),
       options: this.#options,
       counters,
       server: this.server,
@@ -307,7 +306,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   #headTo(to: NodeId): Head {
-    return { from: this.self, to, instance: this.#instance, link: this.server.number }
+    return { from: this.self, to, instance: this.#instance, link: this.counts.connectionsOpened }
   }
 
   #onRefusal({ from, wanted }: Incoming<'answer'>, verdict: Exclude<Verdict, 'welcome'>): void {

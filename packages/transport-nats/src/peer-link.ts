@@ -24,13 +24,13 @@ const probesMissedMax = 2
 const messageBytesMax = 64 * 1024
 
 export interface PeerLinkOptions {
-  readonly self: NodeId
   readonly peer: NodeId
   /** The possible subjects of the peer. The first one is the most likely to be right. */
   readonly subjects: readonly string[]
   /** This node's own subject. */
   readonly answerTo: string
-  readonly instance: number
+  /** Returns the head for a message to the peer. */
+  readonly head: () => Head
   readonly options: NatsOptions
   readonly counters: PeerCounters
   readonly server: ServerConnection
@@ -156,11 +156,11 @@ export class PeerLink implements Link<string> {
   hello(): void {
     const { answerTo, handshakes, isProofRequired, peer } = this.#with
     if (this.#session === undefined) handshakes?.begin(peer, this.subject)
-    if (this.#session !== undefined || !isProofRequired) this.#send(encodeHello(this.#head(), answerTo))
+    if (this.#session !== undefined || !isProofRequired) this.#send(encodeHello(this.#with.head(), answerTo))
   }
 
   bye(): void {
-    if (this.#up) this.#send(encodeBye(this.#head()))
+    if (this.#up) this.#send(encodeBye(this.#with.head()))
   }
 
   /**
@@ -190,11 +190,6 @@ export class PeerLink implements Link<string> {
   leave(): void {
     this.bye()
     this.#down()
-  }
-
-  #head(): Head {
-    const { self, peer, instance, server } = this.#with
-    return { from: self, to: peer, instance, link: server.number }
   }
 
   /**
@@ -270,7 +265,7 @@ export class PeerLink implements Link<string> {
 
   #publish(frames: readonly Bytes[]): void {
     const { server } = this.#with
-    const message = this.#encrypt(encodeFrames(this.#head(), frames))
+    const message = this.#encrypt(encodeFrames(this.#with.head(), frames))
     if (server.publish(this.subject, message)) {
       this.#published += message.length
       this.counters.messagesSent++

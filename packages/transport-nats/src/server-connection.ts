@@ -37,7 +37,6 @@ export class ServerConnection {
   readonly #with: ServerConnectionOptions
   readonly #connection: PersistentConnection
   #payloadBytes = payloadBytesDefault
-  #openings = 0
   #refusal: string | undefined
 
   constructor(options: ServerConnectionOptions) {
@@ -65,11 +64,6 @@ export class ServerConnection {
   /** Resolves when the first attempt to connect has succeeded or failed. */
   get attempted(): Promise<void> {
     return this.#connection.attempted
-  }
-
-  /** The number of connections that have been opened so far. */
-  get number(): number {
-    return this.#openings
   }
 
   /**
@@ -132,7 +126,6 @@ export class ServerConnection {
   #onOpen(connection: NatsConnection): boolean {
     const { counters, address, onUp } = this.#with
     if (!this.#adoptLimit(connection)) return false
-    this.#openings++
     this.#refusal = undefined
     counters.connectionsOpened++
     connection.subscribe(address.subject, { callback: (error, message) => this.#onMessage(connection, error, message) })
