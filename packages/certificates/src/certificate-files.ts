@@ -10,10 +10,9 @@ import { createSecureContext } from 'node:tls'
 import type { NodeId } from '@synod/codec'
 import { WarningThrottle, type Certificates, type Credentials } from '@synod/transport'
 import { nameProblem } from '@synod/transport/tls'
+import { isTrusted, parseCertificates, pathToAuthority, usableAuthorities } from './certificate-chains.ts'
 import { CertificateError } from './certificate-error.ts'
-import { isTrusted } from './is-trusted.ts'
 import { nodeName } from './names.ts'
-import { parseCertificates } from './parse-certificates.ts'
 import { keyType, signatureAlgorithm } from './signature-algorithm.ts'
 
 export interface CertificateFilesOptions {
@@ -163,33 +162,6 @@ export class CertificateFiles implements Credentials {
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
     return { ca, cert, key, files, startsAt: new Date(Math.max(...path.map(({ validFrom }) => Date.parse(validFrom)))), expiresAt }
   }
-}
-
-/**
- * Leaves out the authorities that lead to no root, such as a copy of the root that an unknown authority has signed.
- * They must not be given to TLS, because it takes the first issuer that it finds, and does not try a second one.
- */
-export function usableAuthorities(authorities: readonly X509Certificate[]): readonly X509Certificate[] {
-  return authorities.filter((authority) => pathToAuthority(authority, [], authorities) !== undefined)
-}
-
-/**
- * Returns the certificate and its issuers up to one of the authorities, or undefined if the chain leads to none. As in
- * TLS, the path has to end at a root, which is an authority that has issued its own certificate.
- */
-function pathToAuthority(
-  certificate: X509Certificate,
-  chain: readonly X509Certificate[],
-  authorities: readonly X509Certificate[],
-): readonly X509Certificate[] | undefined {
-  for (const issuer of [...authorities, ...chain]) {
-    if (!certificate.checkIssued(issuer) || !certificate.verify(issuer.publicKey)) continue
-    if (authorities.includes(issuer) && issuer.checkIssued(issuer)) return [certificate, issuer]
-    const isUnused = (other: X509Certificate): boolean => other !== issuer
-    const rest = pathToAuthority(issuer, chain.filter(isUnused), authorities.filter(isUnused))
-    if (rest !== undefined) return [certificate, ...rest]
-  }
-  return undefined
 }
 
 function namesHost(pem: string, host: string): boolean {
