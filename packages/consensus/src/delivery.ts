@@ -2,8 +2,8 @@
  * Delivers each decided entry once and in order, as soon as its slot is durable here. The core may report decisions in
  * any order.
  */
-import type { DecidedEntry, Epoch, Index, LogStore, StoreOperation } from '@synod/log'
-import { DurableEntries } from '@synod/log/loglet-parts'
+import type { DecidedEntry, Index, StoreOperation } from '@synod/log'
+import type { DurableEntries } from '@synod/log/loglet-parts'
 import type { Token } from './protocol.ts'
 
 export class Delivery {
@@ -17,27 +17,23 @@ export class Delivery {
   readonly #waiting = new Map<Index, DecidedEntry>()
   readonly #entries: DurableEntries
 
-  constructor(store: LogStore, epoch: Epoch, decidedThrough: Index) {
-    this.#entries = new DurableEntries(store, epoch, decidedThrough, decidedThrough)
-  }
-
-  /** The index up to which every entry is decided and durable in this node's store. */
-  get through(): Index {
-    return this.#entries.released
+  /** Readers get the delivered entries from `entries`. */
+  constructor(entries: DurableEntries) {
+    this.#entries = entries
   }
 
   onPersist(token: Token, operations: readonly StoreOperation[]): void {
     for (const operation of operations)
-      if (operation.op === 'slot' && operation.index > this.through) this.#tokens.set(operation.index, token)
+      if (operation.op === 'slot' && operation.index > this.#entries.released) this.#tokens.set(operation.index, token)
   }
 
   onDecide(decided: DecidedEntry): void {
-    if (decided.index > this.through) this.#waiting.set(decided.index, decided)
+    if (decided.index > this.#entries.released) this.#waiting.set(decided.index, decided)
   }
 
   release(durable: Token): void {
     const ready: DecidedEntry[] = []
-    for (let index = this.through + 1; ; index++) {
+    for (let index = this.#entries.released + 1; ; index++) {
       const next = this.#waiting.get(index)
       if (next === undefined || /* @fault delivered-before-durable-here */ (this.#tokens.get(index) ?? 0) > durable) break
       this.#waiting.delete(index)
@@ -47,18 +43,5 @@ export class Delivery {
     if (ready.length === 0) return
     this.#entries.add(ready)
     this.#entries.release(this.#entries.durable)
-  }
-
-  read(from: Index): AsyncIterable<readonly DecidedEntry[]> {
-    return this.#entries.read(from)
-  }
-
-  /** Returns the decided entries that a peer has requested. */
-  batches(from: Index, to: Index): AsyncIterable<readonly DecidedEntry[]> {
-    return this.#entries.batches(from, to)
-  }
-
-  close(): void {
-    this.#entries.close()
   }
 }

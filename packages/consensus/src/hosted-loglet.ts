@@ -19,6 +19,7 @@ import {
   type StoreOperation,
 } from '@synod/log'
 import { asError, type Bytes, type NodeId } from '@synod/codec'
+import { DurableEntries } from '@synod/log/loglet-parts'
 import { tickMs } from './core-parts/core-settings.ts'
 import { copyOf } from './core-parts/plain-data.ts'
 import { Delivery } from './delivery.ts'
@@ -42,6 +43,7 @@ export class HostedLoglet<M> implements Loglet {
   readonly #options: LogletOptions
   readonly #core: Protocol<M>
   readonly #outbox: Outbox
+  readonly #decided: DurableEntries
   readonly #delivery: Delivery
   readonly #catchUp: VoterCatchUp
   readonly #entries: EntryExchange
@@ -84,11 +86,13 @@ export class HostedLoglet<M> implements Loglet {
     this.#entries = new EntryExchange(options.network, options.scheduler)
     this.#codec = new EntryReferenceCodec(this.#core.codec, this.#entries)
     this.#outbox = new Outbox(options.scheduler, (to, body) => options.network.send(to, messageChannel, body))
-    this.#delivery = new Delivery(options.store, options.configuration.epoch, options.recovered.decidedThrough)
+    const { decidedThrough } = options.recovered
+    this.#decided = new DurableEntries(options.store, options.configuration.epoch, decidedThrough, decidedThrough)
+    this.#delivery = new Delivery(this.#decided)
     this.#catchUp = new VoterCatchUp({
       ...options,
       entries: this.#entries,
-      delivery: this.#delivery,
+      decided: this.#decided,
       learn: (entries) => {
         for (const entry of entries) this.#step({ kind: 'learn', ...entry })
         return this.#lastToken
@@ -119,7 +123,7 @@ export class HostedLoglet<M> implements Loglet {
   }
 
   decided(from: Index): AsyncIterable<readonly DecidedEntry[]> {
-    return this.#delivery.read(from)
+    return this.#decided.read(from)
   }
 
   status(): LogletStatus {
@@ -172,7 +176,7 @@ export class HostedLoglet<M> implements Loglet {
     this.#cancelTick()
     this.#outbox.close()
     this.#catchUp.close()
-    this.#delivery.close()
+    this.#decided.close()
     for (const settle of this.#offers.values()) settle('abandoned')
     this.#offers.clear()
     for (const { reject } of this.#barriers.values()) reject(LogError.closed())

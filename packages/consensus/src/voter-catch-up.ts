@@ -11,10 +11,10 @@ import {
   indexRangeShape,
   LogExchange,
   readChunk,
+  type DurableEntries,
   type EntriesAnswer,
   type IndexRange,
 } from '@synod/log/loglet-parts'
-import type { Delivery } from './delivery.ts'
 import type { EntryExchange } from './entry-exchange.ts'
 import { EntryReferenceCodec } from './entry-reference-codec.ts'
 import { decodeBatch, encodeBatch } from './message-batch.ts'
@@ -22,7 +22,7 @@ import type { Token } from './protocol.ts'
 
 interface VoterCatchUpOptions extends Pick<LogletOptions, 'network' | 'scheduler' | 'seed'> {
   readonly entries: EntryExchange
-  readonly delivery: Delivery
+  readonly decided: DurableEntries
   /** Passes the entries to the core. Returns the token of the core's last `persist` effect. */
   readonly learn: (entries: readonly DecidedEntry[]) => Token
 }
@@ -94,11 +94,11 @@ export class VoterCatchUp {
   }
 
   async #answer(peer: NodeId, range: IndexRange): Promise<Bytes> {
-    const { delivery, scheduler } = this.#options
+    const { decided, scheduler } = this.#options
     if (range.from === 0) throw new MalformedError('indexes begin at 1')
     this.onHeard(peer)
     try {
-      const answer = await readChunk(delivery.batches(range.from, range.to), range.from, scheduler)
+      const answer = await readChunk(decided.batches(range.from, range.to), range.from, scheduler)
       if (range.from <= range.to) this.#counters.fetchesServed++
       return Buffer.concat(encodeBatch([this.#answers.encode(answer)]))
     } catch (error) {
