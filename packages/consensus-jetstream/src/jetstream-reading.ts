@@ -57,12 +57,12 @@ class StreamReader {
   readonly #resume: (stalled: string) => void
   #ended: string | undefined
   #wake: () => void = () => {}
-  #silence: NodeJS.Timeout | undefined
+  readonly #silence: NodeJS.Timeout
 
   constructor(from: number, resume: (stalled: string) => void) {
     this.#from = from
     this.#resume = resume
-    this.#listen()
+    this.#silence = setTimeout(() => this.end('the server has stopped sending'), silenceMsMax)
   }
 
   /**
@@ -83,7 +83,7 @@ class StreamReader {
 
   onMessage(message: Msg): void {
     if (this.#ended !== undefined) return
-    this.#silence?.refresh()
+    this.#silence.refresh()
     // Use the reply subject to tell stream messages from status messages. A publisher controls every other part of a
     // message, and could make it look like a status message.
     if (!message.reply?.startsWith('$JS.ACK.')) return this.#onStatus(message)
@@ -111,10 +111,6 @@ class StreamReader {
     if (stalled === '') return
     this.#stalled = stalled
     this.#wake()
-  }
-
-  #listen(): void {
-    this.#silence = setTimeout(() => this.end('the server has stopped sending'), silenceMsMax)
   }
 }
 

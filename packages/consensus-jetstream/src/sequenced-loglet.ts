@@ -65,17 +65,16 @@ export class SequencedLoglet implements Loglet {
       onWritten: (entries) => this.#onWritten(entries),
       onFailure: (error) => this.#fail(error),
     })
-    const send = (to: NodeId, message: ReplicaMessage): void => network.send(to, channel, replicaMessages.encode(message))
     this.#replicas = new Replicas({
       peers,
       scheduler,
       entries: this.#entries,
-      send,
+      send: this.#send,
       onChange: () => this.#advance(),
       onDisagreement: (peer, index) => this.#onDisagreement(peer, index),
       onBroken: (peer) => this.#onPeerBroken(peer),
     })
-    this.#rounds = new BarrierRounds({ boot, peers, scheduler, durable: () => this.#entries.durable, send })
+    this.#rounds = new BarrierRounds({ boot, peers, scheduler, durable: () => this.#entries.durable, send: this.#send })
     this.#sequencer = sequencers.open({ self, configuration, scheduler })
     this.#publications = new Publications({
       sequencer: this.#sequencer,
@@ -249,11 +248,10 @@ export class SequencedLoglet implements Loglet {
     if (message === undefined) this.#counters.malformed++
     else if (message.kind === 'report') this.#replicas.onReport(from, message)
     else if (message.kind === 'there') this.#rounds.onAnswer(from, message.round, message.index)
-    else if (this.#broken === undefined) {
-      const answer = { kind: 'there', round: message.round, index: this.#entries.durable } as const
-      this.#options.network.send(from, channel, replicaMessages.encode(answer))
-    }
+    else if (this.#broken === undefined) this.#send(from, { kind: 'there', round: message.round, index: this.#entries.durable })
   }
+
+  readonly #send = (to: NodeId, message: ReplicaMessage): void => this.#options.network.send(to, channel, replicaMessages.encode(message))
 
   #onDisagreement(peer: NodeId, index: Index): void {
     // With the durability `quorumDisk`, this node carries on if it could still be part of a majority with identical

@@ -1,11 +1,11 @@
-import { bytesToHex, type NodeId } from '@synod/codec'
+import { bytesToHex, type Bytes, type NodeId } from '@synod/codec'
 import type { HeldEntry, Index, StoredHeader, SurvivorRules } from '@synod/log'
 import { decodeHeader } from './entry-header.ts'
 
 /** Nodes that have read the same entries so far, with the slots that each has in its store. */
 type Readers = readonly (readonly [NodeId, readonly StoredHeader[]])[]
 
-const chainOf = ({ header }: StoredHeader): string => bytesToHex(decodeHeader(header).chain)
+const chainOf = (header: Bytes): string => bytesToHex(decodeHeader(header).chain)
 
 /**
  * Selects the entries to keep when an epoch is ended by force. All nodes read the same stream, so their entries differ
@@ -15,13 +15,13 @@ const chainOf = ({ header }: StoredHeader): string => bytesToHex(decodeHeader(he
  * so those entries are added only if the smaller group and the lost nodes together form a majority.
  */
 export const survivors: SurvivorRules = {
-  vote: (header) => bytesToHex(decodeHeader(header).chain),
+  vote: chainOf,
   mayBeChosen({ voters, decided, stored }) {
     const lost = voters.length - stored.size
     const mayBeMajority = (readers: Readers): boolean => (readers.length + lost) * 2 > voters.length
-    const decidedChain = decided.header && bytesToHex(decodeHeader(decided.header).chain)
+    const decidedChain = decided.header && chainOf(decided.header)
     const agreeing = [...stored].filter(
-      ([, slots]) => decided.index === 0 || slots.some((slot) => slot.index === decided.index && chainOf(slot) === decidedChain),
+      ([, slots]) => decided.index === 0 || slots.some((slot) => slot.index === decided.index && chainOf(slot.header) === decidedChain),
     )
     const entries: HeldEntry[] = []
     const orders: { readers: Readers; index: Index }[] = [{ readers: agreeing, index: decided.index + 1 }]
@@ -48,7 +48,7 @@ function byChain(readers: Readers, index: Index): readonly Readers[] {
     const [, slots] = reader
     // Indexes have no gaps, so the slot's position in the array can be computed from its index.
     const slot = slots[index - (slots[0]?.index ?? index)]
-    if (slot !== undefined) groups.set(chainOf(slot), [...(groups.get(chainOf(slot)) ?? []), reader])
+    if (slot !== undefined) groups.set(chainOf(slot.header), [...(groups.get(chainOf(slot.header)) ?? []), reader])
   }
   return [...groups.values()].toSorted((left, right) => right.length - left.length)
 }
