@@ -9,7 +9,6 @@ import {
   type ClientMessage,
   type NodeMessage,
   type RequestNumber,
-  type Start,
 } from '@synod/client-protocol'
 import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { busy, invalidArgument, unavailable } from '../http/http-error.ts'
@@ -23,6 +22,12 @@ import type { OpenRequest } from './open-requests.ts'
 type MessageOf<K extends ClientMessage['kind']> = Extract<ClientMessage, { kind: K }>
 
 export type SubscribeMessage = MessageOf<'subscribe' | 'consume'>
+
+/** The advice that the client gets in the error message when this node stops. */
+const stopAdvice = {
+  subscribe: 'subscribe at another one, after the last event received',
+  consume: 'consume at another one; events that are not settled are delivered again',
+}
 
 export class Subscriptions {
   readonly #parts: ConnectionParts
@@ -48,8 +53,7 @@ export class Subscriptions {
       const store = message.kind === 'consume' ? servingStore(this.#parts) : subscribedStore(this.#parts)
       if (message.kind !== 'consume' && message.start.kind === 'afterPosition') checkCheckpoint(message.start, node.log)
       const controller = subscriptions.open()
-      const feed =
-        message.kind === 'consume' ? new Consumption(this.#parts, message, controller) : new Subscription(this.#parts, message, controller)
+      const feed = new Feed(this.#parts, message, controller)
       requests.open(request, feed)
       this.#open.add(feed)
       void feed.run(store).finally(() => {
@@ -76,7 +80,7 @@ export class Subscriptions {
    */
   answer(message: MessageOf<'begin' | 'acknowledge' | 'reject'>): void {
     const open = this.#parts.requests.get(message.request)
-    if (open instanceof Consumption) open.answer(message)
+    if (open instanceof Feed) open.answer(message)
   }
 
   /** Ends every subscription with a refusal, so that its client resumes at another node. */
@@ -85,21 +89,20 @@ export class Subscriptions {
   }
 }
 
-/** A request whose answer consists of any number of messages. */
-abstract class Feed implements OpenRequest {
+/** A subscription, or a consumer of a group. */
+class Feed implements OpenRequest {
   readonly room: CreditWindow
   readonly #parts: ConnectionParts
-  readonly #request: RequestNumber
+  readonly #message: SubscribeMessage
   readonly #controller: AbortController
-  /** The advice that the client gets in the error message when this node stops. */
-  readonly #advice: string
+  /** Set once the feed runs, if it is a consumer of a group. */
+  #consumer: GroupConsumer | undefined
 
-  constructor(parts: ConnectionParts, { request, creditBytes }: SubscribeMessage, controller: AbortController, advice: string) {
+  constructor(parts: ConnectionParts, message: SubscribeMessage, controller: AbortController) {
     this.#parts = parts
-    this.#request = request
+    this.#message = message
     this.#controller = controller
-    this.#advice = advice
-    this.room = new CreditWindow(parts.outbox, creditBytes, controller.signal)
+    this.room = new CreditWindow(parts.outbox, message.creditBytes, controller.signal)
   }
 
   cancel(): void {
@@ -112,12 +115,12 @@ abstract class Feed implements OpenRequest {
    */
   async run(store: EventStore): Promise<void> {
     const { requests, refuse } = this.#parts
+    const { kind, request } = this.#message
     let why: unknown
-    const options = { room: () => this.room.ask(), releaseRoom: () => this.room.release(), signal: this.#controller.signal }
     try {
-      for await (const message of this.messages(store, options)) {
+      for await (const message of this.#open(store)) {
         // The client may have cancelled the request while the message was being produced.
-        if (!requests.isOpen(this.#request, this)) break
+        if (!requests.isOpen(request, this)) break
         this.#send(message)
       }
     } catch (error) {
@@ -127,51 +130,7 @@ abstract class Feed implements OpenRequest {
     // waiting for room could be granted new room that nothing would ever release.
     this.cancel()
     this.room.release()
-    if (requests.close(this.#request, this)) refuse(this.#request, why ?? unavailable(`this node is stopping: ${this.#advice}`))
-  }
-
-  protected abstract messages(store: EventStore, options: FeedOptions): AsyncIterable<SubscriptionMessage | GroupMessage>
-
-  #send(message: SubscriptionMessage | GroupMessage): void {
-    const request = this.#request
-    this.#parts.outbox.add(toNodeMessage(request, message))
-    if (message.kind !== 'events') return
-    let bytes = 0
-    for (const { record } of message.events) bytes += record.length
-    this.room.spend(bytes)
-  }
-}
-
-type FeedOptions = Required<Pick<SubscribeOptions, 'room' | 'releaseRoom' | 'signal'>>
-
-function toNodeMessage(request: RequestNumber, message: SubscriptionMessage | GroupMessage): NodeMessage {
-  if (message.kind !== 'events') return { ...message, request }
-  if ('generation' in message) return { kind: 'groupEvents', request, generation: message.generation, events: message.events }
-  return { kind: 'events', request, events: message.events }
-}
-
-class Subscription extends Feed {
-  readonly #options: SubscribeOptions
-
-  constructor(parts: ConnectionParts, message: MessageOf<'subscribe'>, controller: AbortController) {
-    super(parts, message, controller, 'subscribe at another one, after the last event received')
-    const { stream, filter, start } = message
-    this.#options = { ...(stream !== undefined && { stream }), ...(filter !== undefined && { filter }), ...startOptions(start) }
-  }
-
-  protected messages(store: EventStore, options: FeedOptions): AsyncIterable<SubscriptionMessage> {
-    return store.subscribe({ ...this.#options, ...options })
-  }
-}
-
-/** A consumer of a group. */
-class Consumption extends Feed {
-  readonly #message: MessageOf<'consume'>
-  #consumer: GroupConsumer | undefined
-
-  constructor(parts: ConnectionParts, message: MessageOf<'consume'>, controller: AbortController) {
-    super(parts, message, controller, 'consume at another one; events that are not settled are delivered again')
-    this.#message = message
+    if (requests.close(request, this)) refuse(request, why ?? unavailable(`this node is stopping: ${stopAdvice[kind]}`))
   }
 
   /** Passes the client's message to the group. If there is an outcome to report, the group sends it later. */
@@ -181,11 +140,27 @@ class Consumption extends Feed {
     else this.#consumer?.reject(message.generation, message.position, message.rejection, message.reason)
   }
 
-  protected messages(store: EventStore, options: FeedOptions): AsyncIterable<GroupMessage> {
+  #open(store: EventStore): AsyncIterable<SubscriptionMessage | GroupMessage> {
+    const options = { room: () => this.room.ask(), releaseRoom: () => this.room.release(), signal: this.#controller.signal }
+    if (this.#message.kind === 'subscribe') return store.subscribe({ ...subscribeOptions(this.#message), ...options })
     const { group, consumer } = this.#message
     this.#consumer = store.groups.consume(group, { ...options, ...(consumer !== undefined && { consumer }) })
     return this.#consumer.messages()
   }
+
+  #send(message: SubscriptionMessage | GroupMessage): void {
+    this.#parts.outbox.add(toNodeMessage(this.#message.request, message))
+    if (message.kind !== 'events') return
+    let bytes = 0
+    for (const { record } of message.events) bytes += record.length
+    this.room.spend(bytes)
+  }
+}
+
+function toNodeMessage(request: RequestNumber, message: SubscriptionMessage | GroupMessage): NodeMessage {
+  if (message.kind !== 'events') return { ...message, request }
+  if ('generation' in message) return { kind: 'groupEvents', request, generation: message.generation, events: message.events }
+  return { kind: 'events', request, events: message.events }
 }
 
 /**
@@ -199,7 +174,11 @@ function checkCheckpoint(checkpoint: Checkpoint, log: string): void {
   requireLog(checkpoint.log, log)
 }
 
-function startOptions(start: Start): SubscribeOptions {
-  if (start.kind === 'beginning') return {}
-  return start.kind === 'from' ? { from: start.from } : { after: start }
+function subscribeOptions({ stream, filter, start }: MessageOf<'subscribe'>): SubscribeOptions {
+  return {
+    ...(stream !== undefined && { stream }),
+    ...(filter !== undefined && { filter }),
+    ...(start.kind === 'from' && { from: start.from }),
+    ...(start.kind === 'afterPosition' && { after: start }),
+  }
 }
