@@ -64,7 +64,6 @@ export class Connection {
   readonly #subscriptions: Subscriptions
   readonly #intake: FrameIntake
   #isStopping = false
-  #isPaused = false
   #isEnded = false
   #closing: Closing | undefined
   #heardAt: number
@@ -83,7 +82,8 @@ export class Connection {
       budget,
       clock: shared.clock,
       onClogged: (isClogged) => this.#pause(isClogged),
-      onLost: () => this.#onLost(),
+      // The WebSocket would notice a broken connection only later, when it reads.
+      onLost: () => this.#terminate(),
     })
     const refuse = (request: RequestNumber, error: unknown): void => this.#refuse(request, error)
     const pageSize = new PageSize((data) => {
@@ -99,7 +99,7 @@ export class Connection {
     webSocket.on('pong', (data) => this.#intake.onPingOrPong(data.length))
     webSocket.on('pong', (data) => pageSize.onPong(data))
     webSocket.on('error', (error: Error & { code?: string }) => this.#onError(error))
-    webSocket.on('close', () => this.#onClose())
+    webSocket.on('close', () => this.#terminate())
     const onRightsChanged = (): void =>
       this.#end('unauthenticated', unauthenticatedCode, 'the rights or the token of this client have changed or expired')
     caller.ended.addEventListener('abort', onRightsChanged, { once: true })
@@ -148,7 +148,7 @@ export class Connection {
       return this.#end('slowFrame', 1008, 'a frame did not arrive in time: send smaller ones')
     // While the node has paused reading from the socket, even a live client seems silent, so skip the check for
     // silence. The stall check above still detects a dead client, because a dead client stops reading.
-    if (this.#isPaused) return
+    if (this.#webSocket.isPaused) return
     const silence = now - this.#heardAt
     if (silence > connectionSilenceMillisecondsMax) return this.drop('silent')
     if (silence > connectionSilenceMillisecondsMax / 3 && now - this.#pingedAt > connectionSilenceMillisecondsMax / 3) {
@@ -163,10 +163,7 @@ export class Connection {
    */
   drop(kind: 'stalled' | 'silent'): void {
     if (!this.#isEnded) this.#options.onEnd(kind, kind === 'stalled' ? 'the client stopped reading' : 'the client stopped responding')
-    this.#isEnded = true
-    this.#outbox.close()
-    this.#release()
-    this.#webSocket.terminate()
+    this.#terminate()
   }
 
   /**
@@ -175,20 +172,13 @@ export class Connection {
   async stop(): Promise<void> {
     this.#isStopping = true
     this.#subscriptions.endAll()
-    await this.#answered()
+    // The wait has a time limit, because a read cannot be answered while its client accepts no data.
+    await atMost(systemScheduler, this.#parts.limits.answerMillisecondsMax + answerGraceMilliseconds, this.#requests.empty())
     if (this.#webSocket.readyState === this.#webSocket.CLOSED) return
     const closed = new Promise<void>((resolve) => this.#webSocket.once('close', () => resolve()))
     this.#isEnded = true
     this.#close(1001, 'this node is stopping')
     await closed
-  }
-
-  /**
-   * Waits until the open requests are answered. The wait has a time limit, because a read cannot be answered while its
-   * client accepts no data.
-   */
-  async #answered(): Promise<void> {
-    await atMost(systemScheduler, this.#options.shared.limits.answerMillisecondsMax + answerGraceMilliseconds, this.#requests.empty())
   }
 
   #onFrame(frame: Bytes, isBinary: boolean): void {
@@ -251,7 +241,6 @@ export class Connection {
   }
 
   #pause(isPaused: boolean): void {
-    this.#isPaused = isPaused
     if (isPaused) this.#webSocket.pause()
     else {
       this.#heardAt = this.#options.shared.clock.now
@@ -284,20 +273,12 @@ export class Connection {
     this.#release()
   }
 
-  /**
-   * Called when a send fails because the operating system reports a broken connection. The WebSocket would notice this
-   * only later, when it reads.
-   */
-  #onLost(): void {
-    this.#isEnded = true
-    this.#release()
-    this.#webSocket.terminate()
-  }
-
-  #onClose(): void {
+  /** Discards everything that is waiting to be sent, and closes the socket at once if it is still open. */
+  #terminate(): void {
     this.#isEnded = true
     this.#outbox.close()
     this.#release()
+    this.#webSocket.terminate()
   }
 
   /** Cancels all open requests without answering them. */
