@@ -9,6 +9,7 @@ import type { Deadlines } from './deadlines.ts'
 import type { OpenRequests } from './open-requests.ts'
 import type { Outbox } from './outbox.ts'
 import type { PageSize } from './page-size.ts'
+import type { SendBudget } from './send-budget.ts'
 
 /** The parts that all connections of a node share. */
 export interface SharedParts {
@@ -16,6 +17,9 @@ export interface SharedParts {
   readonly limits: HttpLimits
   readonly bytes: BytesInFlight
   readonly subscriptions: OpenSubscriptions
+  readonly budget: SendBudget
+  /** The number of frames that all connections have received and sent so far. */
+  readonly traffic: { framesIn: number; framesOut: number }
   readonly clock: AwakeClock
   /**
    * The timeouts for appends and reads. When one expires, the append or read either gets more time or is told to give

@@ -54,7 +54,6 @@ export class ConnectionServer {
     handleProtocols: () => subprotocol,
   })
   readonly #shared: SharedParts
-  readonly #budget: SendBudget
   /** Rate-limits warnings, so that misbehaving clients cannot flood the log. */
   readonly #throttle = new WarningThrottle(undefined, 10_000)
   readonly #connections = new Set<Connection>()
@@ -71,17 +70,22 @@ export class ConnectionServer {
   readonly #forget: () => void
   #topology: Topology
   #opened = 0
-  #framesIn = 0
-  #framesOut = 0
   #isStopping = false
 
   constructor(options: ConnectionServerOptions) {
     const { node, limits, bytes, subscriptions } = options
     this.#options = options
-    const answers = new Deadlines(limits.answerMillisecondsMax)
-    const graces = new Deadlines(graceMilliseconds)
-    this.#shared = { node, limits, bytes, subscriptions, clock: new AwakeClock(2 * checkMilliseconds), answers, graces }
-    this.#budget = new SendBudget(limits.sendBytesMax, () => this.#dropSlowest())
+    this.#shared = {
+      node,
+      limits,
+      bytes,
+      subscriptions,
+      budget: new SendBudget(limits.sendBytesMax, () => this.#dropSlowest()),
+      traffic: { framesIn: 0, framesOut: 0 },
+      clock: new AwakeClock(2 * checkMilliseconds),
+      answers: new Deadlines(limits.answerMillisecondsMax),
+      graces: new Deadlines(graceMilliseconds),
+    }
     this.#topology = topologyOf(node, false)
     this.#forget = node.onChange(() => this.#checkTopology())
     this.#checking = setInterval(() => this.#check(), checkMilliseconds).unref()
@@ -158,16 +162,14 @@ export class ConnectionServer {
 
   /** Returns the server's counters. The code in `node/metrics` depends on their names. */
   counters(): Readonly<Record<string, number>> {
-    const open = {
-      connections: this.#connections.size,
-      requests: 0,
-      subscriptions: 0,
-      framesIn: this.#framesIn,
-      framesOut: this.#framesOut,
+    const { traffic, budget, limits } = this.#shared
+    const open = { connections: this.#connections.size, requests: 0, subscriptions: 0 }
+    for (const { counters } of this.#connections) {
+      open.requests += counters.requests
+      open.subscriptions += counters.subscriptions
     }
-    for (const { counters } of this.#connections) for (const name of countedNames) open[name] += counters[name]
     const ended = Object.fromEntries(Object.entries(this.#ended).map(([kind, count]) => [`${kind}Ended`, count]))
-    return { ...open, opened: this.#opened, sendBytes: this.#budget.bytes, sendBytesMax: this.#options.limits.sendBytesMax, ...ended }
+    return { ...open, ...traffic, opened: this.#opened, sendBytes: budget.bytes, sendBytesMax: limits.sendBytesMax, ...ended }
   }
 
   /** Tells every client that this node is no longer serving, answers the open requests, and closes the connections. */
@@ -186,7 +188,6 @@ export class ConnectionServer {
     const connection = new Connection(webSocket, {
       caller,
       shared: this.#shared,
-      budget: this.#budget,
       onRefused: this.#options.onRefused,
       onEnd: (kind, why) => this.#onEnd(kind, why),
       onForbidden: (why) => this.#options.audit?.denied({ name: caller.name, address, what: 'a request on a client connection' }, why),
@@ -198,11 +199,7 @@ export class ConnectionServer {
     // This listener runs after the WebSocket's own listener, so any frames that this chunk completes have already been
     // delivered.
     socket.on('data', (chunk: Buffer) => connection.onChunk(chunk.length))
-    webSocket.once('close', () => {
-      this.#connections.delete(connection)
-      this.#framesIn += connection.counters.framesIn
-      this.#framesOut += connection.counters.framesOut
-    })
+    webSocket.once('close', () => this.#connections.delete(connection))
     connection.announce(this.#topology)
     if (this.#isStopping) void connection.stop()
   }
@@ -248,8 +245,6 @@ export class ConnectionServer {
 function addressOf({ socket }: IncomingMessage): string {
   return socket.remoteAddress ?? ''
 }
-
-const countedNames = ['requests', 'subscriptions', 'framesIn', 'framesOut'] as const
 
 const key = /^[A-Za-z0-9+/]{22}==$/
 

@@ -24,7 +24,6 @@ import { OpenRequests } from './open-requests.ts'
 import { Outbox } from './outbox.ts'
 import { PageSize } from './page-size.ts'
 import { Reads } from './reads.ts'
-import type { SendBudget } from './send-budget.ts'
 import { Subscriptions } from './subscriptions.ts'
 
 /** Why the node ended a connection. */
@@ -33,7 +32,6 @@ export type EndKind = 'malformed' | 'violation' | 'silent' | 'stalled' | 'overlo
 export interface ConnectionOptions {
   readonly caller: Caller
   readonly shared: SharedParts
-  readonly budget: SendBudget
   readonly onEnd: (kind: EndKind, why: string) => void
   readonly onRefused: (code: string) => void
   readonly onForbidden: (why: string) => void
@@ -69,17 +67,17 @@ export class Connection {
   #heardAt: number
   #pingedAt: number
   #pongedAt = 0
-  #framesIn = 0
 
   constructor(webSocket: WebSocket, options: ConnectionOptions) {
     this.#webSocket = webSocket
     this.#options = options
-    const { shared, budget, caller } = options
+    const { shared, caller } = options
     this.#heardAt = this.#pingedAt = shared.clock.now
     this.#requests = new OpenRequests(shared.limits.connectionRequestsMax)
     this.#outbox = new Outbox(webSocket, {
       bytesMax: shared.limits.connectionSendBytesMax,
-      budget,
+      budget: shared.budget,
+      traffic: shared.traffic,
       clock: shared.clock,
       onClogged: (isClogged) => this.#pause(isClogged),
       // The WebSocket would notice a broken connection only later, when it reads.
@@ -106,9 +104,8 @@ export class Connection {
     webSocket.once('close', () => caller.ended.removeEventListener('abort', onRightsChanged))
   }
 
-  get counters(): Readonly<Record<'requests' | 'subscriptions' | 'framesIn' | 'framesOut', number>> {
-    const { size: requests } = this.#requests
-    return { requests, subscriptions: this.#subscriptions.size, framesIn: this.#framesIn, framesOut: this.#outbox.frames }
+  get counters(): { readonly requests: number; readonly subscriptions: number } {
+    return { requests: this.#requests.size, subscriptions: this.#subscriptions.size }
   }
 
   get stalledSince(): number | undefined {
@@ -184,7 +181,7 @@ export class Connection {
   #onFrame(frame: Bytes, isBinary: boolean): void {
     this.#intake.onFrame(frame.length)
     if (this.#isEnded) return
-    this.#framesIn++
+    this.#parts.traffic.framesIn++
     if (!isBinary) return this.#end('malformed', 1003, 'frames must be binary messages')
     let messages: ClientMessage[]
     try {

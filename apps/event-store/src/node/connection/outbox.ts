@@ -24,6 +24,7 @@ const fragmentBytes = 256 * 1024
 export interface OutboxOptions {
   readonly bytesMax: number
   readonly budget: SendBudget
+  readonly traffic: { framesOut: number }
   readonly clock: AwakeClock
   /**
    * Called with true when the waiting bytes reach twice `bytesMax`, and with false when they drop to `bytesMax` or
@@ -50,15 +51,10 @@ export class Outbox {
   /** Bytes reserved for large messages that are being produced. */
   #reserved = 0
   #progressAt = 0
-  #frames = 0
 
   constructor(socket: Pick<WebSocket, 'send'>, options: OutboxOptions) {
     this.#socket = socket
     this.#options = options
-  }
-
-  get frames(): number {
-    return this.#frames
   }
 
   /**
@@ -132,7 +128,7 @@ export class Outbox {
   }
 
   #send(frame: Bytes): void {
-    this.#frames++
+    this.#options.traffic.framesOut++
     if (this.#waiting === 0) this.#progressAt = this.#options.clock.now
     // Count the whole buffer, not only the part in use: a small frame may have a large buffer.
     let unused = frame.buffer.byteLength - frame.length
