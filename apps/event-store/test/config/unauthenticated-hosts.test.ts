@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { unauthenticatedHosts } from '../../src/config/unauthenticated-hosts.ts'
+import { unauthenticatedHosts } from '../../src/config/unprotected-listeners.ts'
 
 test.each([
   ['off', ['10.0.0.1']],

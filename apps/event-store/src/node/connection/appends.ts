@@ -7,16 +7,17 @@
  * cancelled append continues, but is not answered. If the client is gone, its appends are not offered to the log again.
  */
 import type { ClientMessage, RequestNumber } from '@synod/client-protocol'
-import type { Appended } from '@synod/event-record'
-import type { EventStore } from '@synod/events'
+import { decodeRecordBody, type Appended, type StreamWrite } from '@synod/event-record'
+import { clusterLimitsMax, type EventStore } from '@synod/events'
+import { unlessMalformed, type Bytes } from '@synod/codec'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
-import { busy, unavailable } from '../http/http-error.ts'
+import { busy, unavailable, invalidArgument } from '../http/http-error.ts'
 import { appendDeadlineExtender } from '../http/routes/append-deadline-extender.ts'
 import { servingStore } from '../http/routes/serving.ts'
-import { checkJson } from './check-json.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import type { Deadline } from './deadlines.ts'
 import type { OpenRequest } from './open-requests.ts'
+import { JsonParts, jsonProblem } from '../http/json/json-members.ts'
 
 type AppendMessage = Extract<ClientMessage, { kind: 'append' }>
 
@@ -127,4 +128,36 @@ export class FrameAppends {
     })
     this.abort()
   }
+}
+
+/**
+ * Checks that the data and metadata of an append's events are valid JSON, unless they have a content type. Nothing
+ * checks them later, and HTTP answers include them unchanged. The rules are the same as for the body of an HTTP
+ * request, including the maximum depth.
+ *
+ * Stops early if a record is malformed, or if the append has too many events or tags. The store will refuse such an
+ * append anyway.
+ * @throws HttpError 400 that names the field and the event's index, counted across all writes
+ */
+export function checkJson(writes: readonly StreamWrite[], depthMax: number): void {
+  const parts = new JsonParts()
+  let event = 0
+  let tags = 0
+  for (const { records } of writes) {
+    for (const record of records) {
+      const body = unlessMalformed(() => decodeRecordBody(record))
+      if (body === undefined) return
+      tags += body.tags.length
+      if (event >= clusterLimitsMax.requestEventsMax || tags > clusterLimitsMax.requestTagsMax) return
+      if (body.contentType === undefined) checkField(body.data, event, 'data', depthMax, parts)
+      if (body.metadata !== undefined && body.metadataContentType === undefined)
+        checkField(body.metadata, event, 'metadata', depthMax, parts)
+      event++
+    }
+  }
+}
+
+function checkField(json: Bytes, event: number, field: 'data' | 'metadata', depthMax: number, parts: JsonParts): void {
+  const problem = jsonProblem(json, depthMax, parts)
+  if (problem !== undefined) throw invalidArgument(`event ${event}: ${field} ${problem}`, { event, field })
 }

@@ -7,9 +7,8 @@ import type { NodeView } from '../node-view.ts'
 import type { AwakeClock } from './awake-clock.ts'
 import type { Deadlines } from './deadlines.ts'
 import type { OpenRequests } from './open-requests.ts'
-import type { Outbox } from './outbox.ts'
+import type { Outbox, SendBudget } from './outbox.ts'
 import type { PageSize } from './page-size.ts'
-import type { SendBudget } from './send-budget.ts'
 
 /** The parts that all connections of a node share. */
 export interface SharedParts {

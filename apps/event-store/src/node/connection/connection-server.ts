@@ -24,7 +24,7 @@ import { Closing } from './closing.ts'
 import type { SharedParts } from './connection-parts.ts'
 import { Connection, type EndKind } from './connection.ts'
 import { Deadlines } from './deadlines.ts'
-import { SendBudget } from './send-budget.ts'
+import { SendBudget } from './outbox.ts'
 
 export interface ConnectionServerOptions {
   readonly node: NodeView

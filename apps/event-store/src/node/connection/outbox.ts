@@ -11,7 +11,6 @@ import type { Bytes } from '@synod/codec'
 import { nodeFrameWriter, type NodeMessage } from '@synod/client-protocol'
 import type { WebSocket } from 'ws'
 import type { AwakeClock } from './awake-clock.ts'
-import type { SendBudget } from './send-budget.ts'
 
 /**
  * Once a frame reaches this size, the next message starts a new frame. A very large message, such as a page of read
@@ -170,5 +169,33 @@ export class Outbox {
     if (this.#isClogged === isClogged) return
     this.#isClogged = isClogged
     this.#options.onClogged(isClogged)
+  }
+}
+
+/** Counts the bytes that wait to be sent on all client connections of a node. */
+export class SendBudget {
+  readonly #bytesMax: number
+  readonly #makeRoom: () => boolean
+  #bytes = 0
+
+  /**
+   * `makeRoom` is called repeatedly for as long as the total exceeds `bytesMax`. It closes one connection, or returns
+   * false if there is none to close.
+   */
+  constructor(bytesMax: number, makeRoom: () => boolean) {
+    this.#bytesMax = bytesMax
+    this.#makeRoom = makeRoom
+  }
+
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  add(bytes: number): void {
+    this.#bytes += bytes
+  }
+
+  check(): void {
+    while (this.#bytes > this.#bytesMax && this.#makeRoom());
   }
 }

@@ -1,7 +1,8 @@
+import type { EventStore } from '@synod/events'
+import { atMost, systemScheduler } from '@synod/scheduler'
 import type { Checkup } from '../http/json/checkup-json.ts'
 import type { NodeCounters } from '../open-node.ts'
 import type { NodeStatus } from '../node-view.ts'
-import type { GroupSize } from './group-sizes.ts'
 
 /** The parts of a node that the metrics get their values from. */
 export interface MetricsSource {
@@ -44,4 +45,32 @@ const noCounters: NodeCounters = { log: {}, store: {}, transport: {}, peers: new
 
 export function takeSample(source: MetricsSource, server: ServerCounters): Sample {
   return { source, status: source.status(), counters: { ...(source.counters?.() ?? noCounters), ...server } }
+}
+
+export interface GroupSize {
+  readonly group: string
+  readonly lag: number
+  readonly parked: number
+  readonly consumers: number
+}
+
+/**
+ * The maximum number of groups shown in the metrics. A limit is needed because clients choose the group names, and each
+ * name becomes a time series.
+ */
+const groupsShownMax = 100
+/** The store may be slow, but a scrape must not be. */
+const groupsMillisecondsMax = 500
+
+/**
+ * Returns the sizes of the first `groupsShownMax` groups, sorted by name. Returns an empty list if the node cannot
+ * answer in time.
+ */
+export async function groupSizes(store: () => EventStore): Promise<readonly GroupSize[]> {
+  try {
+    const groups = (await atMost(systemScheduler, groupsMillisecondsMax, store().groups.list({ consistency: 'local' }))) ?? []
+    return groups.slice(0, groupsShownMax).map(({ group, lag, parked, consumers }) => ({ group, lag, parked, consumers: consumers.length }))
+  } catch {
+    return [] // a node that is starting, wiped or stopping has no groups to report; other metrics show its state
+  }
 }
