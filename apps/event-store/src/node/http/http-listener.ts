@@ -37,6 +37,7 @@ import { toHttpError } from './to-http-error.ts'
 import { UnreadAnswers } from './unread-answers.ts'
 import { endUnread, hasBody, isBodyWanted } from './unread-body.ts'
 import { hostRefusal, originRefusal } from './web-page-protection.ts'
+import { withDeadline, type DeadlineOptions } from './routes/with-deadline.ts'
 
 /** Lets routes declare their parameters as zod shapes, in `schema.params` and `schema.querystring`. */
 interface ZodTypes extends FastifyTypeProvider {
@@ -47,6 +48,11 @@ declare module 'fastify' {
   interface FastifyRequest {
     caller: Caller
   }
+  interface FastifyReply {
+    /** Calls `withDeadline` for this request, with `answerMillisecondsMax` as the time limit. */
+    inTime<T>(run: (signal: AbortSignal) => Promise<T>, options?: DeadlineOptions): Promise<T>
+  }
+
   interface FastifySchema {
     /** Whether the route answers without a credential. Set this only on routes that reveal nothing about events. */
     readonly isOpen?: boolean
@@ -187,6 +193,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     throw new HttpError(404, 'not_found', `there is no ${request.method} ${request.url.slice(0, 200)}: ${advice} docs/http.md`)
   })
   app.decorateRequest('caller')
+  app.decorateReply('inTime', function (run, deadline) {
+    return withDeadline(this.raw, limits.answerMillisecondsMax, run, deadline)
+  })
   app.addHook('onRequest', async (request, reply) => {
     // Fastify's `onResponse` hook would miss an answer whose client leaves, which is how most subscriptions end.
     reply.raw.once('close', () => {

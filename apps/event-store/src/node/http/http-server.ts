@@ -87,10 +87,10 @@ async function register(
   }))
   openapiRoute(app)
   appendRoutes(app, node, limits, bodies, bytes)
-  readRoutes(app, node, limits)
-  streamRoutes(app, node, limits, bodies)
-  subjectRoutes(app, node, limits)
-  groupRoutes(app, node, limits, bodies)
+  readRoutes(app, node)
+  streamRoutes(app, node, bodies)
+  subjectRoutes(app, node)
+  groupRoutes(app, node, bodies)
   subscriptionRoutes(app, node, limits, subscriptions)
   connections.route(app)
   clusterRoutes(app, node, metrics)
@@ -98,7 +98,7 @@ async function register(
   await app.register(async (operating: App) => {
     operating.addHook('onRoute', (route) => void (route.schema = { ...route.schema, isOperating: true }))
     operating.addHook('onRequest', (_request, _reply, done) => done(wrongListenerError(node)))
-    operatingRoutes(operating, node, limits, bodies, metrics)
+    operatingRoutes(operating, node, bodies, metrics)
   })
 }
 
@@ -130,7 +130,7 @@ export function openOperatingServer(options: ListenerOptions & { readonly metric
   return openListener(options, {
     metrics,
     register(app) {
-      operatingRoutes(app, node, limits, bodies, metrics)
+      operatingRoutes(app, node, bodies, metrics)
       clusterRoutes(app, node, metrics)
     },
   })

@@ -4,9 +4,11 @@
  */
 import type { IncomingMessage } from 'node:http'
 import type { Bytes } from '@synod/codec'
+import type { z } from 'zod'
 import type { HttpLimits } from '../../config/node-config.ts'
 import { tooMuchInFlight, type BytesInFlight } from './bytes-in-flight.ts'
 import { busy, HttpError, invalidArgument, tooLarge } from './http-error.ts'
+import { objectBody } from './json/json-body.ts'
 
 /**
  * Reads the request bodies for one server. A body's bytes count towards a shared limit until its request is answered. A
@@ -52,6 +54,11 @@ export class BodyReader {
     } finally {
       this.#inFlight.release(held)
     }
+  }
+
+  /** Like `withBody`, for a body that is a JSON object of this shape. */
+  withObject<B, T>(request: IncomingMessage, shape: z.ZodType<B>, use: (body: B) => Promise<T>): Promise<T> {
+    return this.withBody(request, (body) => use(objectBody(body, this.#limits.jsonDepthMax, shape)))
   }
 }
 

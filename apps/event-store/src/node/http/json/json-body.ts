@@ -47,10 +47,12 @@ export function parseBody(body: Bytes, jsonDepthMax: number, shape: string, skip
 }
 
 /**
- * Parses a body, which must be a single JSON object that matches the schema. No key may appear twice.
+ * Parses a body, which must be a single JSON object that matches the schema. No key may appear twice. If the schema is
+ * optional, the body may be empty.
  * @throws HttpError 400, 413
  */
 export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodType<T>): T {
+  if (body.length === 0 && schema.isOptional()) return schema.parse(undefined)
   const value = checkShape(schema, parseBody(body, jsonDepthMax, 'an object'), '')
   // The `custom` metadata of a stream may be any JSON object, so its keys are not checked.
   refuseRepeatedKeys(membersOfObject(body), ['custom'])

@@ -14,7 +14,6 @@ import { expectedParameter, streamPath } from './parameters.ts'
 import { appendShape, eventsShape, parseAppend, parseEvents } from '../json/parse-append.ts'
 import type { BodyReader } from '../read-body.ts'
 import { servingStore } from './serving.ts'
-import { withDeadline } from './with-deadline.ts'
 
 const appendedShape = z.object({ position: positionShape, revision: revisionShape, revisions: z.array(revisionShape).min(1) }).meta({
   id: 'Appended',
@@ -39,7 +38,7 @@ export function appendRoutes(app: App, node: NodeView, limits: HttpLimits, bodie
     const appended = await bodies.withBody(request.raw, async (body) => {
       const asked = { ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }
       const extendsDeadline = appendDeadlineExtender(node, inFlight, body.length)
-      return withDeadline(reply.raw, limits.answerMillisecondsMax, (signal) => store.append(asked, { signal }), { extendsDeadline })
+      return reply.inTime((signal) => store.append(asked, { signal }), { extendsDeadline })
     })
     return reply.code(201).send(appended)
   }

@@ -2,9 +2,7 @@
  * Routes for creating, inspecting and repairing consumer groups. Consuming events requires a client connection
  * (WebSocket).
  */
-import type { FastifyReply } from 'fastify'
 import { z } from 'zod'
-import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
 import { encodeList } from '../json/event-json.ts'
 import {
@@ -19,17 +17,16 @@ import {
   withoutPartitions,
 } from '../json/group-json.ts'
 import type { App } from '../http-listener.ts'
-import { objectBody } from '../json/json-body.ts'
 import { groupPath } from './parameters.ts'
 import { integerParameter } from '../query.ts'
 import type { BodyReader } from '../read-body.ts'
 import { servingStore } from './serving.ts'
-import { withDeadline } from './with-deadline.ts'
 
+const groupBody = groupShape.optional()
+const replayBody = replayShape.optional()
 const status = { 200: { description: 'The group.', json: groupStatusShape } }
 
-export function groupRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader): void {
-  const inTime = <T>(reply: FastifyReply, run: () => Promise<T>): Promise<T> => withDeadline(reply.raw, limits.answerMillisecondsMax, run)
+export function groupRoutes(app: App, node: NodeView, bodies: BodyReader): void {
   app.get(
     '/groups',
     {
@@ -42,7 +39,7 @@ export function groupRoutes(app: App, node: NodeView, limits: HttpLimits, bodies
     },
     async ({ caller }, reply) => {
       const { groups } = servingStore({ node, caller })
-      return { groups: (await inTime(reply, () => groups.list())).map(withoutPartitions) }
+      return { groups: (await reply.inTime(() => groups.list())).map(withoutPartitions) }
     },
   )
   app.get(
@@ -58,7 +55,7 @@ export function groupRoutes(app: App, node: NodeView, limits: HttpLimits, bodies
     },
     ({ params, caller }, reply) => {
       const { groups } = servingStore({ node, caller })
-      return inTime(reply, () => groups.get(params.group))
+      return reply.inTime(() => groups.get(params.group))
     },
   )
   app.put(
@@ -68,17 +65,14 @@ export function groupRoutes(app: App, node: NodeView, limits: HttpLimits, bodies
         operationId: 'putGroup',
         summary: 'Creates a group, or changes its `ackDeadlineMs`, `attemptsMax` and `parkedMax`',
         params: groupPath,
-        requestBody: groupShape.optional(),
+        requestBody: groupBody,
         answers: status,
         refusals: [400, 408, 409, 413, 415, 503],
       },
     },
     ({ raw, params, caller }, reply) => {
       const { groups } = servingStore({ node, caller })
-      return bodies.withBody(raw, (body) => {
-        const definition = body.length === 0 ? {} : objectBody(body, limits.jsonDepthMax, groupShape)
-        return inTime(reply, () => groups.put(params.group, definition))
-      })
+      return bodies.withObject(raw, groupBody, (definition = {}) => reply.inTime(() => groups.put(params.group, definition)))
     },
   )
   app.delete(
@@ -94,7 +88,7 @@ export function groupRoutes(app: App, node: NodeView, limits: HttpLimits, bodies
     },
     async ({ params, caller }, reply) => {
       const { groups } = servingStore({ node, caller })
-      await inTime(reply, () => groups.delete(params.group))
+      await reply.inTime(() => groups.delete(params.group))
       return reply.code(204).send()
     },
   )
@@ -117,7 +111,7 @@ export function groupRoutes(app: App, node: NodeView, limits: HttpLimits, bodies
     },
     async ({ params, query, caller }, reply) => {
       const { groups } = servingStore({ node, caller })
-      const parked = await inTime(reply, () => groups.parked(params.group, query))
+      const parked = await reply.inTime(() => groups.parked(params.group, query))
       return reply.type('application/json; charset=utf-8').send(encodeList('{"parked":[', encodeParked(parked), ']}'))
     },
   )
@@ -128,17 +122,14 @@ export function groupRoutes(app: App, node: NodeView, limits: HttpLimits, bodies
         operationId: 'replayParked',
         summary: 'Delivers parked events again',
         params: groupPath,
-        requestBody: replayShape.optional(),
+        requestBody: replayBody,
         answers: { 200: { description: 'The number of events that will be delivered again.', json: replayedShape } },
         refusals: [400, 404, 408, 413, 415, 503],
       },
     },
     ({ raw, params, caller }, reply) => {
       const { groups } = servingStore({ node, caller })
-      return bodies.withBody(raw, (body) => {
-        const asked = body.length === 0 ? {} : objectBody(body, limits.jsonDepthMax, replayShape)
-        return inTime(reply, () => groups.replay(params.group, asked))
-      })
+      return bodies.withObject(raw, replayBody, (asked = {}) => reply.inTime(() => groups.replay(params.group, asked)))
     },
   )
 }

@@ -7,7 +7,6 @@ import { hexToBytes } from '@synod/codec'
 import { LogError, type Change } from '@synod/log'
 import { TransportError } from '@synod/transport'
 import type { FastifyReply } from 'fastify'
-import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeMetrics } from '../../metrics/node-metrics.ts'
 import type { NodeView } from '../../node-view.ts'
 import {
@@ -22,7 +21,6 @@ import { snapshotPath } from './parameters.ts'
 import { limitsShape, limitsToSetShape } from '../json/limits-json.ts'
 import { HttpError, invalidArgument, unavailable } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
-import { objectBody } from '../json/json-body.ts'
 import type { BodyReader } from '../read-body.ts'
 import { servingStore } from './serving.ts'
 import { withDeadline } from './with-deadline.ts'
@@ -42,8 +40,7 @@ const changed = {
 }
 const limitsAnswers = { 200: { description: 'The limits that now apply to every node.', json: limitsShape } }
 
-export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader, metrics: NodeMetrics): void {
-  const { answerMillisecondsMax, jsonDepthMax } = limits
+export function operatingRoutes(app: App, node: NodeView, bodies: BodyReader, metrics: NodeMetrics): void {
   // When the listener closes, it may cut off a request before the cluster change has finished. So as soon as closing
   // begins, answer the pending requests with a progress report.
   const closing = new AbortController()
@@ -60,8 +57,7 @@ export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bo
         ...changed,
       },
     },
-    ({ raw }, reply) =>
-      bodies.withBody(raw, (body) => change(reply, { kind: 'switch', ...toWantedProtocol(objectBody(body, jsonDepthMax, switchShape)) })),
+    ({ raw }, reply) => bodies.withObject(raw, switchShape, (body) => change(reply, { kind: 'switch', ...toWantedProtocol(body) })),
   )
   app.post(
     '/cluster/members',
@@ -74,7 +70,7 @@ export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bo
         ...changed,
       },
     },
-    ({ raw }, reply) => bodies.withBody(raw, (body) => change(reply, toMemberChange(objectBody(body, jsonDepthMax, memberShape)))),
+    ({ raw }, reply) => bodies.withObject(raw, memberShape, (body) => change(reply, toMemberChange(body))),
   )
   app.get(
     '/cluster/limits',
@@ -90,7 +86,7 @@ export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bo
       // The `operate` right is enough too, because an operator has to read the limits to change only some of them.
       if (caller.rights?.operate !== true) caller.require('monitor')
       const store = servingStore({ node, caller })
-      return withDeadline(reply.raw, answerMillisecondsMax, (signal) => store.limits.get({ signal }))
+      return reply.inTime((signal) => store.limits.get({ signal }))
     },
   )
   app.put(
@@ -107,10 +103,7 @@ export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bo
     },
     ({ raw, caller }, reply) => {
       const store = servingStore({ node, caller })
-      return bodies.withBody(raw, (body) => {
-        const wanted = objectBody(body, jsonDepthMax, limitsToSetShape)
-        return withDeadline(reply.raw, answerMillisecondsMax, (signal) => store.limits.set(wanted, { signal }))
-      })
+      return bodies.withObject(raw, limitsToSetShape, (wanted) => reply.inTime((signal) => store.limits.set(wanted, { signal })))
     },
   )
   app.get(

@@ -1,7 +1,6 @@
 import type { EventStore, ReadOptions } from '@synod/events'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { z } from 'zod'
-import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
 import { encodePage, encodeQueryPage } from '../json/event-json.ts'
 import { pageShape } from '../json/event-shapes.ts'
@@ -10,7 +9,6 @@ import type { App } from '../http-listener.ts'
 import { positionShape } from '../json/json-shapes.ts'
 import { filterParameters, fromPosition, pageParameters, streamPageQuery, streamPath, toFilter } from './parameters.ts'
 import { storeFor } from './serving.ts'
-import { withDeadline } from './with-deadline.ts'
 
 const filteredPageShape = pageShape
   .extend({
@@ -20,7 +18,7 @@ const filteredPageShape = pageShape
   .meta({ id: 'FilteredPage', description: 'Only an empty page means that there are no more events.' })
 
 /** `GET /streams/{stream}` and `GET /events`. */
-export function readRoutes(app: App, node: NodeView, limits: HttpLimits): void {
+export function readRoutes(app: App, node: NodeView): void {
   const answer = async (
     { caller }: FastifyRequest,
     reply: FastifyReply,
@@ -28,7 +26,7 @@ export function readRoutes(app: App, node: NodeView, limits: HttpLimits): void {
     read: (store: EventStore, options: ReadOptions) => Promise<Buffer>,
   ): Promise<void> => {
     const store = storeFor({ node, caller }, options)
-    const page = await withDeadline(reply.raw, limits.answerMillisecondsMax, (signal) => read(store, { ...options, signal }))
+    const page = await reply.inTime((signal) => read(store, { ...options, signal }))
     await reply.type('application/json; charset=utf-8').send(page)
   }
   app.get(

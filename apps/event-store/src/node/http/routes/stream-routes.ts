@@ -2,10 +2,8 @@
 import { streamOrders } from '@synod/event-record'
 import type { StreamInfo } from '@synod/events'
 import { z } from 'zod'
-import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
 import type { App } from '../http-listener.ts'
-import { objectBody } from '../json/json-body.ts'
 import { atLeastParameter, consistencyParameter, expectedParameter, streamPageQuery, streamPath } from './parameters.ts'
 import { decoded, integerParameter, wordParameter } from '../query.ts'
 import type { BodyReader } from '../read-body.ts'
@@ -18,14 +16,12 @@ import {
   streamPageShape,
   toStreamPageJson,
 } from '../json/stream-json.ts'
-import { withDeadline } from './with-deadline.ts'
 
 const answers = { 200: { description: 'The metadata and the state of the stream.', json: metadataStateShape } }
 
-export function streamRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader): void {
-  const { answerMillisecondsMax, jsonDepthMax } = limits
-  listRoute(app, node, limits)
-  infoRoutes(app, node, limits)
+export function streamRoutes(app: App, node: NodeView, bodies: BodyReader): void {
+  listRoute(app, node)
+  infoRoutes(app, node)
   app.get(
     '/streams/:stream/metadata',
     {
@@ -40,7 +36,7 @@ export function streamRoutes(app: App, node: NodeView, limits: HttpLimits, bodie
     },
     ({ params, query, caller }, reply) => {
       const { retention } = storeFor({ node, caller }, query)
-      return withDeadline(reply.raw, answerMillisecondsMax, (signal) => retention.metadata(params.stream, { ...query, signal }))
+      return reply.inTime((signal) => retention.metadata(params.stream, { ...query, signal }))
     },
   )
   app.put(
@@ -57,10 +53,9 @@ export function streamRoutes(app: App, node: NodeView, limits: HttpLimits, bodie
     },
     ({ raw, params, caller }, reply) => {
       const { retention } = servingStore({ node, caller })
-      return bodies.withBody(raw, (body) => {
-        const metadata = objectBody(body, jsonDepthMax, metadataShape)
-        return withDeadline(reply.raw, answerMillisecondsMax, (signal) => retention.setMetadata(params.stream, metadata, { signal }))
-      })
+      return bodies.withObject(raw, metadataShape, (metadata) =>
+        reply.inTime((signal) => retention.setMetadata(params.stream, metadata, { signal })),
+      )
     },
   )
   app.delete(
@@ -82,14 +77,12 @@ export function streamRoutes(app: App, node: NodeView, limits: HttpLimits, bodie
     },
     ({ params, query: { hard, expected }, caller }, reply) => {
       const { retention } = servingStore({ node, caller })
-      return withDeadline(reply.raw, answerMillisecondsMax, (signal) =>
-        retention.delete(params.stream, { isHard: hard === 'true', expected, signal }),
-      )
+      return reply.inTime((signal) => retention.delete(params.stream, { isHard: hard === 'true', expected, signal }))
     },
   )
 }
 
-function listRoute(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimits): void {
+function listRoute(app: App, node: NodeView): void {
   app.get(
     '/streams',
     {
@@ -114,7 +107,7 @@ function listRoute(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimi
     },
     ({ query: { prefix, ...query }, caller }, reply) => {
       const store = storeFor({ node, caller }, query)
-      return withDeadline(reply.raw, answerMillisecondsMax, async (signal) =>
+      return reply.inTime(async (signal) =>
         toStreamPageJson(await store.listStreams({ ...query, ...(prefix !== undefined && { prefixes: [prefix] }), signal })),
       )
     },
@@ -125,7 +118,7 @@ function listRoute(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimi
  * `GET /streams/{stream}/info`. `HEAD /streams/{stream}` returns the same information in its headers, except that it
  * gives the last event's position instead of the whole event. HEAD ignores the paging parameters of the request.
  */
-function infoRoutes(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimits): void {
+function infoRoutes(app: App, node: NodeView): void {
   app.get(
     '/streams/:stream/info',
     {
@@ -140,7 +133,7 @@ function infoRoutes(app: App, node: NodeView, { answerMillisecondsMax }: HttpLim
     },
     async ({ params, query, caller }, reply) => {
       const store = storeFor({ node, caller }, query)
-      const info = await withDeadline(reply.raw, answerMillisecondsMax, (signal) => store.streamInfo(params.stream, { ...query, signal }))
+      const info = await reply.inTime((signal) => store.streamInfo(params.stream, { ...query, signal }))
       return reply.type('application/json; charset=utf-8').send(encodeStreamInfo(info))
     },
   )
@@ -150,7 +143,7 @@ function infoRoutes(app: App, node: NodeView, { answerMillisecondsMax }: HttpLim
     async ({ params, query: { consistency, atLeast }, caller }, reply) => {
       const reading = { consistency, ...(atLeast !== undefined && { atLeast }) }
       const store = storeFor({ node, caller }, reading)
-      const info = await withDeadline(reply.raw, answerMillisecondsMax, (signal) => store.streamInfo(params.stream, { ...reading, signal }))
+      const info = await reply.inTime((signal) => store.streamInfo(params.stream, { ...reading, signal }))
       return reply.headers(headersOf(info)).type('application/json; charset=utf-8').send()
     },
   )

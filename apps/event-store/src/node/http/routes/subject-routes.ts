@@ -1,18 +1,16 @@
 /** The route that forgets a subject (docs/personal-data.md). */
 import type { ForgottenSubject } from '@synod/event-record'
 import { z } from 'zod'
-import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
 import type { App } from '../http-listener.ts'
 import { positionShape } from '../json/json-shapes.ts'
 import { servingStore } from './serving.ts'
-import { withDeadline } from './with-deadline.ts'
 
 const forgottenShape = z
   .object({ subject: z.string(), position: positionShape.describe("The data of the subject's events up to here is gone.") })
   .meta({ id: 'ForgottenSubject' }) satisfies z.ZodType<ForgottenSubject>
 
-export function subjectRoutes(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimits): void {
+export function subjectRoutes(app: App, node: NodeView): void {
   app.delete(
     '/subjects/:subject',
     {
@@ -26,7 +24,7 @@ export function subjectRoutes(app: App, node: NodeView, { answerMillisecondsMax 
     },
     ({ params, caller }, reply) => {
       const { subjects } = servingStore({ node, caller })
-      return withDeadline(reply.raw, answerMillisecondsMax, (signal) => subjects.forget(params.subject, { signal }))
+      return reply.inTime((signal) => subjects.forget(params.subject, { signal }))
     },
   )
 }
