@@ -45,10 +45,9 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
   const bytes = new BytesInFlight(limits.bodyBytesInFlightMax)
   const onRefused = (code: string): void => metrics.refused(code)
   const connections = new ConnectionServer({ node, access, audit, limits, bytes, subscriptions, logger, onRefused })
-  const shared = { subscriptions, bytes, connections, metrics }
   const listener = await openListener(options, {
     metrics,
-    register: (app) => register(app, options, shared),
+    register,
     accepts: (request) => connections.accepts(request),
     async onClose() {
       subscriptions.endAll()
@@ -56,50 +55,39 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
     },
   })
   return { ...listener, connections: () => connections.counters() }
-}
 
-interface Shared {
-  readonly subscriptions: OpenSubscriptions
-  readonly bytes: BytesInFlight
-  readonly connections: ConnectionServer
-  readonly metrics: NodeMetrics
-}
-
-async function register(
-  app: App,
-  { node, limits }: HttpServerOptions,
-  { subscriptions, bytes, connections, metrics }: Shared,
-): Promise<void> {
-  app.server.on('upgrade', (request, socket, head) => connections.upgrade(request, socket, head))
-  const bodies = new BodyReader(limits, bytes)
-  const { bodyBytesInFlightMax, subscriptionsMax, connectionsMax } = limits
-  metrics.watchServer(async () => ({
-    http: {
-      bodyBytes: bytes.bytes,
-      bodyBytesInFlightMax,
-      subscriptions: subscriptions.size,
-      subscriptionsMax,
-      connections: await connectionsOf(app.server),
-      connectionsMax,
-    },
-    clients: connections.counters(),
-    groups: await groupSizes(() => node.store(anyone)),
-  }))
-  openapiRoute(app)
-  appendRoutes(app, node, limits, bodies, bytes)
-  readRoutes(app, node)
-  streamRoutes(app, node, bodies)
-  subjectRoutes(app, node)
-  groupRoutes(app, node, bodies)
-  subscriptionRoutes(app, node, limits, subscriptions)
-  connections.route(app)
-  clusterRoutes(app, node, metrics)
-  consoleRoutes(app, node)
-  await app.register(async (operating: App) => {
-    operating.addHook('onRoute', (route) => void (route.schema = { ...route.schema, isOperating: true }))
-    operating.addHook('onRequest', (_request, _reply, done) => done(wrongListenerError(node)))
-    operatingRoutes(operating, node, bodies, metrics)
-  })
+  async function register(app: App): Promise<void> {
+    app.server.on('upgrade', (request, socket, head) => connections.upgrade(request, socket, head))
+    const bodies = new BodyReader(limits, bytes)
+    const { bodyBytesInFlightMax, subscriptionsMax, connectionsMax } = limits
+    metrics.watchServer(async () => ({
+      http: {
+        bodyBytes: bytes.bytes,
+        bodyBytesInFlightMax,
+        subscriptions: subscriptions.size,
+        subscriptionsMax,
+        connections: await connectionsOf(app.server),
+        connectionsMax,
+      },
+      clients: connections.counters(),
+      groups: await groupSizes(() => node.store(anyone)),
+    }))
+    openapiRoute(app)
+    appendRoutes(app, node, limits, bodies, bytes)
+    readRoutes(app, node)
+    streamRoutes(app, node, bodies)
+    subjectRoutes(app, node)
+    groupRoutes(app, node, bodies)
+    subscriptionRoutes(app, node, limits, subscriptions)
+    connections.route(app)
+    clusterRoutes(app, node, metrics)
+    consoleRoutes(app, node)
+    await app.register(async (operating: App) => {
+      operating.addHook('onRoute', (route) => void (route.schema = { ...route.schema, isOperating: true }))
+      operating.addHook('onRequest', (_request, _reply, done) => done(wrongListenerError(node)))
+      operatingRoutes(operating, node, bodies, metrics)
+    })
+  }
 }
 
 /**
