@@ -4,18 +4,14 @@ import type { NodeConfig } from '../config/node-config.ts'
 import type { ComposedNode } from './compose-node.ts'
 import type { Checkup } from './http/json/checkup-json.ts'
 
-export interface CheckedNode {
-  readonly config: NodeConfig
-  /** Undefined until the node's components have been opened. */
-  readonly node: Omit<ComposedNode, 'onStatus' | 'stepDown' | 'close'> | undefined
-  readonly backup: Checkup['backup'] | undefined
-}
-
 /** How long the store may take to answer. The doctor waits twice as long for the whole checkup. */
 const probeMilliseconds = 2_000
 
-/** Collects what `synod doctor` wants to know about a node, in addition to its state and its progress. */
-export async function checkUp({ config, node, backup }: CheckedNode): Promise<Checkup> {
+/**
+ * Collects what `synod doctor` wants to know about a node, in addition to its state and its progress. `node` is
+ * undefined until the node's components have been opened.
+ */
+export async function checkUp(config: NodeConfig, node: ComposedNode | undefined, backup: Checkup['backup']): Promise<Checkup> {
   const storeProblem = node?.events && (await findStoreProblem(node))
   const { store = {}, machine = {}, peers = new Map<string, Readonly<Record<string, number>>>() } = node?.counters() ?? {}
   const voters = node?.log.configuration()?.voters ?? []
@@ -52,7 +48,7 @@ export async function checkUp({ config, node, backup }: CheckedNode): Promise<Ch
 }
 
 /** An idle node does not notice by itself that its database is down, or that its journal is gone. */
-async function findStoreProblem(node: Pick<ComposedNode, 'probeStore' | 'journalFolder'>): Promise<string | undefined> {
+async function findStoreProblem(node: ComposedNode): Promise<string | undefined> {
   const { journalFolder } = node
   if (journalFolder !== undefined && !existsSync(journalFolder)) return `its journal folder ${journalFolder} is gone`
   return atMost(systemScheduler, probeMilliseconds, node.probeStore()).then(

@@ -51,7 +51,7 @@ export class Composition {
   }
 
   async stepDown(): Promise<void> {
-    await this.#node?.stepDown()
+    await this.#node?.log.stepDown()
   }
 
   /** Never rejects. Closing writes to the store, and a failure of that write goes to `onFailure`. */

@@ -46,7 +46,7 @@ export class NodeFacade implements NodeView {
   readonly operating: string
   readonly #config: NodeConfig
   readonly #listeners = new Set<() => void>()
-  #node: Omit<ComposedNode, 'onStatus' | 'stepDown' | 'close'> | undefined
+  #node: ComposedNode | undefined
   #stopping = false
   /** Returns the status of this node's backups. Undefined if the node takes no backups. */
   backup: () => Checkup['backup'] | undefined = () => undefined
@@ -78,9 +78,9 @@ export class NodeFacade implements NodeView {
     return members.some((member) => member.id === id) ? members : [...members, { id, url: peers[id]?.url ?? '' }]
   }
 
-  started(node: Omit<ComposedNode, 'stepDown' | 'close'>): void {
+  started(node: ComposedNode): void {
     this.#node = node
-    node.onStatus(() => this.#changed())
+    node.log.onStatus(() => this.#changed())
     this.#changed()
   }
 
@@ -125,7 +125,7 @@ export class NodeFacade implements NodeView {
   }
 
   checkUp(): Promise<Checkup> {
-    return checkUp({ config: this.#config, node: this.#node, backup: this.backup() })
+    return checkUp(this.#config, this.#node, this.backup())
   }
 
   onChange(listener: () => void): () => void {
@@ -213,7 +213,7 @@ export class NodeFacade implements NodeView {
   }
 
   /** Returns the node once it is serving. Waits briefly if it is catching up or looking for a leader. */
-  async #servingNode(signal: AbortSignal): Promise<Pick<ComposedNode, 'log'>> {
+  async #servingNode(signal: AbortSignal): Promise<ComposedNode> {
     for (const deadline = performance.now() + servingMilliseconds; ; await sleep(retryMilliseconds)) {
       const { state, why } = this.#state()
       if (state === 'serving' && this.#node !== undefined) return this.#node

@@ -16,7 +16,10 @@ import type { NodeId } from '@synod/codec'
 import { systemScheduler } from '@synod/scheduler'
 
 export interface OpenNode {
-  readonly log: Pick<OrderedLog<unknown>, 'identity' | 'status' | 'configuration' | 'reconfigure' | 'read' | 'entries' | 'answerSnapshot'>
+  readonly log: Pick<
+    OrderedLog<unknown>,
+    'identity' | 'status' | 'configuration' | 'reconfigure' | 'read' | 'entries' | 'answerSnapshot' | 'onStatus' | 'stepDown'
+  >
   /** Absent if the store was wiped or belongs to another node: there is nothing to read from. */
   readonly events?: EventStore
   counters(): NodeCounters
@@ -24,8 +27,6 @@ export interface OpenNode {
   refusals(): ReadonlyMap<NodeId, string>
   /** Reads a little from the store and from the read side, and rejects on failure. Concurrent calls share the reads. */
   probeStore(): Promise<object>
-  onStatus(listener: () => void): void
-  stepDown(): Promise<void>
   close(): Promise<void>
   /** The newest formats that this build supports. */
   readonly formats: Formats
@@ -84,8 +85,6 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
     }),
     refusals: () => transport.refusals?.() ?? new Map(),
     probeStore: () => (probe ??= readBoth().finally(() => (probe = undefined))),
-    onStatus: (listener) => log.onStatus(listener),
-    stepDown: () => log.stepDown(),
     async close() {
       ticking?.stop()
       await reclaiming?.stop()

@@ -193,7 +193,7 @@ async function open(
       const { state, appliedSlot, position } = facade.status()
       warnOfEvenSize(node.log.configuration()?.voters.length, log)
       log.event('opened', { state, appliedSlot, position }, `opened the store at slot ${appliedSlot}`)
-      node.onStatus(() => watch.check())
+      node.log.onStatus(() => watch.check())
       watch.check()
     },
     onReopening: (why) => {

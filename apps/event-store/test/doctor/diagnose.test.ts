@@ -9,7 +9,8 @@ import { findingSeverities, type Finding } from '../../src/doctor/finding.ts'
 import { uncheckedGroupsNote } from '../../src/doctor/group-findings.ts'
 import { observeCluster, type ObservedCluster, type ObservedGroup, type ObservedNode } from '../../src/doctor/observe-cluster.ts'
 import { everything } from '../../src/node/access/rights.ts'
-import { checkUp, type CheckedNode } from '../../src/node/check-up.ts'
+import { checkUp } from '../../src/node/check-up.ts'
+import type { ComposedNode } from '../../src/node/compose-node.ts'
 import { nodeStates } from '../../src/node/node-view.ts'
 
 type Checkup = NonNullable<ObservedNode['checkup']>
@@ -559,7 +560,7 @@ test('a node does not mistake another parent with an IPC channel, such as pm2, f
   onTestFinished(() => void Object.assign(process, { send }))
   Object.assign(process, { send: send ?? (() => true) })
   const config = { id: 'n1', peers: {} } as NodeConfig
-  expect((await checkUp({ config, node: undefined, backup: undefined })).isSupervised).toBe(false)
+  expect((await checkUp(config, undefined, undefined)).isSupervised).toBe(false)
 })
 
 test('an idle node tells the doctor that its journal folder is gone', async () => {
@@ -567,7 +568,7 @@ test('an idle node tells the doctor that its journal folder is gone', async () =
   const problemWith = async (journalFolder: string): Promise<string | undefined> => {
     const idle = { events: {}, log, journalFolder, probeStore: async () => ({}), counters: () => ({}), refusals: () => new Map() }
     const config = { id: 'n1', peers: {} } as NodeConfig
-    return (await checkUp({ config, node: idle as unknown as CheckedNode['node'], backup: undefined })).storeProblem
+    return (await checkUp(config, idle as unknown as ComposedNode, undefined)).storeProblem
   }
   expect(await problemWith(import.meta.dirname)).toBeUndefined()
   expect(await problemWith(join(import.meta.dirname, 'deleted'))).toMatch(/^its journal folder .*deleted is gone$/)

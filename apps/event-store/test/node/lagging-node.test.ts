@@ -20,7 +20,7 @@ function lifeWith(log: object): NodeFacade {
       readSide: unused,
     }),
   )
-  life.started({ log, events: {}, onStatus: () => {}, refusals: () => new Map() } as unknown as ComposedNode)
+  life.started({ log: { ...log, onStatus: () => {} }, events: {}, refusals: () => new Map() } as unknown as ComposedNode)
   return life
 }
 
