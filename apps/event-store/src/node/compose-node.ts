@@ -39,7 +39,7 @@ export interface ComposedNode extends OpenNode {
   readonly certificateExpiresAt?: () => Date
 }
 
-export interface NodeCallbacks {
+export interface NodeCallbacks extends Pick<VirtualLogOptions<unknown>, 'onBatch' | 'onInstall' | 'keepsHistory'> {
   /**
    * Called at most once. If the error is a LogError `restart`, close the node and compose it again. Any other error is
    * a broken invariant or a failed store, and the process should end.
@@ -49,11 +49,6 @@ export interface NodeCallbacks {
   readonly warn: (message: string, from: 'store' | 'transport') => void
   readonly onLink?: TransportOptions['onLink']
   readonly onCommit?: LogStoreOptions['onCommit']
-  readonly onBatch?: VirtualLogOptions<unknown>['onBatch']
-  /** Called to report progress while the node installs a snapshot before it opens. */
-  readonly onInstall?: VirtualLogOptions<unknown>['onInstall']
-  /** See the option `keepsHistory` of the log. */
-  readonly keepsHistory?: boolean
   /** Whether the members should found a new cluster if all their stores are empty. */
   readonly foundsTogether?: boolean
   /**
@@ -85,8 +80,8 @@ export async function composeNode(config: NodeConfig, configFile: string, callba
 }
 
 async function composeOn(store: LogStore, config: NodeConfig, configFile: string, callbacks: NodeCallbacks): Promise<ComposedNode> {
-  const { onFailure, warn, onLink, onBatch, onInstall, keepsHistory, foundsTogether = false, signal } = callbacks
-  const certificates = callbacks.certificates ?? openCertificates(config, configFile, (message) => warn(message, 'transport'))
+  const { warn, onLink, onCommit: _onCommit, certificates: given, foundsTogether = false, ...logOptions } = callbacks
+  const certificates = given ?? openCertificates(config, configFile, (message) => warn(message, 'transport'))
   const transportFactory = await loadTransport(config, configFile)
   const addresses = new Map(Object.entries(config.peers).map(([id, { address }]) => [id, address]))
   // Open the transport before the log takes over the store. Suppose that this node is started twice by mistake. The
@@ -120,12 +115,8 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
       addresses,
       scrubBytesPerSecond: config.scrub.bytesPerSecond,
       warn: (message) => warn(message, 'store'),
-      onFailure,
-      ...(onBatch !== undefined && { onBatch }),
-      ...(onInstall !== undefined && { onInstall }),
-      ...(keepsHistory !== undefined && { keepsHistory }),
+      ...logOptions,
       ...(founding !== undefined && { founding }),
-      ...(signal !== undefined && { signal }),
     })
     const journal = journalFolder(config, configFile)
     return {
@@ -158,7 +149,7 @@ async function loadTransport({ transport, tls }: NodeConfig, configFile: string)
   )
 }
 
-export interface RestoreStoreOptions extends Pick<Parameters<typeof restoreBackup>[0], 'folder' | 'onProgress' | 'signal'> {
+export interface RestoreStoreOptions extends Pick<Parameters<typeof restoreBackup>[0], 'folder' | 'onProgress'> {
   readonly backup: Backup
   /** Where the restored history ends. By default, everything in the backup is restored. */
   readonly until?: RestoreUntil | undefined

@@ -7,13 +7,12 @@ import { dirname, resolve } from 'node:path'
 import type { CertificateFiles } from '@synod/certificates'
 import { asError } from '@synod/codec'
 import { lockFolder } from '@synod/local-servers'
-import type { InstallProgress } from '@synod/log'
 import { atMost, systemScheduler } from '@synod/scheduler'
 import { openAccess, type Access } from './access/access.ts'
 import { Audit } from './access/audit.ts'
 import { AccessFile } from './access/access-file.ts'
 import { NodePasses } from './access/node-passes.ts'
-import { composeNode } from './compose-node.ts'
+import { composeNode, type NodeCallbacks } from './compose-node.ts'
 import { connectionLimits } from './connection-limits.ts'
 import { ConfigError } from '../config/config-error.ts'
 import { isLoopback } from '../config/is-loopback.ts'
@@ -162,16 +161,16 @@ async function open(
   )
   const watch = new StatusWatch({ id, status: () => facade.status(), log, onLeaderChange: () => metrics.leaderChanged() })
   const slow = new SlowCommits(log)
-  const callbacks = {
+  const callbacks: Omit<NodeCallbacks, 'onFailure'> = {
     certificates,
-    warn: (message: string, from: 'store' | 'transport') => log.event(from === 'store' ? 'storeWarning' : 'transportWarning', {}, message),
-    onLink: (peer: string, state: 'up' | 'down') =>
+    warn: (message, from) => log.event(from === 'store' ? 'storeWarning' : 'transportWarning', {}, message),
+    onLink: (peer, state) =>
       state === 'up'
         ? log.event('peerConnected', { peer }, `connected to ${peer}`)
         : log.event('peerLost', { peer }, `lost the connection to ${peer}`),
-    onInstall: (progress: InstallProgress) => facade.installing(progress),
-    onBatch: (batch: Parameters<NodeMetrics['batch']>[0]) => metrics.batch(batch),
-    onCommit: (commit: Parameters<NodeMetrics['committed']>[0]) => {
+    onInstall: (progress) => facade.installing(progress),
+    onBatch: (batch) => metrics.batch(batch),
+    onCommit: (commit) => {
       metrics.committed(commit)
       slow.committed(commit)
     },
@@ -181,12 +180,7 @@ async function open(
     stack.tracing = openTracing(config.tracing.url, facade, (message) => log.event('tracingWarning', {}, message))
   }
   stack.composition = new Composition({
-    compose: (onFailure, signal) => {
-      // The `keepHistory` option applies only the first time the node is opened, not when it reopens.
-      const isKept = keepsHistory
-      keepsHistory = false
-      return composeNode(config, configFile, { ...callbacks, onFailure, signal, keepsHistory: isKept, foundsTogether })
-    },
+    compose: (onFailure, signal) => composeNode(config, configFile, { ...callbacks, onFailure, signal, keepsHistory, foundsTogether }),
     onOpened: (node) => {
       const events = node.events && measuredStore(node.events, metrics)
       facade.started(events === undefined ? node : { ...node, events: stack.tracing?.trace(events) ?? events })
@@ -197,6 +191,8 @@ async function open(
       watch.check()
     },
     onReopening: (why) => {
+      // The `keepHistory` option applies only the first time the node is opened.
+      keepsHistory = false
       facade.reopening()
       log.event('reopening', { why }, why)
       watch.check()
