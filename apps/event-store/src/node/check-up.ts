@@ -20,10 +20,12 @@ export async function checkUp(config: NodeConfig, node: ComposedNode | undefined
     const known = [config.peers[id]?.address, voters.find((voter) => voter.node === id)?.address]
     return [...new Set(known.filter((address) => address !== undefined))]
   }
-  const links = [...peers].map(([peer, { linked }]) => {
-    const why = refusals.get(peer)
-    return { peer, addresses: addressesOf(peer), isUp: linked === 1, ...(why !== undefined && { why }) }
-  })
+  const links = [...peers].map(([peer, { linked }]) => ({
+    peer,
+    addresses: addressesOf(peer),
+    isUp: linked === 1,
+    why: refusals.get(peer),
+  }))
   const { damage, split } = node?.log.status() ?? {}
   return {
     id: config.id,
@@ -31,10 +33,10 @@ export async function checkUp(config: NodeConfig, node: ComposedNode | undefined
     // `synod start` sets this variable. Checking for an IPC channel would not be enough, because other process managers
     // open one too.
     isSupervised: process.env.SYNOD_SUPERVISED === 'true',
-    ...(node !== undefined && { formats: node.formats }),
-    ...(damage !== undefined && { damage }),
-    ...(split !== undefined && { split }),
-    ...(storeProblem !== undefined && { storeProblem }),
+    formats: node?.formats,
+    damage,
+    split,
+    storeProblem,
     ...(machine['missingKeys'] === 1 && { isMissingKeys: true }),
     address: config.peers[config.id]?.address ?? '',
     links: links.filter(({ peer }) => voters.some((voter) => voter.node === peer)),
@@ -42,8 +44,8 @@ export async function checkUp(config: NodeConfig, node: ComposedNode | undefined
       ...diskOf('journal', store['journal_disk_bytes'], store['journal_disk_free_bytes'], node?.journalFolder),
       ...diskOf('store', store['disk_bytes'], store['disk_free_bytes']),
     ],
-    ...(node?.certificateExpiresAt !== undefined && { certificateExpiresAt: node.certificateExpiresAt().getTime() }),
-    ...(backup !== undefined && { backup }),
+    certificateExpiresAt: node?.certificateExpiresAt?.().getTime(),
+    backup,
   }
 }
 
@@ -59,5 +61,5 @@ async function findStoreProblem(node: ComposedNode): Promise<string | undefined>
 }
 
 function diskOf(of: string, bytes: number | undefined, freeBytes: number | undefined, folder?: string): Checkup['disks'] {
-  return bytes === undefined || freeBytes === undefined ? [] : [{ of, bytes, freeBytes, ...(folder !== undefined && { folder }) }]
+  return bytes === undefined || freeBytes === undefined ? [] : [{ of, bytes, freeBytes, folder }]
 }

@@ -135,16 +135,16 @@ function toRecords(events: readonly ProposedEvent[], bytes: Bytes, write: number
 function toRecord(event: ProposedEvent, members: readonly JsonMember[], refuse: (field: string, what: string) => HttpError): Bytes {
   const texts = textsOf(members, refuse)
   const [dataBytes, metadataBytes] = [bytesOf(event, 'data', refuse), bytesOf(event, 'metadata', refuse)]
-  const metadataText = texts.get('metadata')
+  // Null metadata means the same as no metadata. Answers show both as null.
+  const metadataText = event.metadata === null ? undefined : texts.get('metadata')
   const content = {
     type: event.type,
     data: dataBytes?.bytes ?? texts.get('data')!,
-    ...(dataBytes !== undefined && { contentType: dataBytes.contentType }),
-    // Null metadata means the same as no metadata. Answers show both as null.
-    ...(metadataText !== undefined && event.metadata !== null && { metadata: metadataText }),
-    ...(metadataBytes !== undefined && { metadata: metadataBytes.bytes, metadataContentType: metadataBytes.contentType }),
-    ...(event.tags !== undefined && { tags: event.tags }),
-    ...(event.subject !== undefined && { subject: event.subject }),
+    contentType: dataBytes?.contentType,
+    metadata: metadataBytes?.bytes ?? metadataText,
+    metadataContentType: metadataBytes?.contentType,
+    tags: event.tags,
+    subject: event.subject,
   }
   return encodeRecord(content, event.id === undefined ? noId : (parseUuid(event.id) ?? noId), 0)
 }

@@ -52,11 +52,7 @@ export const filterParameters = {
 
 /** Returns the filter that events must pass, or undefined if no filter parameter is given. */
 export function toFilter({ types, tags, prefix, category }: z.infer<z.ZodObject<typeof filterParameters>>): EventFilter | undefined {
-  if (types === undefined && tags === undefined && prefix === undefined && category === undefined) return undefined
-  const item = { ...(types !== undefined && { types }), ...(tags !== undefined && { tags }) }
-  return {
-    ...((types !== undefined || tags !== undefined) && { items: [item] }),
-    ...(prefix !== undefined && { prefixes: prefix }),
-    ...(category !== undefined && { categories: category }),
-  }
+  const items = types === undefined && tags === undefined ? undefined : [{ types, tags }]
+  if (items === undefined && prefix === undefined && category === undefined) return undefined
+  return { items, prefixes: prefix, categories: category }
 }
