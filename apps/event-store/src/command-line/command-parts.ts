@@ -1,7 +1,5 @@
 /** Helpers that several commands share. */
 import { Option, type Command } from 'commander'
-import { exitCodes } from '../exit-codes.ts'
-import { UsageError } from './command-errors.ts'
 import { localPath, nodeUrls, seconds } from './option-values.ts'
 
 const defaultNodes = ['http://127.0.0.1:2113', 'http://127.0.0.1:2114', 'http://127.0.0.1:2115']
@@ -42,15 +40,10 @@ export function configOption(command: Command): Command {
   return command
     .option('--config <file>', 'config file of a node: connect to the members it lists and, with HTTPS, trust its authority', localPath)
     .hook('preAction', async (_, asked) => {
-      const { config, json = false } = asked.opts<{ readonly config?: string; readonly json?: boolean }>()
+      const { config } = asked.opts<{ readonly config?: string }>()
       if (config === undefined) return
       const { useConfig } = await import('./use-config.ts')
-      try {
-        useConfig(asked, config)
-      } catch (error) {
-        await reportUsage(error, json)
-        exit(exitCodes.usage)
-      }
+      useConfig(asked, config)
     })
 }
 
@@ -60,34 +53,12 @@ export function timeoutOption(value: number): Option {
     .default(value, value === 0 ? 'ask once' : String(value))
 }
 
-/** Ends the process without waiting for sockets that are still closing. All output has been written by now. */
-export function exit(code: number): never {
-  process.exit(code)
-}
-
 /**
- * Wraps a command's action. The wrapper ends the process with the exit code that the action returns, and reports the
- * usage errors that commander cannot detect.
+ * Wraps the action of a command that talks to a cluster. The wrapper ends the process with the exit code that the
+ * action returns, without waiting for sockets that are still closing. All output has been written by then.
  */
-export function withUsageErrors<A extends readonly unknown[]>(action: (...given: A) => Promise<number>): (...given: A) => Promise<void> {
-  return async (...given) => {
-    try {
-      exit(await action(...given))
-    } catch (error) {
-      await reportUsage(
-        error,
-        given.some((options) => (options as { readonly json?: boolean } | undefined)?.json === true),
-      )
-      process.exitCode = exitCodes.usage
-    }
-  }
-}
-
-/** Reports a usage error. Rethrows any other error. */
-async function reportUsage(error: unknown, isJson: boolean): Promise<void> {
-  if (!(error instanceof UsageError)) throw error
-  const { reportError } = await import('./run-command.ts')
-  reportError(error, isJson)
+export function exitAfter<A extends readonly unknown[]>(action: (...given: A) => Promise<number>): (...given: A) => Promise<void> {
+  return async (...given) => process.exit(await action(...given))
 }
 
 export function isOrAre(names: readonly string[]): string {

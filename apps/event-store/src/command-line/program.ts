@@ -13,17 +13,7 @@ import type { AuditOptions } from './cluster/audit.ts'
 import { addCertificates } from './access/certificate-commands.ts'
 import { addChanges, addLimits } from './cluster/change-commands.ts'
 import { UsageError } from './command-errors.ts'
-import {
-  clusterOptions,
-  configOption,
-  countMax,
-  examples,
-  exit,
-  isOrAre,
-  timeoutOption,
-  tokenFile,
-  withUsageErrors,
-} from './command-parts.ts'
+import { clusterOptions, configOption, countMax, examples, isOrAre, timeoutOption, tokenFile, exitAfter } from './command-parts.ts'
 import type { CompareOptions } from './cluster/compare.ts'
 import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
 import { filterOptions } from './read/filter-options.ts'
@@ -48,17 +38,31 @@ export async function runProgram(): Promise<void> {
   completePartialWrites(process.stdout)
   // If standard error has no reader, messages are lost, but the exit code still reports the failure.
   process.stderr.on('error', () => undefined)
-  try {
-    await createProgram().parseAsync()
-  } catch (error) {
-    if (!(error instanceof CommanderError)) throw error
-    // Commander has already printed the message. Asking for help is not an error.
-    process.exitCode = error.exitCode === 0 ? exitCodes.ok : exitCodes.usage
-  }
+  await parseAndRun()
   await nextTurn() // the error of the last write arrives a moment later
   if (outputError === undefined || outputError.code === 'EPIPE') return
   process.stderr.write(`error: the output cannot be written: ${outputError.message}\n`)
   process.exitCode ||= exitCodes.failure
+}
+
+/** Runs the command that the arguments name, and reports usage errors, including those that commander cannot detect. */
+async function parseAndRun(): Promise<void> {
+  let isJson = false
+  const program = createProgram().hook('preAction', (_, command) => {
+    isJson = command.getOptionValue('json') === true
+  })
+  try {
+    await program.parseAsync()
+  } catch (error) {
+    if (error instanceof CommanderError) {
+      // Commander has already printed the message. Asking for help is not an error.
+      process.exitCode = error.exitCode === 0 ? exitCodes.ok : exitCodes.usage
+    } else if (error instanceof UsageError) {
+      const { reportError } = await import('./run-command.ts')
+      reportError(error, isJson)
+      process.exitCode = error.exitCode
+    } else throw error
+  }
 }
 
 export function createProgram(): Command {
@@ -130,7 +134,7 @@ function addAppend(program: Command): void {
         'synod read course-1 --json | synod append --nodes http://10.0.0.1:2113',
       ),
     )
-    .action(withUsageErrors(append))
+    .action(exitAfter(append))
 }
 
 function addAppendWrites(program: Command): void {
@@ -151,7 +155,7 @@ function addAppendWrites(program: Command): void {
       ),
     )
     .action(
-      withUsageErrors(async (file: string, options: ClusterOptions) => {
+      exitAfter(async (file: string, options: ClusterOptions) => {
         if (file === '-' && process.stdin.isTTY) throw new UsageError('nothing to append: name a file, or pipe in a document')
         const { appendWrites } = await import('./append/append-writes.ts')
         return appendWrites(file, options)
@@ -206,7 +210,7 @@ function addRead(program: Command): void {
       ),
     )
     .action(
-      withUsageErrors(async (stream: string | undefined, options: ReadCommandOptions) => {
+      exitAfter(async (stream: string | undefined, options: ReadCommandOptions) => {
         const { read } = await import('./read/read.ts')
         return read(stream, options)
       }),
@@ -235,7 +239,7 @@ function addSubscribe(program: Command): void {
       ),
     )
     .action(
-      withUsageErrors(async (stream: string | undefined, options: SubscribeCommandOptions) => {
+      exitAfter(async (stream: string | undefined, options: SubscribeCommandOptions) => {
         const { subscribe } = await import('./read/subscribe.ts')
         return subscribe(stream, options)
       }),
@@ -248,20 +252,14 @@ function addStatus(program: Command): void {
     .option('--once', 'print once, after measuring the append rate for one second')
     .option('--interval <seconds>', 'seconds between updates (default: 1 at a terminal)', seconds)
     .addHelpText('after', examples('synod status', 'synod status --once --json', 'synod status --nodes http://10.0.0.1:2113'))
-    .action(async (options: StatusCommandOptions) => {
-      const { status } = await import('./cluster/status.ts')
-      return exit(await status(options))
-    })
+    .action(exitAfter(async (options: StatusCommandOptions) => (await import('./cluster/status.ts')).status(options)))
 }
 
 function addDoctor(program: Command): void {
   clusterOptions(program.command('doctor'), { timeout: 0 })
     .description('Says what is wrong with a cluster, what that means, and which commands fix it')
     .addHelpText('after', examples('synod doctor', 'synod doctor --nodes http://10.0.0.1:2113', 'synod doctor --json'))
-    .action(async (options: ClusterOptions) => {
-      const { doctor } = await import('./cluster/doctor.ts')
-      return exit(await doctor(options))
-    })
+    .action(exitAfter(async (options: ClusterOptions) => (await import('./cluster/doctor.ts')).doctor(options)))
 }
 
 function addAudit(program: Command): void {
@@ -271,9 +269,7 @@ function addAudit(program: Command): void {
     .option('--limit <count>', 'maximum number of changes to print', integer(1, countMax), 20)
     .addHelpText('after', examples('synod audit', 'synod audit order-7', 'synod audit --limit 1000 --json'))
     .action(
-      withUsageErrors(async (stream: string | undefined, options: AuditOptions) =>
-        (await import('./cluster/audit.ts')).audit(stream, options),
-      ),
+      exitAfter(async (stream: string | undefined, options: AuditOptions) => (await import('./cluster/audit.ts')).audit(stream, options)),
     )
 }
 
@@ -324,7 +320,7 @@ function addCompare(program: Command): void {
     .option('--json', 'print JSON lines for programs, including errors (docs/command-line.md)')
     .addHelpText('after', examples('synod compare http://10.0.0.1:2113 http://10.0.0.2:2113'))
     .action(
-      withUsageErrors(async (one: string, other: string, options: CompareOptions) =>
+      exitAfter(async (one: string, other: string, options: CompareOptions) =>
         (await import('./cluster/compare.ts')).compare(one, other, options),
       ),
     )

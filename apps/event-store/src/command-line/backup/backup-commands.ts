@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander'
 import type { BackupOptions } from './backup.ts'
-import { clusterOptions, countMax, examples, withUsageErrors } from '../command-parts.ts'
+import { clusterOptions, countMax, examples, exitAfter } from '../command-parts.ts'
 import { integer, localPath, moment, place } from '../option-values.ts'
 import type { RestoreOptions } from './restore.ts'
 
@@ -18,7 +18,7 @@ export function addBackups(program: Command): void {
         'synod backup - | zstd > orders.tar.zst',
       ),
     )
-    .action(withUsageErrors(async (folder: string, options: BackupOptions) => (await import('./backup.ts')).backup(folder, options)))
+    .action(exitAfter(async (folder: string, options: BackupOptions) => (await import('./backup.ts')).backup(folder, options)))
   program
     .command('verify')
     .description('Reads the backups in a folder and checks that nothing is missing or damaged. Needs no cluster')

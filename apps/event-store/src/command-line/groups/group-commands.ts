@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { clusterOptions, countMax, examples, withUsageErrors } from '../command-parts.ts'
+import { clusterOptions, countMax, examples, exitAfter } from '../command-parts.ts'
 import type { ConsumeCommandOptions } from './consume-group.ts'
 import { filterOptions } from '../read/filter-options.ts'
 import type { CreateGroupOptions, ParkedCommandOptions } from './groups.ts'
@@ -21,32 +21,32 @@ export function addGroups(program: Command): void {
   clusterOptions(groups.command('list'))
     .description('Lists all groups, with their lag')
     .addHelpText('after', examples('synod groups list'))
-    .action(withUsageErrors(async (options: ClusterOptions) => (await load()).listGroups(options)))
+    .action(exitAfter(async (options: ClusterOptions) => (await load()).listGroups(options)))
   clusterOptions(groups.command('show'))
     .description('Shows the consumers of a group, and why partitions make no progress')
     .argument('<group>', 'name of the group')
     .addHelpText('after', examples('synod groups show mailer', 'synod groups show mailer --json'))
-    .action(withUsageErrors(async (group: string, options: ClusterOptions) => (await load()).showGroup(group, options)))
+    .action(exitAfter(async (group: string, options: ClusterOptions) => (await load()).showGroup(group, options)))
   addCreate(groups)
   clusterOptions(groups.command('delete'))
     .description('Deletes a group and its progress')
     .argument('<group>', 'name of the group')
     .addHelpText('after', examples('synod groups delete mailer'))
-    .action(withUsageErrors(async (group: string, options: ClusterOptions) => (await load()).deleteGroup(group, options)))
+    .action(exitAfter(async (group: string, options: ClusterOptions) => (await load()).deleteGroup(group, options)))
   clusterOptions(groups.command('parked'))
     .description('Prints the parked events of a group')
     .argument('<group>', 'name of the group')
     .option('--after <position>', 'only events after this position', place)
     .option('--limit <count>', 'maximum number of events to print (default: all)', integer(1, countMax))
     .addHelpText('after', examples('synod groups parked mailer'))
-    .action(withUsageErrors(async (group: string, options: ParkedCommandOptions) => (await load()).parkedEvents(group, options)))
+    .action(exitAfter(async (group: string, options: ParkedCommandOptions) => (await load()).parkedEvents(group, options)))
   clusterOptions(groups.command('replay'))
     .description('Delivers parked events again')
     .argument('<group>', 'name of the group')
     .argument('[positions...]', 'positions of events (default: all parked events)', places)
     .addHelpText('after', examples('synod groups replay mailer', 'synod groups replay mailer 1042 1043'))
     .action(
-      withUsageErrors(async (group: string, positions: readonly bigint[] | undefined, options: ClusterOptions) =>
+      exitAfter(async (group: string, positions: readonly bigint[] | undefined, options: ClusterOptions) =>
         (await load()).replayParked(group, positions ?? [], options),
       ),
     )
@@ -57,9 +57,7 @@ export function addGroups(program: Command): void {
     .option('--limit <count>', 'exit after this many events', integer(1, countMax))
     .addHelpText('after', examples('synod groups consume mailer', 'synod groups consume mailer --json --limit 10'))
     .action(
-      withUsageErrors(async (group: string, options: ConsumeCommandOptions) =>
-        (await import('./consume-group.ts')).consumeGroup(group, options),
-      ),
+      exitAfter(async (group: string, options: ConsumeCommandOptions) => (await import('./consume-group.ts')).consumeGroup(group, options)),
     )
 }
 
@@ -84,5 +82,5 @@ function addCreate(groups: Command): void {
         'synod groups create seats --partition-by-tag course: --ack-deadline 5',
       ),
     )
-    .action(withUsageErrors(async (group: string, options: CreateGroupOptions) => (await load()).createGroup(group, options)))
+    .action(exitAfter(async (group: string, options: CreateGroupOptions) => (await load()).createGroup(group, options)))
 }

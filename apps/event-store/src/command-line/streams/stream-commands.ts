@@ -1,6 +1,6 @@
 import { streamOrders } from '@synod/event-record'
 import type { Command } from 'commander'
-import { clusterOptions, countMax, examples, withUsageErrors } from '../command-parts.ts'
+import { clusterOptions, countMax, examples, exitAfter } from '../command-parts.ts'
 import type { ListCommandOptions } from './list-streams.ts'
 import { expectedOption, integer, place, wordOption } from '../option-values.ts'
 import type { DeleteStreamOptions, StreamInfoCommandOptions, StreamMetadataOptions } from './streams.ts'
@@ -26,16 +26,14 @@ export function addStreams(program: Command): void {
     .option('--limit <count>', 'maximum number of streams to print (default: no limit)', integer(1, countMax))
     .option('--local', "read one node's own store, without asking the others")
     .addHelpText('after', examples('synod streams list --limit 20', 'synod streams list --prefix course-', 'synod streams list --json'))
-    .action(withUsageErrors(async (options: ListCommandOptions) => (await import('./list-streams.ts')).listStreams(options)))
+    .action(exitAfter(async (options: ListCommandOptions) => (await import('./list-streams.ts')).listStreams(options)))
   clusterOptions(streams.command('info'))
     .description('Shows the length of a stream and its last event')
     .argument('<stream>', 'name of the stream')
     .option('--local', "read one node's own store, without asking the others")
     .addHelpText('after', examples('synod streams info course-1'))
     .action(
-      withUsageErrors(async (stream: string, options: StreamInfoCommandOptions) =>
-        (await import('./streams.ts')).streamInfo(stream, options),
-      ),
+      exitAfter(async (stream: string, options: StreamInfoCommandOptions) => (await import('./streams.ts')).streamInfo(stream, options)),
     )
   clusterOptions(streams.command('metadata'))
     .description('Shows the metadata of a stream or, with options, replaces it: whatever you leave out is removed')
@@ -55,9 +53,7 @@ export function addStreams(program: Command): void {
       ),
     )
     .action(
-      withUsageErrors(async (stream: string, options: StreamMetadataOptions) =>
-        (await import('./streams.ts')).streamMetadata(stream, options),
-      ),
+      exitAfter(async (stream: string, options: StreamMetadataOptions) => (await import('./streams.ts')).streamMetadata(stream, options)),
     )
   clusterOptions(streams.command('delete'))
     .description('Hides all events of a stream. Unless you give --hard, its name can be used again')
@@ -65,7 +61,5 @@ export function addStreams(program: Command): void {
     .option('--hard', 'leave a tombstone: the stream can never be appended to again')
     .addOption(expectedOption())
     .addHelpText('after', examples('synod streams delete course-1 --expected 7', 'synod streams delete course-1 --hard'))
-    .action(
-      withUsageErrors(async (stream: string, options: DeleteStreamOptions) => (await import('./streams.ts')).deleteStream(stream, options)),
-    )
+    .action(exitAfter(async (stream: string, options: DeleteStreamOptions) => (await import('./streams.ts')).deleteStream(stream, options)))
 }

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { clusterOptions, examples, withUsageErrors } from '../command-parts.ts'
+import { clusterOptions, examples, exitAfter } from '../command-parts.ts'
 import type { ClusterOptions } from '../run-command.ts'
 
 /** The commands for personal data (docs/personal-data.md). */
@@ -13,8 +13,6 @@ export function addSubjects(program: Command): void {
     .argument('<subject>', 'subject of the events, as given when they were appended')
     .addHelpText('after', examples('synod subjects forget customer-7'))
     .action(
-      withUsageErrors(async (subject: string, options: ClusterOptions) =>
-        (await import('./forget-subject.ts')).forgetSubject(subject, options),
-      ),
+      exitAfter(async (subject: string, options: ClusterOptions) => (await import('./forget-subject.ts')).forgetSubject(subject, options)),
     )
 }
