@@ -363,13 +363,16 @@ function addInit(program: Command): void {
 function addDemo(program: Command): void {
   program
     .command('demo')
-    .description('Appends 20,000 real flights while the leader is killed, then compares every node with the input')
-    .helpOption(false)
-    .allowUnknownOption()
-    .allowExcessArguments()
-    .action(async (_options: unknown, command: Command) => {
+    .description('Appends 20,000 real flights to a cluster of its own while the leader is killed, then compares every node with the input')
+    .option('--flights <count>', 'number of flights, from 500 to 20000', integer(500, 20_000), 20_000)
+    .addHelpText(
+      'after',
+      '\nTakes about a minute, and never more than five. Exit code 0: every event is there, once and in order; 1: the differences are printed.',
+    )
+    .addHelpText('after', examples('synod demo', 'synod demo --flights 3000'))
+    .action(async ({ flights }: { readonly flights: number }) => {
       const { demo } = await import('../demo/demo.ts')
-      process.exitCode = await demo(command.args)
+      process.exitCode = await demo(flights)
     })
 }
 

@@ -7,8 +7,6 @@
  * Whether the demo succeeds, fails, is interrupted or takes too long, it stops everything that it started and deletes
  * its data.
  */
-import { Command, CommanderError, InvalidArgumentError } from 'commander'
-import { refuseSecondValues } from '../command-line/option-values.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { describeFailure } from '../supervisor/describe-failure.ts'
 import { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
@@ -17,33 +15,13 @@ import { DemoError } from './demo-error.ts'
 import { DemoScreen } from './demo-screen.ts'
 import { runDemo } from './run-demo.ts'
 
-const flightsMin = 500
-const flightsMax = 20_000
 /** The time limit for the demo, without the cleanup. The demo and the cleanup together stay within five minutes. */
 const demoMillisecondsMax = 260_000
 const cleanUpMillisecondsMax = 35_000
 const differencesShownMax = 20
 
-/** Runs `synod demo` with these arguments and returns the exit code. */
-export async function demo(argv: readonly string[]): Promise<number> {
-  const command = new Command('synod demo')
-    .description('Appends 20,000 real flights to a cluster of its own while the leader is killed, then compares every node with the input')
-    .option('--flights <count>', `number of flights, from ${flightsMin} to ${flightsMax}`, flightsOf, flightsMax)
-    .addHelpText(
-      'after',
-      '\nTakes about a minute, and never more than five. Exit code 0: every event is there, once and in order; 1: the differences are printed.',
-    )
-    .exitOverride()
-  try {
-    refuseSecondValues(command).parse(argv, { from: 'user' })
-  } catch (error) {
-    if (!(error instanceof CommanderError)) throw error
-    return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage // commander has already printed the message
-  }
-  return runWithCleanUp(command.opts<{ flights: number }>().flights)
-}
-
-async function runWithCleanUp(flights: number): Promise<number> {
+/** Runs the demo with this many flights, and returns the exit code. */
+export async function demo(flights: number): Promise<number> {
   const screen = new DemoScreen(process.stdout)
   const ending = new AbortController()
   const onSignal = (name: NodeJS.Signals): void => ending.abort(new DemoError(`stopped by ${name}`))
@@ -90,11 +68,4 @@ function conclude(screen: DemoScreen, verdict: readonly string[]): number {
 
 function rejectedBy(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true }))
-}
-
-function flightsOf(value: string): number {
-  const count = /^\d{1,6}$/.test(value) ? Number(value) : Number.NaN
-  if (!(count >= flightsMin && count <= flightsMax))
-    throw new InvalidArgumentError(`It must be an integer from ${flightsMin} to ${flightsMax}.`)
-  return count
 }

@@ -117,7 +117,7 @@ describe('every command', () => {
     return [`${outer}${command.name()}`, command]
   })
 
-  test.each(named.filter(([name]) => name !== 'demo'))('%s has help with examples', (_, command) => {
+  test.each(named)('%s has help with examples', (_, command) => {
     let help = ''
     command.configureOutput({ writeOut: (text) => (help += text) }).outputHelp()
     expect(help).toMatch(/Examples:\n.*synod/)
