@@ -24,9 +24,9 @@ export class Credentials {
   readonly token: (() => Promise<string>) | undefined
   readonly #source: string
 
-  constructor({ tokenFile }: CredentialOptions, environment: NodeJS.ProcessEnv = process.env) {
+  constructor({ tokenFile }: CredentialOptions) {
     this.#source = tokenFile ?? 'SYNOD_TOKEN'
-    const given = environment.SYNOD_TOKEN ?? ''
+    const given = process.env.SYNOD_TOKEN ?? ''
     if (tokenFile !== undefined) this.token = tokenReader(tokenFile)
     else if (given !== '') this.token = async () => checkToken(given, 'SYNOD_TOKEN')
   }

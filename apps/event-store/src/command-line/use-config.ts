@@ -13,7 +13,7 @@ import { nodeUrl } from './option-values.ts'
  */
 export function useConfig(command: Command, file: string): void {
   try {
-    const config = readClusterConfig(file, { environment: process.env })
+    const config = readClusterConfig(file)
     const urls = Object.values(config.peers).map(({ url }) => nodeUrl(url))
     if (command.getOptionValueSource('nodes') !== 'cli') command.setOptionValueWithSource('nodes', urls, 'config')
     if (config.http.tls === true) trustAuthority(readAuthority(config, file))

@@ -50,14 +50,11 @@ export function readNodeConfig(file: string, options: ReadNodeConfigOptions = {}
 
 /**
  * Like `readNodeConfig`, for commands that concern the whole cluster. The node's id may be missing, because it is often
- * set only in the environment of the node's process.
+ * set only in the environment of the node's process. The variables of this process override the file.
  * @throws ConfigError `config_unreadable`, `config_invalid`
  */
-export function readClusterConfig(
-  file: string,
-  options: ReadNodeConfigOptions = {},
-): Omit<NodeConfig, 'id'> & { readonly id?: string | undefined } {
-  return read(resolve(file), nodeConfigSchema.partial({ id: true }), options)
+export function readClusterConfig(file: string): Omit<NodeConfig, 'id'> & { readonly id?: string | undefined } {
+  return read(resolve(file), nodeConfigSchema.partial({ id: true }), { environment: process.env })
 }
 
 function read<T>(path: string, schema: z.ZodType<T>, options: ReadNodeConfigOptions): T {

@@ -29,7 +29,7 @@ interface AccessFilePlace {
 
 /** @throws ConfigError */
 export function findAccessFile(configFile: string): AccessFilePlace {
-  const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
+  const { access, id, peers } = readClusterConfig(configFile)
   const others = Object.keys(peers).filter((peer) => peer !== id)
   const path = resolve(dirname(configFile), access ?? defaultName)
   // Resolve symlinks, so that the commands replace the link's target. If they replaced the link itself, the target

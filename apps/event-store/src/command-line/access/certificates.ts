@@ -19,7 +19,7 @@ export interface CertificateOptions {
 
 export function createAuthority({ config: configFile, days }: CertificateOptions): Promise<number> {
   return printLines(async function* () {
-    const config = readClusterConfig(configFile, { environment: process.env })
+    const config = readClusterConfig(configFile)
     const certificates = certificateFolder(config, configFile)
     // `CertificateFolder` does not make this check, because `synod start` has to overwrite the key if an earlier run
     // crashed between writing the key and writing the certificate.
@@ -36,7 +36,7 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
 /** Issues a certificate to each of the given nodes. If `nodes` is empty, every member in the config gets one. */
 export function issueToNodes(nodes: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
   return printLines(async function* () {
-    const config = readClusterConfig(configFile, { environment: process.env })
+    const config = readClusterConfig(configFile)
     const certificates = certificateFolder(config, configFile)
     const unknown = nodes.find((node) => !Object.hasOwn(config.peers, node))
     if (unknown !== undefined)
@@ -54,7 +54,7 @@ export function issueToNodes(nodes: readonly string[], { config: configFile, day
 /** Issues a certificate to each client. Each client gets its own file, which contains its certificate and its key. */
 export function issueToClients(clients: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
   return printLines(async function* () {
-    const config = readClusterConfig(configFile, { environment: process.env })
+    const config = readClusterConfig(configFile)
     const certificates = certificateFolder(config, configFile)
     if (!clients.every((client) => namePattern.test(client))) throw new InputError(nameRule)
     for (const client of clients) {

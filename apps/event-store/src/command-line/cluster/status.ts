@@ -66,7 +66,7 @@ async function statusLines(cluster: ClusterStatus, isJson: boolean): Promise<str
 }
 
 function textOf(seen: ClusterStatusJson, isJson: boolean): string {
-  return `${isJson ? JSON.stringify(seen) : statusTable(seen, process.stdout).join('\n')}\n`
+  return `${isJson ? JSON.stringify(seen) : statusTable(seen).join('\n')}\n`
 }
 
 interface NodeStatusJson extends Pick<ClusterNode, 'id' | 'url' | 'state' | 'pid' | 'decidedSlot' | 'appliedSlot' | 'position'> {
@@ -152,10 +152,10 @@ const titles = ['node', 'role', 'state', 'version', 'pid', 'decided', 'applied',
 const numbers: readonly string[] = ['pid', 'decided', 'applied', 'lag', 'position', 'appends/s']
 
 /**
- * Formats the status of a cluster as human-readable lines. Colours are used if `stream` is a terminal that supports
- * them.
+ * Formats the status of a cluster as human-readable lines. Colours are used if standard output is a terminal that
+ * supports them.
  */
-function statusTable(status: ClusterStatusJson, stream: NodeJS.WriteStream): string[] {
+function statusTable(status: ClusterStatusJson): string[] {
   const rows = [titles.map(String), ...status.nodes.map(cellsOf)]
   const widths = titles.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)))
   const lines = rows.map((row, index) => {
@@ -164,14 +164,14 @@ function statusTable(status: ClusterStatusJson, stream: NodeJS.WriteStream): str
       const title = titles[column] ?? ''
       const width = widths[column] ?? 0
       const padded = numbers.includes(title) ? cell.padStart(width) : cell.padEnd(width)
-      return node === undefined ? styleText('dim', padded, { stream }) : styled(title, padded, node, stream)
+      return node === undefined ? styleText('dim', padded) : styled(title, padded, node)
     })
     return cells.join('  ').trimEnd()
   })
   const { cluster, protocol, mode, transport, epoch, at } = status
   const head = `cluster ${cluster}  ${protocol} (${mode})  ${transport}  epoch ${epoch}  ${at}`
   const reasons = status.nodes.flatMap(({ id, why }) => (why === null ? [] : [`${printable(id)}: ${printable(why)}`]))
-  return [styleText('dim', printable(head), { stream }), ...lines, ...reasons]
+  return [styleText('dim', printable(head)), ...lines, ...reasons]
 }
 
 /** Cuts a line to the terminal's width, because wrapped lines would break the redrawing of the table. */
@@ -186,9 +186,8 @@ function cellsOf(node: NodeStatusJson): string[] {
   return [printable(id), role ?? '-', printable(state), printable(version ?? '-'), ...known, printable(url)]
 }
 
-function styled(title: string, text: string, node: NodeStatusJson, stream: NodeJS.WriteStream): string {
-  if (title === 'state')
-    return styleText(node.state === 'serving' ? 'green' : node.state === 'unreachable' ? 'red' : 'yellow', text, { stream })
-  if (title === 'role' && node.role === 'leader') return styleText('bold', text, { stream })
+function styled(title: string, text: string, node: NodeStatusJson): string {
+  if (title === 'state') return styleText(node.state === 'serving' ? 'green' : node.state === 'unreachable' ? 'red' : 'yellow', text)
+  if (title === 'role' && node.role === 'leader') return styleText('bold', text)
   return text
 }

@@ -18,7 +18,7 @@ const batchMax = 256
 export function consumeGroup(group: string, options: ConsumeCommandOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
     const { consumer, limit = Infinity } = options
-    const columns = new EventColumns(process.stdout)
+    const columns = new EventColumns()
     const lineOf = ({ event, partition, attempt, generation }: GroupDelivery<TextEventType>): string => {
       if (!options.json) return `${columns.line(event)}${attempt === 1 ? '' : `  attempt ${attempt}`}`
       return `{"event":${eventJson(event)},${JSON.stringify({ partition, attempt, generation }).slice(1)}`

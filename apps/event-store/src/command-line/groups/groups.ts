@@ -54,7 +54,7 @@ export function parkedEvents(group: string, options: ParkedCommandOptions): Prom
   return runCommand(options, async ({ client, output, signal }) => {
     const { after, limit } = options
     const range = { ...(after !== undefined && { after }), ...(limit !== undefined && { limit }), signal }
-    const columns = new EventColumns(process.stdout)
+    const columns = new EventColumns()
     for await (const { event: stored, partition, attempts, reason } of client.groups.parked(group, range)) {
       const event = stored as TextEvent
       const parkedJson = JSON.stringify({ partition, attempts, reason })

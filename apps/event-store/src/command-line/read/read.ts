@@ -26,7 +26,7 @@ export function read(stream: string | undefined, options: ReadCommandOptions): P
       ...(atLeast !== undefined && { atLeast }),
       signal,
     }
-    const columns = new EventColumns(process.stdout)
+    const columns = new EventColumns()
     const lineOf = (event: TextEvent): string => (options.json ? eventJson(event) : columns.line(event))
     const events =
       stream === undefined ? client.readAll({ ...range, ...(filter !== undefined && { filter }) }) : client.readStream(stream, range)

@@ -22,7 +22,7 @@ export function subscribe(stream: string | undefined, options: SubscribeCommandO
   return runCommand(options, async ({ client, output, signal, note }) => {
     const checkpoint = options.checkpointFile === undefined ? undefined : await CheckpointFile.open(options.checkpointFile, stream, filter)
     const keeper = checkpoint && new CheckpointKeeper(checkpoint, output)
-    const columns = new EventColumns(process.stdout)
+    const columns = new EventColumns()
     try {
       const range = {
         ...(stream !== undefined && { stream }),

@@ -26,7 +26,7 @@ export function streamInfo(stream: string, options: StreamInfoCommandOptions): P
         ? `no visible events: all are hidden, up to revision ${lastRevision}`
         : `${counted(length, 'event')}, revisions ${firstRevision} to ${lastRevision}`,
     )
-    if (lastEvent !== undefined) await output.line(new EventColumns(process.stdout).line(lastEvent))
+    if (lastEvent !== undefined) await output.line(new EventColumns().line(lastEvent))
   })
 }
 

@@ -48,30 +48,24 @@ const columnCharactersMax = 40
 
 /**
  * Formats events in columns, which grow to the widest value seen, up to a limit. Lines that are already printed keep
- * their layout.
+ * their layout. Colours are used if standard output is a terminal that supports them (see NO_COLOR and FORCE_COLOR).
  */
 export class EventColumns {
-  readonly #output: NodeJS.WriteStream
   readonly #widths = { position: 6, place: 12, type: 12 }
-
-  /** Colours are used if `output` is a terminal that supports them (see NO_COLOR and FORCE_COLOR). */
-  constructor(output: NodeJS.WriteStream) {
-    this.#output = output
-  }
 
   line(event: TextEvent): string {
     const position = this.#column('position', String(event.position), 'start')
     const place = this.#column('place', `${printable(event.stream)}@${event.revision}`)
     const type = this.#column('type', printable(event.type))
     const parts = [
-      this.#style('dim', event.recordedAt.toISOString().replace('T', ' ')),
+      styleText('dim', event.recordedAt.toISOString().replace('T', ' ')),
       position,
-      this.#style('cyan', place),
-      this.#style('bold', type),
-      event.forgotten ? this.#style('dim', 'forgotten') : payloadText(event.data, event.contentType),
+      styleText('cyan', place),
+      styleText('bold', type),
+      event.forgotten ? styleText('dim', 'forgotten') : payloadText(event.data, event.contentType),
     ]
-    for (const tag of event.tags) parts.push(this.#style('yellow', `#${printable(tag)}`))
-    if (event.metadata !== undefined) parts.push(this.#style('dim', `metadata ${payloadText(event.metadata, event.metadataContentType)}`))
+    for (const tag of event.tags) parts.push(styleText('yellow', `#${printable(tag)}`))
+    if (event.metadata !== undefined) parts.push(styleText('dim', `metadata ${payloadText(event.metadata, event.metadataContentType)}`))
     return parts.join('  ')
   }
 
@@ -79,9 +73,5 @@ export class EventColumns {
     const width = Math.max(this.#widths[name], Math.min(text.length, columnCharactersMax))
     this.#widths[name] = width
     return pad === 'start' ? text.padStart(width) : text.padEnd(width)
-  }
-
-  #style(format: 'dim' | 'cyan' | 'bold' | 'yellow', text: string): string {
-    return styleText(format, text, { stream: this.#output })
   }
 }
