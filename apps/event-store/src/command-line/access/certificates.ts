@@ -18,7 +18,7 @@ export interface CertificateOptions {
 }
 
 export function createAuthority({ config: configFile, days }: CertificateOptions): Promise<number> {
-  return printLines(async function* () {
+  return runLocalCommand(async () => {
     const config = readClusterConfig(configFile)
     const certificates = certificateFolder(config, configFile)
     // `CertificateFolder` does not make this check, because `synod start` has to overwrite the key if an earlier run
@@ -28,14 +28,16 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
         `${certificates.authorityKey} already exists: copy ${certificates.authority} back from a node, or move the key away to create a new authority`,
       )
     await certificates.createAuthority(days)
-    yield `created ${certificates.authority}, the authority of cluster ${config.cluster}`
-    yield `${certificates.authorityKey} is its key: whoever has it can pretend to be any node, so do not copy it to any other machine`
+    process.stdout.write(`created ${certificates.authority}, the authority of cluster ${config.cluster}\n`)
+    process.stdout.write(
+      `${certificates.authorityKey} is its key: whoever has it can pretend to be any node, so do not copy it to any other machine\n`,
+    )
   })
 }
 
 /** Issues a certificate to each of the given nodes. If `nodes` is empty, every member in the config gets one. */
 export function issueToNodes(nodes: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
-  return printLines(async function* () {
+  return runLocalCommand(async () => {
     const config = readClusterConfig(configFile)
     const certificates = certificateFolder(config, configFile)
     const unknown = nodes.find((node) => !Object.hasOwn(config.peers, node))
@@ -45,7 +47,7 @@ export function issueToNodes(nodes: readonly string[], { config: configFile, day
       )
     for (const node of nodes.length > 0 ? nodes : Object.keys(config.peers)) {
       await certificates.issue(node, days, hostsOf(config.peers[node]?.url, config.http.hosts))
-      yield `created ${certificates.pathOf(node)}, which ${node} needs together with ${certificates.authority}`
+      process.stdout.write(`created ${certificates.pathOf(node)}, which ${node} needs together with ${certificates.authority}\n`)
     }
     warnIfShortened(certificates, days)
   })
@@ -53,12 +55,14 @@ export function issueToNodes(nodes: readonly string[], { config: configFile, day
 
 /** Issues a certificate to each client. Each client gets its own file, which contains its certificate and its key. */
 export function issueToClients(clients: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
-  return printLines(async function* () {
+  return runLocalCommand(async () => {
     const config = readClusterConfig(configFile)
     const certificates = certificateFolder(config, configFile)
     if (!clients.every((client) => namePattern.test(client))) throw new InputError(nameRule)
     for (const client of clients) {
-      yield `created ${await certificates.issueToClient(client, days)}, which ${client} uses to authenticate. Its rights are in the access file`
+      process.stdout.write(
+        `created ${await certificates.issueToClient(client, days)}, which ${client} uses to authenticate. Its rights are in the access file\n`,
+      )
     }
     warnIfShortened(certificates, days)
   })
@@ -80,10 +84,4 @@ function warnIfShortened({ authorityExpiresAt }: CertificateFolder, days: number
 function hostsOf(url: string | undefined, shared: readonly string[] = []): readonly string[] {
   const host = URL.parse(url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
   return [...new Set([...(host === undefined ? [] : [host]), ...shared, 'localhost', '127.0.0.1'])]
-}
-
-function printLines(work: () => AsyncIterable<string>): Promise<number> {
-  return runLocalCommand(async () => {
-    for await (const line of work()) process.stdout.write(`${line}\n`)
-  })
 }

@@ -8,7 +8,6 @@
 import { randomUUID } from 'node:crypto'
 import { ForbiddenError, type Appended } from '@synod/client'
 import { exitCodes } from '../../exit-codes.ts'
-import { AppendProgress } from './append-progress.ts'
 import { AppendReport } from './append-report.ts'
 import { InputError } from '../command-errors.ts'
 import { exitCodeOf } from '../describe-error.ts'
@@ -17,6 +16,7 @@ import { inputLines, openInput, type Input, type InputLine } from '../terminal/i
 import { toJsonText } from '../terminal/json-text.ts'
 import { LineAppender } from './line-appender.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
+import { ProgressBar } from '../terminal/progress-bar.ts'
 
 export interface AppendLinesOptions extends ClusterOptions {
   /** The path of the input file. If it is `-` or absent, the command reads standard input. */
@@ -62,7 +62,7 @@ class LinesRun {
   readonly #startedAt = performance.now()
   readonly #appender: LineAppender
   readonly #report: AppendReport
-  readonly #progress: AppendProgress | undefined
+  readonly #progress: ProgressBar | undefined
   #bytesRead = 0
   /** Resolves when the results so far have been written out. */
   #reported: Promise<void> = Promise.resolve()
@@ -76,7 +76,9 @@ class LinesRun {
     const given = options.source ?? input.path
     this.#source = given ?? randomUUID()
     this.#report = new AppendReport({ source: this.#source, isSourceGiven: given !== undefined, skip: options.skip })
-    this.#progress = options.json ? undefined : new AppendProgress(input.bytes)
+    // Show a bar only if the size of the input is known.
+    const format = `${input.bytes === undefined ? '' : '{bar} {percentage} %  '}{lines} lines appended, {perSecond}/s`
+    this.#progress = options.json ? undefined : new ProgressBar(format, { lines: 0, perSecond: 0 })
     this.#appender = new LineAppender({
       client: run.client,
       appendsMax: options.inFlight,
@@ -189,6 +191,8 @@ class LinesRun {
   }
 
   #showProgress(): void {
-    this.#progress?.update(this.#report.answered, this.#bytesRead, (performance.now() - this.#startedAt) / 1000)
+    const lines = this.#report.answered
+    const perSecond = Math.round((lines * 1000) / (performance.now() - this.#startedAt))
+    this.#progress?.update(this.#bytesRead, this.#input.bytes ?? 1, { lines, perSecond })
   }
 }
