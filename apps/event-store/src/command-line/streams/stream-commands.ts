@@ -1,9 +1,11 @@
 import { streamOrders } from '@synod/event-record'
 import type { Command } from 'commander'
 import { clusterOptions, countMax, examples, exitAfter } from '../command-parts.ts'
-import type { ListCommandOptions } from './list-streams.ts'
+import type { ListCommandOptions, DeleteStreamOptions, StreamInfoCommandOptions, StreamMetadataOptions } from './streams.ts'
 import { expectedOption, integer, place, wordOption } from '../option-values.ts'
-import type { DeleteStreamOptions, StreamInfoCommandOptions, StreamMetadataOptions } from './streams.ts'
+
+/** Loads the code of these commands only when one of them is used, so that all other commands start faster. */
+const load = () => import('./streams.ts')
 
 /** The commands that list streams, or that act on a stream as a whole. */
 export function addStreams(program: Command): void {
@@ -26,15 +28,13 @@ export function addStreams(program: Command): void {
     .option('--limit <count>', 'maximum number of streams to print (default: no limit)', integer(1, countMax))
     .option('--local', "read one node's own store, without asking the others")
     .addHelpText('after', examples('synod streams list --limit 20', 'synod streams list --prefix course-', 'synod streams list --json'))
-    .action(exitAfter(async (options: ListCommandOptions) => (await import('./list-streams.ts')).listStreams(options)))
+    .action(exitAfter(async (options: ListCommandOptions) => (await load()).listStreams(options)))
   clusterOptions(streams.command('info'))
     .description('Shows the length of a stream and its last event')
     .argument('<stream>', 'name of the stream')
     .option('--local', "read one node's own store, without asking the others")
     .addHelpText('after', examples('synod streams info course-1'))
-    .action(
-      exitAfter(async (stream: string, options: StreamInfoCommandOptions) => (await import('./streams.ts')).streamInfo(stream, options)),
-    )
+    .action(exitAfter(async (stream: string, options: StreamInfoCommandOptions) => (await load()).streamInfo(stream, options)))
   clusterOptions(streams.command('metadata'))
     .description('Shows the metadata of a stream or, with options, replaces it: whatever you leave out is removed')
     .argument('<stream>', 'name of the stream, which need not exist yet')
@@ -52,14 +52,12 @@ export function addStreams(program: Command): void {
         'synod streams metadata audit --clear',
       ),
     )
-    .action(
-      exitAfter(async (stream: string, options: StreamMetadataOptions) => (await import('./streams.ts')).streamMetadata(stream, options)),
-    )
+    .action(exitAfter(async (stream: string, options: StreamMetadataOptions) => (await load()).streamMetadata(stream, options)))
   clusterOptions(streams.command('delete'))
     .description('Hides all events of a stream. Unless you give --hard, its name can be used again')
     .argument('<stream>', 'name of the stream')
     .option('--hard', 'leave a tombstone: the stream can never be appended to again')
     .addOption(expectedOption())
     .addHelpText('after', examples('synod streams delete course-1 --expected 7', 'synod streams delete course-1 --hard'))
-    .action(exitAfter(async (stream: string, options: DeleteStreamOptions) => (await import('./streams.ts')).deleteStream(stream, options)))
+    .action(exitAfter(async (stream: string, options: DeleteStreamOptions) => (await load()).deleteStream(stream, options)))
 }
