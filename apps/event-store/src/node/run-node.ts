@@ -37,6 +37,7 @@ import { StatusWatch } from './status-watch.ts'
 import type { Tracing } from './tracing/open-tracing.ts'
 import { tuneGarbageCollector } from './tune-garbage-collector.ts'
 import { version } from '../version.ts'
+import { stopSignals } from '../stop-signals.ts'
 
 export interface RunNodeOptions {
   readonly configFile: string
@@ -258,7 +259,7 @@ class ExitReason {
     this.requested = promise
     this.#resolve = resolve
     // The terminal and the supervisor may both send a signal. Only the first one counts.
-    for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => this.#resolve(signal))
+    for (const signal of stopSignals) process.on(signal, () => this.#resolve(signal))
     if (process.send !== undefined) {
       const onDisconnect = (): void => this.#resolve('its supervisor has ended')
       // The supervisor may have ended while this process was still loading its modules.

@@ -61,16 +61,22 @@ export async function start(options: StartCommandOptions): Promise<number> {
     keepHistory: options.keepHistory,
     report,
   })
-  const ended = untilSignal(() => void supervisor.stop())
+  let isSignalled = false
+  const signalled = new Promise((resolve) => {
+    for (const name of stopSignals) process.on(name, resolve)
+  }).then(() => {
+    isSignalled = true
+    void supervisor.stop()
+  })
   process.on('uncaughtException', (error) => {
     report(`error: ${error.stack ?? error.message}`)
     void supervisor.stop().finally(() => process.exit(exitCodes.failure))
   })
   try {
     await supervisor.start()
-    if (!ended.signalled()) process.stdout.write(`ready ${supervisor.urls.join(' ')}\n`)
+    if (!isSignalled) process.stdout.write(`ready ${supervisor.urls.join(' ')}\n`)
     if (supervisor.keys !== undefined) report(explainKeys(supervisor.keys))
-    await Promise.race([ended.promise, supervisor.ended()])
+    await Promise.race([signalled, supervisor.ended()])
     report('stopping')
     await supervisor.stop()
     report('stopped')
@@ -93,19 +99,4 @@ export function explainKeys({ tokenFile, authority }: NonNullable<Supervisor['ke
 function consensusOf({ consensus, paxos }: StartCommandOptions): WantedConsensus {
   const name = consensus === undefined ? paxos && paxosPackage : packageName(consensus)
   return { package: name, mode: paxos, options: name === jetstreamPackage ? sequencerOptions(process.env) : undefined }
-}
-
-function untilSignal(onSignal: () => void): { readonly promise: Promise<void>; signalled(): boolean } {
-  let signalled = false
-  const promise = new Promise<void>((done) => {
-    for (const signal of stopSignals) {
-      process.on(signal, () => {
-        if (signalled) return // the terminal and the package manager may each send one
-        signalled = true
-        onSignal()
-        done()
-      })
-    }
-  })
-  return { promise, signalled: () => signalled }
 }

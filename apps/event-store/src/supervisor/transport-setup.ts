@@ -42,7 +42,7 @@ const natsPackage = '@synod/transport-nats'
  * @throws StartError, ServerError
  */
 export async function setUpTransport(options: TransportSetupOptions): Promise<TransportSetup> {
-  const { transport, file, host, environment } = options
+  const { transport, file, data, host, restarts, report, signal, environment } = options
   if (transport !== natsPackage) {
     const usesCertificates = transport === '@synod/transport-tcp'
     return {
@@ -57,7 +57,7 @@ export async function setUpTransport(options: TransportSetupOptions): Promise<Tr
   if (environment.NATS_URL) {
     const given = readNatsUrl(environment.NATS_URL)
     await requireNats(given)
-    options.report(`NATS at ${given.servers.join(', ')} (NATS_URL)`)
+    report(`NATS at ${given.servers.join(', ')} (NATS_URL)`)
     return {
       options: given.credentials,
       isReachable: true,
@@ -66,20 +66,15 @@ export async function setUpTransport(options: TransportSetupOptions): Promise<Tr
       stop: () => Promise.resolve(),
     }
   }
-  const own = await startOwnNats(options)
-  return {
-    options: {},
-    isReachable: false,
-    usesCertificates: true,
-    addressOf: (id) => address([`127.0.0.1:${own.port}`], id),
-    stop: () => own.nats.stop(),
-  }
-}
-
-async function startOwnNats({ data, restarts, report, signal }: TransportSetupOptions): Promise<{ nats: SupervisedNats; port: number }> {
   report('starting NATS')
   const port = await freePort()
   const nats = new SupervisedNats({ folder: join(data, 'nats'), port, restarts, report, signal })
   await nats.start()
-  return { nats, port }
+  return {
+    options: {},
+    isReachable: false,
+    usesCertificates: true,
+    addressOf: (id) => address([`127.0.0.1:${port}`], id),
+    stop: () => nats.stop(),
+  }
 }
