@@ -5,8 +5,8 @@
  * concurrent flush causes neither a gap nor a duplicate.
  *
  * Postings are collected while commands are applied. This has to be fast, so each posting costs only a lookup and a
- * push. A flush only visits the terms that have something to flush: these terms are queued in the order of their first
- * positions. A term that still has positions after a flush is carried over to the next flush.
+ * push. A flush only visits the terms that have something to flush: the terms are kept in the order in which
+ * they were listed, so the flush can stop at the first term that was listed after the flush's last position.
  */
 import { firstWhere, fnv1a, u32At, type Bytes } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'
@@ -44,8 +44,11 @@ export class RecentTerm {
   readonly shortHash: number
   /** Ascending. */
   positions: number[] = []
-  /** True while this term is listed in the PostingsIndex. A term is listed while it has unflushed positions. */
-  isListed = false
+  /**
+   * The position at which this term was listed in the PostingsIndex, or 0 if it is not listed. A term is listed while
+   * it has unflushed positions.
+   */
+  listedAt = 0
 
   constructor(term: Term) {
     this.term = term
@@ -59,16 +62,9 @@ export class PostingsIndex {
   /** The lookups (`PostingsQuestion`) that are waiting for the next call to the read side. */
   readonly #asked: Asked[] = []
   #calls = 0
-  /** The terms that have unflushed positions. */
+  /** The terms that have unflushed positions, in ascending order of `listedAt`. */
   readonly #recent = new Map<Term, RecentTerm>()
   readonly #terms = new TermCache((kind, bytes, from, length) => this.#term(termOfBytes(kind, bytes, from, length)))
-  /**
-   * The terms that still had unflushed positions after the last flush. Every other term with unflushed positions is in
-   * `#queue`. The queue starts at index `#queueStart`, and is ordered by each term's first position.
-   */
-  #carried: RecentTerm[] = []
-  #queue: RecentTerm[] = []
-  #queueStart = 0
   /** Everything up to this position is flushed. */
   #flushed = 0
   #listed = 0
@@ -80,11 +76,6 @@ export class PostingsIndex {
 
   restart(position: number): void {
     this.#flushed = position
-    for (const term of this.#recent.values()) empty(term)
-    this.#recent.clear()
-    this.#carried = []
-    this.#queue = []
-    this.#queueStart = 0
   }
 
   /** The last flushed position. The postings above it are in memory. */
@@ -139,13 +130,13 @@ export class PostingsIndex {
   }
 
   flushed(position: number): void {
-    const due = this.#due(position)
-    this.#queueStart += due.length - this.#carried.length
-    if (this.#queueStart * 2 >= this.#queue.length) {
-      this.#queue = this.#queue.slice(this.#queueStart)
-      this.#queueStart = 0
+    for (const term of this.#due(position)) {
+      const count = countUpTo(term.positions, position)
+      if (count > 0) term.positions = term.positions.slice(count)
+      if (term.positions.length > 0) continue
+      term.listedAt = 0
+      this.#recent.delete(term.term)
     }
-    this.#carried = due.filter((term) => !this.#isEmptiedBy(term, position))
     this.#flushed = position
   }
 
@@ -213,7 +204,7 @@ export class PostingsIndex {
    * created for the same term.
    */
   #push(given: RecentTerm, position: number): RecentTerm {
-    if (!given.isListed) return this.#list(given, position)
+    if (given.listedAt === 0) return this.#list(given, position)
     const { positions } = given
     if (positions[positions.length - 1] !== position) positions.push(position)
     return given
@@ -222,10 +213,9 @@ export class PostingsIndex {
   #list(given: RecentTerm, position: number): RecentTerm {
     const known = this.#recent.get(given.term)
     if (known !== undefined) return this.#push(known, position)
-    given.isListed = true
+    given.listedAt = position
     given.positions.push(position)
     this.#recent.set(given.term, given)
-    this.#queue.push(given)
     this.#listed++
     return given
   }
@@ -239,31 +229,18 @@ export class PostingsIndex {
    * too.
    */
   #due(position: number): RecentTerm[] {
-    let end = this.#queueStart
-    while (end < this.#queue.length && this.#queue[end]!.positions[0]! <= position) end++
-    return this.#carried.concat(this.#queue.slice(this.#queueStart, end))
-  }
-
-  #isEmptiedBy(term: RecentTerm, flushed: number): boolean {
-    const count = countUpTo(term.positions, flushed)
-    if (count < term.positions.length) {
-      if (count > 0) term.positions = term.positions.slice(count)
-      return false
+    const due: RecentTerm[] = []
+    for (const term of this.#recent.values()) {
+      if (term.listedAt > position) break
+      due.push(term)
     }
-    empty(term)
-    this.#recent.delete(term.term)
-    return true
+    return due
   }
 }
 
 /** Returns how many of `positions`, which are in ascending order, are at or below `position`. */
 function countUpTo(positions: readonly number[], position: number): number {
   return firstWhere(0, positions.length, (at) => positions[at]! > position)
-}
-
-function empty(term: RecentTerm): void {
-  term.positions = []
-  term.isListed = false
 }
 
 /** The minimum and the maximum number of entries in the cache. Both are powers of two. */
