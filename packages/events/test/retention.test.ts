@@ -136,7 +136,7 @@ test('the shortest age counts as long as some stream has one, across restarts', 
     node = await openNode({ storage, slots: await node.log.crash() })
     return node.machine.retention.shortestAgeSeconds
   }
-  expect(node.machine.retention).toMatchObject({ isUsed: false, shortestAgeSeconds: 0 })
+  expect(node.machine.retention).toMatchObject({ hidesNothing: true, shortestAgeSeconds: 0 })
   await node.store.retention.setMetadata('s', { maxAgeSeconds: 50 })
   await appended(node, 's', 1)
   expect(await restarted()).toBe(50)
@@ -149,7 +149,7 @@ test('the shortest age counts as long as some stream has one, across restarts', 
   expect(await restarted(), 'the longest that is left is told a little too short').toBe(9)
   await node.store.retention.delete('s', {})
   expect(await restarted()).toBe(0)
-  expect(node.machine.retention.isUsed).toBe(true)
+  expect(node.machine.retention.hidesNothing).toBe(false)
   await node.store.retention.setMetadata('s', { maxAgeSeconds: 60 })
   expect(await restarted()).toBe(60)
 })

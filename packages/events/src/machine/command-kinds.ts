@@ -5,7 +5,6 @@
  */
 import { ByteReader, ByteWriter, MalformedError } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
-import type { ReadSideMark } from '../read-side/read-side.ts'
 import type { Verdict } from './verdict.ts'
 
 /** The version in the envelope of every command. */
@@ -60,11 +59,8 @@ export function kindReader({ body, blobs }: Pick<Envelope, 'body' | 'blobs'>): B
  * only on the commands that were applied before it, in log order.
  */
 export interface CommandPart<C> {
-  /**
-   * Loads this part's state from the read side, which has been flushed up to `mark`. The commands after the mark will
-   * be applied next.
-   */
-  open?(mark: ReadSideMark): Promise<void>
+  /** Loads this part's state from the read side. The commands after the last flush will be applied next. */
+  open?(): Promise<void>
   /**
    * Decodes a command's body, starting after the kind. Throws a MalformedError if the body is invalid. Every node must
    * reject exactly the same bodies.
@@ -82,9 +78,4 @@ export interface CommandPart<C> {
   prepare?(command: C): Promise<void> | undefined
   /** Applies a command and returns its verdict. Must be synchronous, and must return a verdict for every command. */
   judge(envelope: Envelope, command: C, at: CommandAt): Verdict
-  /**
-   * Called after a flush. Everything up to `mark` is now in the read side, so the part can drop any data that it kept
-   * in memory only because the data was unflushed.
-   */
-  flushed?(mark: ReadSideMark): void
 }

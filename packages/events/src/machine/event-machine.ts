@@ -22,9 +22,9 @@ import { GroupPart, type GroupsView } from '../groups/group-part.ts'
 import { IdempotencyKeys } from './idempotency-keys.ts'
 import { LimitsPart } from '../limits/cluster-limits.ts'
 import { PostingsIndex } from '../read-side/postings-index.ts'
-import { ReadSideError, rebuildHint, type ReadSide, type ReadSideMark } from '../read-side/read-side.ts'
+import { ReadSideError, rebuildHint, type ReadSide } from '../read-side/read-side.ts'
 import { RetentionClock, type RetentionProgress } from '../retention/retention-clock.ts'
-import { RetentionJudge, type RetentionNeeds } from '../retention/retention-judge.ts'
+import { RetentionJudge } from '../retention/retention-judge.ts'
 import { SlotBuilder } from './slot-builder.ts'
 import { decodeSlotIndex, loadShortHashes } from '../read-side/slot-index.ts'
 import { StreamTable } from './stream-table.ts'
@@ -81,7 +81,7 @@ export interface EventMachine extends Required<StateMachine<Verdict>> {
   /** The results of ticks: retention time, and how far all voters have flushed. */
   readonly ticks: RetentionProgress
   /** Says whether, and how often, this node has to propose ticks. Used by `startTicking` in this package. */
-  readonly retention: RetentionNeeds
+  readonly retention: Pick<RetentionJudge, 'hidesNothing' | 'shortestAgeSeconds'>
   /** The last applied position. */
   position(): number
   /**
@@ -165,15 +165,7 @@ class Machine implements EventMachine {
       limits: limitsPart as CommandPart<unknown>,
       subject: subjects as CommandPart<unknown>,
     }
-    this.#flusher = new Flusher({
-      readSide,
-      tail,
-      scheduler,
-      limits: this.#limits,
-      postings: (from, to) => postings.between(from, to),
-      onFlushed: (mark) => this.#onFlushed(mark),
-      onFailure,
-    })
+    this.#flusher = new Flusher({ readSide, tail, streams, postings, scheduler, limits: this.#limits, onFailure })
     this.index = { streams, tail, wakeups, postings, visibility, groups, limits: limitsPart, subjects, keys: nodeKeys, readSide, scheduler }
   }
 
@@ -190,7 +182,7 @@ class Machine implements EventMachine {
     await this.#flusher.open(mark)
     await this.#loadEvents(mark.position)
     await this.#loadKeys()
-    for (const part of Object.values(this.#parts)) await part.open?.(mark)
+    for (const part of Object.values(this.#parts)) await part.open?.()
     void this.index.streams.preloadNames().catch((error: unknown) => {
       // Stop if a stream's row is missing, because the next append would create that stream again. Other errors do no
       // harm, because a stream that was not preloaded is looked up when it is needed.
@@ -332,11 +324,6 @@ class Machine implements EventMachine {
   #unknown({ version, body }: Envelope, slot: Slot): never {
     const what = version === commandVersion ? `kind ${body[0]}` : `version ${version}`
     throw new Error(`slot ${slot} holds a command of ${what}, which this build does not know: update this node`)
-  }
-
-  #onFlushed(mark: ReadSideMark): void {
-    for (const part of Object.values(this.#parts)) part.flushed?.(mark)
-    this.index.postings.flushed(mark.position)
   }
 
   /** Loads the ids of the last `idWindow` events, and the terms of the last `conditionWindow` events. */

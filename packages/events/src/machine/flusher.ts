@@ -11,8 +11,10 @@ import type { Slot } from '@synod/log'
 import type { Scheduler } from '@synod/scheduler'
 import { encodeCell, readCell } from '../read-side/cells.ts'
 import type { EventMachineLimits } from './event-machine-limits.ts'
-import type { Cell, Postings, ReadSide, ReadSideMark, SlotToFlush, StreamName } from '../read-side/read-side.ts'
+import type { PostingsIndex } from '../read-side/postings-index.ts'
+import type { Cell, ReadSide, ReadSideMark, SlotToFlush, StreamName } from '../read-side/read-side.ts'
 import type { EndedSlot } from './slot-builder.ts'
+import type { StreamTable } from './stream-table.ts'
 import { slotBytes, type Tail } from './tail.ts'
 
 /**
@@ -55,11 +57,10 @@ const unflushedBytesMax = 48 * 1024 * 1024
 interface FlusherOptions {
   readonly readSide: ReadSide
   readonly tail: Tail
+  readonly streams: StreamTable
+  readonly postings: PostingsIndex
   readonly scheduler: Scheduler
   readonly limits: EventMachineLimits
-  /** Returns the postings of a range of positions that is about to be flushed. */
-  readonly postings: (from: number, to: number) => readonly Postings[]
-  readonly onFlushed: (mark: ReadSideMark) => void
   readonly onFailure: (error: Error) => void
 }
 
@@ -179,27 +180,27 @@ export class Flusher {
   }
 
   async #flush(): Promise<void> {
-    const { readSide, tail, postings, onFlushed } = this.#options
+    const { readSide, tail, streams, postings } = this.#options
     const batch = this.#take()
     const last = batch.at(-1)
-    const streams = batch.flatMap((applied) => applied.streams)
+    const created = batch.flatMap((applied) => applied.streams)
     const from = this.#mark
     // @fault flush-claims-what-waits
     const { slot, hash } = this.#waiting.length === 0 || last === undefined ? this.#applied : { slot: last.events.slot, hash: last.hash }
     const to: ReadSideMark = {
       slot,
       position: batch.reduce((position, { events }) => position + events.offsets.length, from.position),
-      streams: from.streams + streams.length,
+      streams: from.streams + created.length,
     }
     await readSide.flush({
       from,
       to,
-      streams,
+      streams: created,
       slots: batch.filter(({ events }) => events.offsets.length > 0).map(slotToFlush),
       // @fault key-table-not-flushed
       keys: batch.flatMap((applied) => applied.keys),
       keysDropped: last?.keysDropped ?? 0,
-      postings: postings(from.position + 1, to.position),
+      postings: postings.between(from.position + 1, to.position),
       cells: [...lastCells(batch), { key: hashCell, value: encodeCell((writer) => writer.bytes(hash)) }],
     })
     this.#mark = to
@@ -211,7 +212,8 @@ export class Flusher {
     this.#flushes++
     this.#rowsFlushed += to.position - from.position
     tail.flushed(to.position)
-    onFlushed(to)
+    streams.flushed(to)
+    postings.flushed(to.position)
   }
 
   #take(): readonly AppliedSlot[] {

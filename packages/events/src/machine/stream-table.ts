@@ -41,7 +41,6 @@ export class StreamTable {
   #old = new Map<string, StreamState>()
   /** Streams whose retention was changed and not flushed yet, with the slot of the last change. */
   readonly #pinned = new Map<string, { readonly state: StreamState; readonly slot: Slot }>()
-  /** True if any stream has a retention cell. While this is false, retention cells need not be looked up. */
   #hasRetention = false
   /** How many times retention has been changed since the node started. */
   #changes = 0
@@ -71,6 +70,11 @@ export class StreamTable {
   /** The number of streams so far. */
   get count(): number {
     return this.#count
+  }
+
+  /** True if any stream has a retention cell. While this is false, retention cells need not be looked up. */
+  get hasRetention(): boolean {
+    return this.#hasRetention
   }
 
   restart(count: number): void {

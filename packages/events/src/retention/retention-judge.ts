@@ -13,7 +13,7 @@ import type { CommandAt, Envelope } from '@synod/log'
 import type { CommandPart } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import { encodeCell, readCell } from '../read-side/cells.ts'
-import type { ReadSide, ReadSideMark } from '../read-side/read-side.ts'
+import type { ReadSide } from '../read-side/read-side.ts'
 import type { SlotBuilder } from '../machine/slot-builder.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import type { StreamTable } from '../machine/stream-table.ts'
@@ -23,30 +23,18 @@ import { readRetentionCommand, type RetentionCommand, type RetentionVerdict } fr
 import { noMetadata, type StoredMetadata } from './stream-metadata.ts'
 import { encodeRetentionState, keepsEverything, retentionCell, type RetentionState } from './retention-state.ts'
 
-/** The state that determines whether a node ticks, and how often (start-ticking.ts). */
-export interface RetentionNeeds {
-  /** True if the retention of any stream has ever been changed. Until then nothing is hidden. */
-  readonly isUsed: boolean
-  /** A lower bound for the `maxAge` of all streams, in seconds. 0 if no stream has one. */
-  readonly shortestAgeSeconds: number
-  /** This node has flushed the events up to this position. */
-  readonly flushedPosition: number
-}
-
 const usedCell = 'retention/used'
 const hidesNone: Hidden = { belowRevision: 0, throughPosition: 0 }
 
-export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility, RetentionNeeds {
+export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility {
   readonly #streams: StreamTable
   readonly #clock: RetentionClock
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
   readonly #onTombstoned: (stream: string) => void
-  #isUsed = false
   /** How many streams have a `maxAge`. */
   #agedStreams = 0
   #shortestAgeSeconds = 0
-  #flushedPosition = 0
 
   constructor(
     streams: StreamTable,
@@ -62,24 +50,16 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     this.#onTombstoned = onTombstoned
   }
 
-  get isUsed(): boolean {
-    return this.#isUsed
-  }
-
+  /** A lower bound for the `maxAge` of all streams, in seconds. 0 if no stream has one. */
   get shortestAgeSeconds(): number {
     return this.#shortestAgeSeconds
   }
 
-  get flushedPosition(): number {
-    return this.#flushedPosition
-  }
-
-  async open({ position }: ReadSideMark): Promise<void> {
-    this.#flushedPosition = position
-    const used = await readCell(this.#readSide, usedCell, (reader) => [reader.u53(), reader.u53()] as const)
+  async open(): Promise<void> {
+    const used = await readCell(this.#readSide, usedCell, (reader) => ({ agedStreams: reader.u53(), shortestAgeSeconds: reader.u53() }))
     if (used === undefined) return
-    this.#isUsed = true
-    ;[this.#agedStreams, this.#shortestAgeSeconds] = used
+    this.#agedStreams = used.agedStreams
+    this.#shortestAgeSeconds = used.shortestAgeSeconds
     this.#streams.restoreRetention()
   }
 
@@ -97,13 +77,8 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     return command.op === 'setMetadata' ? this.#setMetadata(state, command, at) : this.#delete(state, command, at)
   }
 
-  flushed(mark: ReadSideMark): void {
-    this.#flushedPosition = mark.position
-    this.#streams.flushed(mark)
-  }
-
   get hidesNothing(): boolean {
-    return !this.#isUsed
+    return !this.#streams.hasRetention
   }
 
   hiddenIn(state: StreamState): Hidden {
@@ -154,9 +129,9 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     return changed(state)
   }
 
+  /** Updates `usedCell`. Must be called before `retain`, so that the very first change writes the cell. */
   #use(before: StoredMetadata, after: StoredMetadata): void {
-    const [wasUsed, aged, shortest] = [this.#isUsed, this.#agedStreams, this.#shortestAgeSeconds]
-    this.#isUsed = true
+    const [wasUsed, aged, shortest] = [this.#streams.hasRetention, this.#agedStreams, this.#shortestAgeSeconds]
     this.#agedStreams += Number(after.maxAgeSeconds !== undefined) - Number(before.maxAgeSeconds !== undefined)
     if (this.#agedStreams === 0) this.#shortestAgeSeconds = 0
     else if (after.maxAgeSeconds !== undefined) this.#shortestAgeSeconds = Math.min(after.maxAgeSeconds, shortest || Infinity)

@@ -26,7 +26,7 @@ const timeoutMs = 10_000
 
 interface TickingOptions {
   readonly log: OrderedLog<Verdict>
-  readonly machine: Pick<EventMachine, 'retention' | 'ticks' | 'position' | 'flushed'>
+  readonly machine: Pick<EventMachine, 'index' | 'retention' | 'ticks' | 'position' | 'flushed'>
   readonly self: NodeId
   /** A number that is different for each process of the node. */
   readonly nonce: number
@@ -94,8 +94,9 @@ class Ticker implements Ticking {
     const { log, machine, scheduler, self, voters } = this.#options
     // A node that is not a voter must not tick.
     if (!voters().includes(self)) return false
-    const { isUsed, shortestAgeSeconds, flushedPosition } = machine.retention
-    if (!isUsed || log.status().state !== 'serving') return false
+    const { hidesNothing, shortestAgeSeconds } = machine.retention
+    const { flushedPosition } = machine.index.postings
+    if (hidesNothing || log.status().state !== 'serving') return false
     const pauseMs = shortestAgeSeconds > 0 ? Math.min(minuteMs, Math.max(secondMs, (shortestAgeSeconds * secondMs) / 10)) : minuteMs
     const isVoterGone = this.#reportedVoters.some((voter) => !voters().includes(voter))
     return scheduler.now() - this.#lastAt >= pauseMs && (shortestAgeSeconds > 0 || flushedPosition > this.#reportedPosition || isVoterGone)
@@ -104,7 +105,7 @@ class Ticker implements Ticking {
   /** Proposes one tick and waits for the outcome. Never rejects. */
   async #tick(): Promise<void> {
     const { log, machine, self, nonce, voters, now, scheduler } = this.#options
-    const { flushedPosition } = machine.retention
+    const { flushedPosition } = machine.index.postings
     this.#lastAt = scheduler.now()
     // @fault wall-clocks-move-retention-time
     const clock = Math.floor(this.#lastAt)
