@@ -146,9 +146,6 @@ export class Flusher {
       await this.#running
     }
     if (this.#failure !== undefined) throw this.#failure
-    if (this.#mark.slot < this.#applied.slot) return
-    this.#cancelTimer?.()
-    this.#cancelTimer = undefined
   }
 
   /** Stops flushing for good. Only the first failure counts. */
@@ -163,10 +160,7 @@ export class Flusher {
 
   #startLater(): void {
     const { scheduler, limits } = this.#options
-    this.#cancelTimer ??= scheduler.at(scheduler.now() + limits.flushDelayMs, () => {
-      this.#cancelTimer = undefined
-      this.#start()
-    })
+    this.#cancelTimer ??= scheduler.at(scheduler.now() + limits.flushDelayMs, () => this.#start())
   }
 
   #start(): void {
