@@ -77,7 +77,7 @@ class Replica {
     }
     const cell = (key: string, value: Cell['value']): void =>
       void (value === null ? this.cells.delete(key) : this.cells.set(key, { key, value }))
-    return new GroupPart(readSide, { cell }, () => events)
+    return new GroupPart(readSide, { cell, head: events })
   }
 }
 

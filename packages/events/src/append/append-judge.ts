@@ -69,7 +69,6 @@ export class AppendJudge implements CommandPart<AppendCommand> {
    * if there is none.
    */
   readonly #positions: number[] = []
-  #head = 0
 
   constructor({ streams, ids, keys, builder, postings, visibility, window, subjects }: AppendState) {
     this.#streams = streams
@@ -80,18 +79,6 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     this.#visibility = visibility
     this.#window = window
     this.#subjects = subjects
-  }
-
-  /**
-   * The position of the last event so far. This includes the slot that is being applied, whose events are not yet in
-   * the tail (the in-memory list of the newest events).
-   */
-  get head(): number {
-    return this.#head
-  }
-
-  restart(head: number): void {
-    this.#head = head
   }
 
   decode(reader: ByteReader, blobs: number): AppendCommand {
@@ -159,7 +146,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     let newest = condition === undefined ? 0 : Math.max(condition.after, condition.through)
     if (visible !== undefined) for (const { position } of visible) newest = Math.max(newest, position)
     // @fault condition-after-what-is-not-there
-    if (newest > this.#head) return { kind: 'unknownPosition', position: newest, head: this.#head }
+    if (newest > this.#builder.head) return { kind: 'unknownPosition', position: newest, head: this.#builder.head }
     // @fault condition-judged-before-ordering
     if (condition !== undefined && this.#isOutdated(condition)) return { kind: 'conditionOutdated' }
     let revisions = this.#violationsOf(writes, states, 0)
@@ -246,13 +233,13 @@ export class AppendJudge implements CommandPart<AppendCommand> {
       for (const end = event + count; event < end; event++) {
         const blob = blobs[event]
         if (blob === undefined) throw new Error(`event ${event} of ${blobs.length} is missing`)
-        this.#postings.addEvent(++this.#head, state, blob, this.#tagsAt[event]!)
+        this.#postings.addEvent(this.#builder.head + 1, state, blob, this.#tagsAt[event]!)
         this.#builder.event(state, ++state.revision, blob)
         this.#ids.add(blob, recordIdOffset, state.number, state.revision)
       }
       return state.revision
     })
-    return { kind: 'appended', position: this.#head, revisions }
+    return { kind: 'appended', position: this.#builder.head, revisions }
   }
 
   /**

@@ -48,17 +48,14 @@ const instanceShape = record<GroupInstance>({ node: text(), seen: u53 })
 
 export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   readonly #readSide: Pick<ReadSide, 'cells'>
-  readonly #builder: Pick<SlotBuilder, 'cell'>
-  readonly #head: () => number
+  readonly #builder: Pick<SlotBuilder, 'cell' | 'head'>
   readonly #groups = new Map<string, GroupState>()
   readonly #instances = new Map<string, { readonly node: string; seen: number; consumers: number }>()
   readonly #listeners = new Set<(group: string | undefined) => void>()
 
-  /** `head` returns the position of the last event as of the command that is being applied. */
-  constructor(readSide: Pick<ReadSide, 'cells'>, builder: Pick<SlotBuilder, 'cell'>, head: () => number) {
+  constructor(readSide: Pick<ReadSide, 'cells'>, builder: Pick<SlotBuilder, 'cell' | 'head'>) {
     this.#readSide = readSide
     this.#builder = builder
-    this.#head = head
   }
 
   get(group: string): GroupView | undefined {
@@ -131,7 +128,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
     }
     if (this.#groups.size >= groupFormat.groupsMax) return { result: 'full', what: 'groups' }
     const { from } = JSON.parse(definition.fixed) as { from: number | 'end' }
-    const state = new GroupState(group, definition, from === 'end' ? this.#head() : from - 1)
+    const state = new GroupState(group, definition, from === 'end' ? this.#builder.head : from - 1)
     this.#groups.set(group, state)
     return this.#done(state)
   }

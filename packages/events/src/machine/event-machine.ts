@@ -115,8 +115,7 @@ class Machine implements EventMachine {
   readonly #builder: SlotBuilder
   /** The newest events, against which the conditions of appends are checked. */
   readonly #window: ConditionWindow
-  readonly #appends: AppendJudge
-  readonly #parts: Readonly<Partial<Record<CommandKind, CommandPart<unknown>>>>
+  readonly #parts: Readonly<Record<CommandKind, CommandPart<unknown>>>
   /**
    * The commands that `prefetch` decoded, in the order in which they will be applied. `#passed` counts how many of them
    * have already been applied, or skipped by the log.
@@ -144,26 +143,23 @@ class Machine implements EventMachine {
     this.#ids = new RecentKeys(this.#limits.idWindow)
     this.#keys = new IdempotencyKeys(this.#limits.keysMax)
     this.#window = new ConditionWindow(this.#limits.conditionWindow)
-    const builder = new SlotBuilder(this.#window)
+    const builder = new SlotBuilder(tail, this.#window)
     this.#builder = builder
     const postings = new PostingsIndex(readSide, this.#window)
     this.ticks = new RetentionClock(readSide, builder)
     const wakeups = new Wakeups(scheduler)
     const visibility = new RetentionJudge(streams, this.ticks, readSide, builder, (stream) => wakeups.onTombstoned(stream))
     this.retention = visibility
-    const head = (): number => this.#appends.head
-    const subjects = new SubjectsPart(readSide, builder, nodeKeys, forgotten, head)
-    const [ids, usedKeys, window] = [this.#ids, this.#keys, this.#window]
-    this.#appends = new AppendJudge({ streams, ids, keys: usedKeys, builder, postings, visibility, window, subjects })
-    const groups = new GroupPart(readSide, builder, head)
+    const subjects = new SubjectsPart(readSide, builder, nodeKeys, forgotten)
+    const groups = new GroupPart(readSide, builder)
     const limitsPart = new LimitsPart(readSide, builder)
     this.#parts = {
-      append: this.#appends as CommandPart<unknown>,
-      retention: this.retention as CommandPart<unknown>,
-      tick: this.ticks as CommandPart<unknown>,
-      group: groups as CommandPart<unknown>,
-      limits: limitsPart as CommandPart<unknown>,
-      subject: subjects as CommandPart<unknown>,
+      append: new AppendJudge({ streams, ids: this.#ids, keys: this.#keys, builder, postings, visibility, window: this.#window, subjects }),
+      retention: this.retention,
+      tick: this.ticks,
+      group: groups,
+      limits: limitsPart,
+      subject: subjects,
     }
     this.#flusher = new Flusher({ readSide, tail, streams, postings, scheduler, limits: this.#limits, onFailure })
     this.index = { streams, tail, wakeups, postings, visibility, groups, limits: limitsPart, subjects, keys: nodeKeys, readSide, scheduler }
@@ -175,7 +171,6 @@ class Machine implements EventMachine {
 
   async open(): Promise<Slot> {
     const mark = await this.index.readSide.open(this.#settings(), (error) => this.#flusher.fail(error))
-    this.#appends.restart(mark.position)
     this.index.postings.restart(mark.position)
     this.index.streams.restart(mark.streams)
     this.index.tail.restart(mark.position)
@@ -249,7 +244,7 @@ class Machine implements EventMachine {
 
   apply(command: Envelope, at: CommandAt): Verdict {
     const decoded = this.#takeDecoded(command) ?? this.#decode(command) ?? this.#unknown(command, at.slot)
-    this.#builder.begin(at, this.#appends.head + 1)
+    this.#builder.begin(at)
     if (decoded instanceof MalformedError) return { kind: 'malformed', why: decoded.message }
     return decoded.part.judge(command, decoded.command, at)
   }
@@ -311,8 +306,8 @@ class Machine implements EventMachine {
   /** Decodes a command. Returns undefined if this build does not know the command. */
   #decode(command: Envelope): Decoded | undefined {
     const kind = commandKind(command)
-    const part = kind === undefined ? undefined : this.#parts[kind]
-    if (part === undefined) return undefined
+    if (kind === undefined) return undefined
+    const part = this.#parts[kind]
     try {
       return { part, command: part.decode(kindReader(command), command.blobs.length) }
     } catch (error) {

@@ -4,7 +4,9 @@ import type { CommandAt, Slot } from '@synod/log'
 import type { Cell, KeyRow } from '../read-side/read-side.ts'
 import type { ConditionWindow } from '../append/condition-window.ts'
 import { SlotIndexWriter } from '../read-side/slot-index.ts'
+import { doubled } from './recent-keys.ts'
 import type { StreamState } from './stream-state.ts'
+import type { Tail } from './tail.ts'
 
 const nothing = new Uint8Array(0)
 const noCells: Map<string, Cell> = new Map()
@@ -38,27 +40,32 @@ export interface EndedSlot {
 export class SlotBuilder {
   #slot: Slot = 0
   #entry: Bytes = nothing
-  #firstPosition = 1
   #streams: StreamState[] = []
   #revisions = new Float64Array(256)
   #offsets = new Uint32Array(256)
   #lengths = new Uint32Array(256)
   readonly #index = new SlotIndexWriter()
+  readonly #tail: Tail
   readonly #window: ConditionWindow
   #keys: KeyRow[] = []
   #cells = noCells
 
-  constructor(window: ConditionWindow) {
+  constructor(tail: Tail, window: ConditionWindow) {
+    this.#tail = tail
     this.#window = window
   }
 
-  /** Must be called before each command. `firstPosition` is only used for the first command of a slot. */
-  begin(at: CommandAt, firstPosition: number): void {
+  /** The position of the last event so far. It includes the events of this slot, which are not in the tail yet. */
+  get head(): number {
+    return this.#tail.head + this.#streams.length
+  }
+
+  /** Must be called before each command. */
+  begin(at: CommandAt): void {
     if (this.#slot === at.slot) return
     if (this.#entry !== nothing) throw new Error(`slot ${at.slot} began before slot ${this.#slot} was ended`)
     this.#slot = at.slot
     this.#entry = at.entry
-    this.#firstPosition = firstPosition
   }
 
   /**
@@ -100,7 +107,7 @@ export class SlotBuilder {
     }
     const events: SlotEvents = {
       slot,
-      firstPosition: this.#firstPosition,
+      firstPosition: this.#tail.head + 1,
       entry: compact(this.#entry),
       streams: this.#streams,
       revisions: this.#revisions.slice(0, count),
@@ -116,14 +123,9 @@ export class SlotBuilder {
   }
 
   #grow(): void {
-    const room = this.#offsets.length * 2
-    const [revisions, offsets, lengths] = [this.#revisions, this.#offsets, this.#lengths]
-    this.#revisions = new Float64Array(room)
-    this.#offsets = new Uint32Array(room)
-    this.#lengths = new Uint32Array(room)
-    this.#revisions.set(revisions)
-    this.#offsets.set(offsets)
-    this.#lengths.set(lengths)
+    this.#revisions = doubled(this.#revisions)
+    this.#offsets = doubled(this.#offsets)
+    this.#lengths = doubled(this.#lengths)
   }
 }
 

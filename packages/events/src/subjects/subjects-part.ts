@@ -58,7 +58,6 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
   readonly #builder: SlotBuilder
   readonly #keys: NodeKeys
   readonly #forgotten: Map<string, SubjectState>
-  readonly #head: () => number
   #tree: string | undefined
   /**
    * The key tree that `prepare` waits for: the one named by the first `use` command in the log. The cluster ignores
@@ -66,13 +65,12 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
    */
   #awaited: string | undefined
 
-  /** `forgotten` is the same map that `keys` uses. `head` returns the position of the latest event. */
-  constructor(readSide: ReadSide, builder: SlotBuilder, keys: NodeKeys, forgotten: Map<string, SubjectState>, head: () => number) {
+  /** `forgotten` is the same map that `keys` uses. */
+  constructor(readSide: ReadSide, builder: SlotBuilder, keys: NodeKeys, forgotten: Map<string, SubjectState>) {
     this.#readSide = readSide
     this.#builder = builder
     this.#keys = keys
     this.#forgotten = forgotten
-    this.#head = head
   }
 
   /** Whether the cluster has decided which keys to use. */
@@ -115,7 +113,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     else if (this.forgottenCount >= forgottenSubjectsMax && !this.#forgotten.has(command.subject)) return { kind: 'tooManySubjects' }
     else if (command.op === 'forget') this.#forget(command.subject)
     else if (command.keyVersion === this.keyVersionOf(command.subject)) this.#renew(command.subject, command.keyVersion)
-    return { kind: 'subjects', position: this.#head() }
+    return { kind: 'subjects', position: this.#builder.head }
   }
 
   /** Whether the data was encrypted with the subject's current key. */
