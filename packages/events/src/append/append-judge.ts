@@ -15,7 +15,7 @@
  * 9. Did the lookup of the condition hit its limit without reaching a definite result?
  * 10. Would the cluster have too many streams?
  */
-import { u32At, unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
+import { u32At, unlessMalformed, type Bytes } from '@synod/codec'
 import { hasSubject, recordIdOffset, recordTagsAt, encryptedData, type EventPlace, type EncryptedData } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
 import { readAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
@@ -54,6 +54,7 @@ interface AppendState {
 }
 
 export class AppendJudge implements CommandPart<AppendCommand> {
+  readonly decode = readAppendCommand
   readonly #streams: StreamTable
   readonly #ids: RecentKeys
   readonly #keys: IdempotencyKeys
@@ -79,10 +80,6 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     this.#visibility = visibility
     this.#window = window
     this.#subjects = subjects
-  }
-
-  decode(reader: ByteReader, blobs: number): AppendCommand {
-    return readAppendCommand(reader, blobs)
   }
 
   streamsOf({ writes, checks, condition, visible }: AppendCommand): readonly string[] {

@@ -11,7 +11,7 @@
  * This part never reads events. The node that delivers an event checks it against the group's filter and determines its
  * partition.
  */
-import { record, text, u53, type ByteReader } from '@synod/codec'
+import { record, text, u53 } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
 import type { CommandPart } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
@@ -47,6 +47,7 @@ export interface GroupsView {
 const instanceShape = record<GroupInstance>({ node: text(), seen: u53 })
 
 export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
+  readonly decode = readGroupCommand
   readonly #readSide: Pick<ReadSide, 'cells'>
   readonly #builder: Pick<SlotBuilder, 'cell' | 'head'>
   readonly #groups = new Map<string, GroupState>()
@@ -88,10 +89,6 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
       else state.loadParked(Number(partition), Number(position), decodeCell(key, value, parkedShape.read))
     }
     for (const { consumers } of this.#groups.values()) for (const { instance } of consumers.values()) this.#count(instance, 1)
-  }
-
-  decode(reader: ByteReader): GroupCommand {
-    return readGroupCommand(reader)
   }
 
   judge(_envelope: Envelope, command: GroupCommand, at: CommandAt): Verdict {

@@ -6,7 +6,6 @@
  *   cell retention/clock         = what the voters reported (voter-clocks.ts)
  *   cell retention/tick/<time>   = position u53       the time has 16 digits (age-horizon.ts)
  */
-import type { ByteReader } from '@synod/codec'
 import type { Envelope, Slot } from '@synod/log'
 import type { CommandPart } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
@@ -33,6 +32,7 @@ export interface RetentionProgress {
 }
 
 export class RetentionClock implements CommandPart<Tick>, RetentionProgress {
+  readonly decode = readTick
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
   readonly #horizon: AgeHorizon
@@ -68,10 +68,6 @@ export class RetentionClock implements CommandPart<Tick>, RetentionProgress {
     for await (const { key, value } of cellsWith(this.#readSide, tickCells))
       ticks.push({ time: Number(key.slice(tickCells.length)), position: decodeCell(key, value, (reader) => reader.u53()) })
     this.#horizon.restore(ticks)
-  }
-
-  decode(reader: ByteReader): Tick {
-    return readTick(reader)
   }
 
   judge(_envelope: Envelope, tick: Tick): Verdict {

@@ -8,7 +8,6 @@
  *
  *   cell retention/used = streams with a maxAge u53 · shortestAgeSeconds u53
  */
-import type { ByteReader } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
 import type { CommandPart } from '../machine/command-kinds.ts'
 import type { Verdict } from '../machine/verdict.ts'
@@ -27,6 +26,7 @@ const usedCell = 'retention/used'
 const hidesNone: Hidden = { belowRevision: 0, throughPosition: 0 }
 
 export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility {
+  readonly decode = readRetentionCommand
   readonly #streams: StreamTable
   readonly #clock: RetentionClock
   readonly #readSide: ReadSide
@@ -61,10 +61,6 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     this.#agedStreams = used.agedStreams
     this.#shortestAgeSeconds = used.shortestAgeSeconds
     this.#streams.restoreRetention()
-  }
-
-  decode(reader: ByteReader): RetentionCommand {
-    return readRetentionCommand(reader)
   }
 
   streamsOf({ stream }: RetentionCommand): Iterable<string> {
