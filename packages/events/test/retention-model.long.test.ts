@@ -186,7 +186,7 @@ class Run {
     const { streams, visibility } = machine.index
     const byName = await visibility.hiddenInNamed(new Set(names))
     for (const name of names) {
-      const state = await streams.findAny(name)
+      const state = await streams.find(name)
       const told = this.#model.stream(name)
       expect(state.revision).toBe(told.revision)
       expect(state.actualRevision).toBe(this.#model.lastRevision(name))

@@ -11,11 +11,11 @@ async function appended(node: TestNode, stream: string, count: number): Promise<
 }
 
 async function hidden({ machine }: TestNode, stream: string) {
-  return machine.index.visibility.hiddenIn(await machine.index.streams.findAny(stream))
+  return machine.index.visibility.hiddenIn(await machine.index.streams.find(stream))
 }
 
 async function lastRevision({ machine }: TestNode, stream: string): Promise<number> {
-  return (await machine.index.streams.findAny(stream)).actualRevision
+  return (await machine.index.streams.find(stream)).actualRevision
 }
 
 test('metadata is replaced as a whole, has a version, and can be set before the stream exists', async () => {

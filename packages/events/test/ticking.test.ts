@@ -61,7 +61,7 @@ function told({ tickings }: Ticked): number[] {
 }
 
 async function hiddenThrough({ machine }: Ticked): Promise<number> {
-  return machine.index.visibility.hiddenIn(await machine.index.streams.findAny('s')).throughPosition
+  return machine.index.visibility.hiddenIn(await machine.index.streams.find('s')).throughPosition
 }
 
 test('a store that never used retention never ticks', async () => {

@@ -114,7 +114,7 @@ class Clocks {
 
   async #hidden(): Promise<number> {
     const { streams, visibility } = this.#node.machine.index
-    return visibility.hiddenIn(await streams.findAny('s')).throughPosition
+    return visibility.hiddenIn(await streams.find('s')).throughPosition
   }
 }
 

@@ -170,19 +170,10 @@ export class StreamTable {
   }
 
   /**
-   * Returns the state of a stream to a reader, or undefined if there is no such stream. The state is current at the
-   * moment when the promise resolves.
+   * Returns the state of a stream to a reader, even if the stream does not exist. The state is current at the moment
+   * when the promise resolves. It may be a temporary object that the table does not keep.
    */
-  async find(name: string): Promise<StreamState | undefined> {
-    const state = await this.findAny(name)
-    return state.revision < 0 ? undefined : state
-  }
-
-  /**
-   * Like `find`, but also returns a state if there is no such stream, because retention can be set before the first
-   * append. The returned state may be a temporary object that the table does not keep.
-   */
-  async findAny(name: string): Promise<StreamState> {
+  async find(name: string): Promise<StreamState> {
     return this.#inMemory(name) ?? (await this.findAll([name])).get(name)!
   }
 

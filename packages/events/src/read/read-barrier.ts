@@ -91,7 +91,7 @@ export class ReadBarrier {
    * does not exist.
    */
   async requireRevisionBefore(stream: string, from: number, signal: AbortSignal | undefined): Promise<void> {
-    const last = async (): Promise<number> => (await this.#machine.index.streams.find(stream))?.revision ?? -1
+    const last = async (): Promise<number> => (await this.#machine.index.streams.find(stream)).revision
     if (from < 1 || (await last()) >= from - 1) return
     await this.#require({ number: from - 1, last, refusal: (found) => unknownRevision(stream, from, found) }, signal)
   }

@@ -123,9 +123,8 @@ export class StoreReads {
 
   async #stream(stream: string): Promise<StreamState> {
     const state = await this.#parts.machine.index.streams.find(stream)
-    if (state?.isTombstoned === true) throw tombstoned(stream)
-    if (state === undefined || state.actualRevision < 0)
-      throw new EventStoreError('stream_not_found', `there is no stream ${JSON.stringify(stream)}`)
+    if (state.isTombstoned) throw tombstoned(stream)
+    if (state.actualRevision < 0) throw new EventStoreError('stream_not_found', `there is no stream ${JSON.stringify(stream)}`)
     return state
   }
 
@@ -167,7 +166,7 @@ export class StoreReads {
       before = first
       // Look up the stream's state again. The old `state` may be a temporary object, which does not reflect the change
       // that hid the events.
-      state = await this.#parts.machine.index.streams.findAny(state.name)
+      state = await this.#parts.machine.index.streams.find(state.name)
     }
   }
 

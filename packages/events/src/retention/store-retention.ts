@@ -34,7 +34,7 @@ export class StoreRetention implements StreamRetention {
     if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted before it began')
     await barrier.linearize(consistency, signal)
     try {
-      const state = await machine.index.streams.findAny(stream)
+      const state = await machine.index.streams.find(stream)
       const { metadata, version } = state.retention
       return { stream, metadata: toStreamMetadata(metadata), version, state: state.status }
     } catch (error) {

@@ -264,7 +264,7 @@ export class PageAhead {
   }
 
   /** Begins to read a page, unless memory is short. `from` is its first revision or position. */
-  begin(from: number, read: () => ScanResult | Promise<ScanResult>): void {
+  begin(from: number, read: () => Promise<ScanResult>): void {
     this.drop()
     const held = this.#budget.takeAhead()
     if (held !== undefined) this.#reading = { held, from, page: keep(held, read) }
@@ -291,7 +291,7 @@ export class PageAhead {
   }
 }
 
-async function keep(held: HeldPage, read: () => ScanResult | Promise<ScanResult>): Promise<Delivery | undefined> {
+async function keep(held: HeldPage, read: () => Promise<ScanResult>): Promise<Delivery | undefined> {
   try {
     const { events, next } = await read()
     if (!held.isReleased) held.keep(events)

@@ -142,7 +142,7 @@ export class StoreSubscriptions {
     await this.#barrier.requirePosition(after.position, signal)
     const { index, reader } = this.#parts
     const state = await index.streams.find(stream)
-    return { stream, from: state === undefined ? 0 : await reader.revisionAfter(state, after.position), considered: after.position }
+    return { stream, from: await reader.revisionAfter(state, after.position), considered: after.position }
   }
 }
 

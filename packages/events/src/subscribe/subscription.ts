@@ -225,13 +225,15 @@ export class Subscription {
     // the ticket still fires.
     this.#takeTicket()
     const { stream } = this.#range
+    const { tail, streams, visibility } = this.#parts.index
     // Read the head before the stream's state. An event that is applied between the two reads is then above `head`, so
     // it is not wrongly marked as considered.
-    const { head } = this.#parts.index.tail
-    const state = stream === undefined ? undefined : (this.#streamInMemory(stream) ?? (await this.#parts.index.streams.find(stream)))
+    const { head } = tail
+    // `get` saves an `await` if the stream is in memory, as it always is after a new event has woken the subscription.
+    const state = stream === undefined ? undefined : (streams.get(stream) ?? (await streams.find(stream)))
     if (state?.isTombstoned === true) throw tombstoned(state.name)
-    const last = stream === undefined ? head : (state?.revision ?? -1)
-    if (state !== undefined && !this.#parts.index.visibility.hidesNothing) {
+    const last = state?.revision ?? head
+    if (state !== undefined && !visibility.hidesNothing) {
       const firstVisible = await this.#parts.reader.firstVisible(state)
       this.#next = Math.max(this.#next, Math.min(last + 1, firstVisible))
     }
@@ -261,15 +263,6 @@ export class Subscription {
     this.#ticket = wakeups.ticket(this.#range, this.#onFired)
   }
 
-  /**
-   * Returns the stream's state if it is in memory, which lets the caller skip the asynchronous lookup. The state is
-   * always in memory after a new event has woken the subscription.
-   */
-  #streamInMemory(stream: string): StreamState | undefined {
-    const state = this.#parts.index.streams.get(stream)
-    return state === undefined || state.revision < 0 ? undefined : state
-  }
-
   /** Returns the first events of the next page. */
   async #deliver(): Promise<readonly StoredRecord[]> {
     const { index, budget, turns, limits } = this.#parts
@@ -283,7 +276,7 @@ export class Subscription {
     const room = this.#client.room()
     const bytesMax = typeof room === 'number' ? room : await untilAborted(this.#signal, room, 0)
     if (this.#signal.aborted) return nothing
-    const state = stream === undefined ? undefined : (this.#streamInMemory(stream) ?? (await index.streams.find(stream)))
+    const state = stream === undefined ? undefined : (index.streams.get(stream) ?? (await index.streams.find(stream)))
     // At the end of the log, no page is read ahead. `reading` is then undefined, which saves an `await`.
     const reading = this.#ahead.take(this.#next)
     const ahead = reading && (await reading)
@@ -432,16 +425,15 @@ export class Subscription {
    * Reads a page, going no further than the end that `#findEnd` last found. Depending on the subscription, the page
    * contains the events of one stream, all events, or the events that pass the filter.
    */
-  #scan(state: StreamState | undefined, from: number): ScanResult | Promise<ScanResult> {
+  #scan(state: StreamState | undefined, from: number): Promise<ScanResult> {
     const { limits, budget, reader } = this.#parts
     const { subscriptionPageEventsMax: limit, subscriptionPageBytesMax, scanEventsMax: scanMax } = limits
-    const { filter, stream } = this.#range
+    const { filter } = this.#range
     const { last } = this.#end
     const bytesMax = Math.min(subscriptionPageBytesMax, budget.share)
     if (filter !== undefined) return reader.filtered(filter, { from, to: last, backward: false, bytesMax, limit, scanMax })
     const to = Math.min(last, from + limit - 1)
-    if (stream === undefined) return reader.all({ from, to, backward: false, bytesMax, limit, scanMax: limit })
-    if (state === undefined) return { events: nothing, next: last + 1 }
+    if (state === undefined) return reader.all({ from, to, backward: false, bytesMax, limit, scanMax: limit })
     return reader.stream(state, { from, to, backward: false, bytesMax })
   }
 }
