@@ -367,8 +367,8 @@ export class Subscription {
    * resolves, because the subscription can then choose the position at which it will send `caughtUp`.
    */
   async #wait(): Promise<void> {
-    if (!this.#hasFired && !this.#mustChooseFirst && !(this.#isIdle && this.#isCheckpointDue)) await this.#sleep()
-    if (this.#isIdle && this.#isCheckpointDue) {
+    if (!this.#hasFired && !this.#mustChooseFirst && !this.#isCheckpointDue) await this.#sleep()
+    if (this.#isCheckpointDue) {
       // The subscription can skip all events before the one that fired the ticket, because none of them is for it.
       // @fault checkpoint-beyond-a-match
       const passed = this.#ticket?.position === undefined ? this.#parts.index.tail.head : this.#ticket.position - 1
