@@ -9,16 +9,15 @@ import type { EventLimits } from './limits/event-limits.ts'
 
 /** Validates a stream name. Accepts names that begin with `$`, because callers may read such system streams. */
 export function checkStreamName(stream: string, limits: EventLimits): void {
-  checkText('stream name', stream, limits.streamNameBytesMax)
-  if (stream === '') throw invalid('stream name must not be empty')
+  checkName('stream name', stream, limits.streamNameBytesMax)
 }
 
 /** The largest `limit` of a read. */
-const readEventsMax = 4096
+export const readEventsMax = 4096
 
-export function checkReadLimit(limit: number, max = readEventsMax): void {
-  if (!Number.isSafeInteger(limit) || limit < 1 || limit > max)
-    throw invalid(`limit must be an integer from 1 to ${max}, not ${String(limit)}`)
+export function checkCount(name: string, value: number, max: number): void {
+  if (!Number.isSafeInteger(value) || value < 1 || value > max)
+    throw invalid(`${name} must be an integer from 1 to ${max}, not ${String(value)}`)
 }
 
 export function checkInteger(name: string, value: number): void {
@@ -43,6 +42,12 @@ export function checkText(what: string, text: string, bytesMax: number): number 
   return bytes
 }
 
+/** Like `checkText`, but also refuses the empty string. */
+export function checkName(what: string, name: string, bytesMax: number): number {
+  if (name === '') throw invalid(`${what} must not be empty`)
+  return checkText(what, name, bytesMax)
+}
+
 export function checkPrincipal(principal: string): void {
   checkText('principal', principal, principalBytesMax)
 }
@@ -58,12 +63,6 @@ export function describe(value: unknown): string {
  */
 export function refuseSystemName(what: string, name: string): void {
   if (name.startsWith('$')) throw invalid(`${what} ${JSON.stringify(name)}: names that begin with $ are reserved for the system`)
-}
-
-/** Throws if callers are not allowed to write to a stream with this name. */
-export function refuseStreamName(stream: string): void {
-  refuseSystemName('stream', stream)
-  refuseDotSegment('stream', stream)
 }
 
 /** Most URL libraries treat `.` and `..` as relative path segments, even if they are percent-encoded. */

@@ -22,12 +22,12 @@ import { digestBytes, encodeAppendCommand, type AppendCommand, type CommandWrite
 import {
   checkExpected,
   checkInteger,
+  checkName,
   checkPrincipal,
   checkStreamName,
   checkText,
   describe,
   refuseDotSegment,
-  refuseStreamName,
   refuseSystemName,
 } from '../check-arguments.ts'
 import { checkItems, termCount } from '../read/event-filter.ts'
@@ -73,7 +73,8 @@ export function checkAppend(request: AppendRequest, limits: EventLimits, { recor
   }
   const records = writes.length === 1 ? request.writes[0]!.records : request.writes.flatMap((write) => write.records)
   checkRecords(records, command.writes, limits)
-  const key = idempotencyKey === undefined ? undefined : { key: checkKey(idempotencyKey, limits), digest: digest(command, records) }
+  if (idempotencyKey !== undefined) checkName('idempotency key', idempotencyKey, limits.idempotencyKeyBytesMax)
+  const key = idempotencyKey === undefined ? undefined : { key: idempotencyKey, digest: digest(command, records) }
   for (const record of records) {
     // @fault retry-with-a-new-identity
     if (!hasId(record)) record.set(drawId(), recordIdOffset)
@@ -90,7 +91,8 @@ function checkWrite(write: StreamWrite, at: number, limits: EventLimits): Comman
   if (typeof write !== 'object' || write === null) throw invalid(`write ${at} must be an object, not ${describe(write)}`)
   const { stream, expected = 'any', records } = write
   checkStreamName(stream, limits)
-  refuseStreamName(stream)
+  refuseSystemName('stream', stream)
+  refuseDotSegment('stream', stream)
   checkExpected(expected)
   if (!Array.isArray(records) || records.length === 0)
     throw invalid(`the write to stream ${JSON.stringify(stream)} must have a list of at least one event`)
@@ -186,16 +188,12 @@ function hasId(record: Bytes): boolean {
 function checkEvent(body: RecordBody, at: number, limits: EventLimits): number {
   const { type, data, contentType, metadata, metadataContentType, tags, subject, principal } = body
   if (principal !== undefined) throw invalid(`event ${at} must not have a principal, because the node sets it`)
-  let bytes = checkText(`type of event ${at}`, type, limits.typeBytesMax)
-  if (type === '') throw invalid(`type of event ${at} must not be empty`)
+  let bytes = checkName(`type of event ${at}`, type, limits.typeBytesMax)
   refuseSystemName(`type of event ${at},`, type)
   checkContentType(`contentType of event ${at}`, contentType)
   checkContentType(`metadataContentType of event ${at}`, metadataContentType)
   if (tags.length > limits.tagsMax) throw tooLarge(`tags of event ${at}`, tags.length, limits.tagsMax)
-  for (const tag of tags) {
-    bytes += checkText(`a tag of event ${at}`, tag, limits.tagBytesMax)
-    if (tag === '') throw invalid(`a tag of event ${at} must not be empty`)
-  }
+  for (const tag of tags) bytes += checkName(`a tag of event ${at}`, tag, limits.tagBytesMax)
   if (subject !== undefined) checkText(`subject of event ${at}`, subject, formatLimits.subjectBytesMax)
   refuseDotSegment('subject', subject)
   bytes += data.length + (metadata?.length ?? 0)
@@ -223,10 +221,4 @@ function checkDistinctIds(records: readonly Bytes[], writes: readonly CommandWri
   if (duplicate === undefined) return
   const { stream, first, second } = duplicate
   throw invalid(`events ${first} and ${second} of stream ${JSON.stringify(stream)} have the same id: each event needs its own`)
-}
-
-function checkKey(key: string, limits: EventLimits): string {
-  checkText('idempotency key', key, limits.idempotencyKeyBytesMax)
-  if (key === '') throw invalid('idempotency key must not be empty')
-  return key
 }

@@ -5,7 +5,7 @@
 import { checked, MalformedError, record, u53, text } from '@synod/codec'
 import type { AllLists, EventFilter, GroupDefinition, QueryItem } from '@synod/event-record'
 import { groupFormat } from './group-format.ts'
-import { checkText } from '../check-arguments.ts'
+import { checkCount, checkName } from '../check-arguments.ts'
 import { invalid, tooLarge } from '../event-store-error.ts'
 import { checkFilter } from '../read/event-filter.ts'
 import type { EventLimits } from '../limits/event-limits.ts'
@@ -26,7 +26,7 @@ export function checkDefinition(definition: GroupDefinition, limits: EventLimits
   if (from !== 'end' && !(Number.isSafeInteger(from) && from >= 0)) throw invalid(`from must be a position or end, not ${String(from)}`)
   checkPartitionBy(partitionBy, limits)
   const parts = definitionParts({ ...definition, filter: checkFilter(filter, limits) })
-  checkCount('partitions', definition.partitions, groupFormat.partitionsMax)
+  if (definition.partitions !== undefined) checkCount('partitions', definition.partitions, groupFormat.partitionsMax)
   checkCount('ackDeadlineMs', parts.ackDeadlineMs, groupFormat.ackDeadlineMsMax)
   checkCount('attemptsMax', parts.attemptsMax, groupFormat.attemptsMax)
   checkCount('parkedMax', parts.parkedMax, groupFormat.parkedMax)
@@ -38,13 +38,7 @@ export function checkDefinition(definition: GroupDefinition, limits: EventLimits
 function checkPartitionBy(partitionBy: NonNullable<GroupDefinition['partitionBy']>, limits: EventLimits): void {
   if (partitionBy === 'stream') return
   if (typeof partitionBy !== 'object' || partitionBy === null) throw invalid('partitionBy must be stream or {tagPrefix}')
-  checkText('partitionBy.tagPrefix', partitionBy.tagPrefix, limits.tagBytesMax)
-  if (partitionBy.tagPrefix === '') throw invalid('partitionBy.tagPrefix must not be empty')
-}
-
-function checkCount(name: string, value: number | undefined, max: number): void {
-  if (value === undefined || (Number.isSafeInteger(value) && value >= 1 && value <= max)) return
-  throw invalid(`${name} must be an integer from 1 to ${max}, not ${String(value)}`)
+  checkName('partitionBy.tagPrefix', partitionBy.tagPrefix, limits.tagBytesMax)
 }
 
 export function definitionParts(definition: GroupDefinition): DefinitionParts {

@@ -4,7 +4,7 @@
  */
 import { rejections, type Consistency, type EventPlace, type GroupDefinition, type GroupStatus, type Rejection } from '@synod/event-record'
 import { atMost, nextTurn, within, type Scheduler } from '@synod/scheduler'
-import { checkInteger, checkPrincipal, checkReadLimit, checkText } from '../check-arguments.ts'
+import { checkCount, checkInteger, checkPrincipal, checkText, readEventsMax } from '../check-arguments.ts'
 import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { ChangeOptions } from '../event-store.ts'
@@ -144,7 +144,7 @@ export class StoreGroups implements ConsumerGroups {
   async parked(group: string, { after = 0, limit }: { readonly after?: number; readonly limit: number }): Promise<readonly ParkedEvent[]> {
     this.#check(group)
     checkInteger('after', after)
-    checkReadLimit(limit)
+    checkCount('limit', limit, readEventsMax)
     await this.#linearize('linearizable')
     await this.#requirePosition(after)
     const parked = await this.#pages.parked(this.#view(group), after, limit)

@@ -4,7 +4,7 @@
  * indexes over all events (filtered-positions.ts).
  */
 import type { AllLists, EventFilter, QueryItem } from '@synod/event-record'
-import { checkText, describe } from '../check-arguments.ts'
+import { checkName, describe } from '../check-arguments.ts'
 import { invalid, tooLarge } from '../event-store-error.ts'
 import type { EventLimits } from '../limits/event-limits.ts'
 
@@ -23,8 +23,8 @@ export function checkFilter(filter: EventFilter, limits: EventLimits): EventFilt
   if (items.length > filterItemsMax) throw tooLarge('items of a filter', items.length, filterItemsMax)
   const checked = {
     items: checkItems('the filter', items, limits),
-    prefixes: checkTexts('a prefix of the filter', prefixes, limits.streamNameBytesMax),
-    categories: checkTexts('a category of the filter', categories, limits.streamNameBytesMax),
+    prefixes: checkNames('a prefix of the filter', prefixes, limits.streamNameBytesMax),
+    categories: checkNames('a category of the filter', categories, limits.streamNameBytesMax),
   } satisfies Readonly<Record<keyof EventFilter, unknown>>
   const terms = checked.prefixes.length + checked.categories.length + termCount(checked.items)
   if (terms > filterTermsMax) throw tooLarge('types, tags, prefixes and categories of a filter', terms, filterTermsMax)
@@ -47,8 +47,8 @@ export function checkItems(owner: string, items: readonly QueryItem[], limits: E
       throw invalid(`item ${at} of ${owner} must be an object with types, tags or both, not ${describe(item)}`)
     const { types = [], tags = [] } = item
     return {
-      types: checkTexts(`a type in item ${at} of ${owner}`, types, limits.typeBytesMax),
-      tags: checkTexts(`a tag in item ${at} of ${owner}`, tags, limits.tagBytesMax),
+      types: checkNames(`a type in item ${at} of ${owner}`, types, limits.typeBytesMax),
+      tags: checkNames(`a tag in item ${at} of ${owner}`, tags, limits.tagBytesMax),
     }
   })
 }
@@ -57,12 +57,9 @@ export function checkItems(owner: string, items: readonly QueryItem[], limits: E
  * Validates a list of strings, and returns it without duplicates. `what` is the name used for an element of the list in
  * error messages.
  */
-function checkTexts(what: string, list: readonly string[], bytesMax: number): readonly string[] {
+function checkNames(what: string, list: readonly string[], bytesMax: number): readonly string[] {
   if (!Array.isArray(list)) throw invalid(`${what} must be given in a list of strings, not ${describe(list)}`)
-  for (const text of list as readonly string[]) {
-    checkText(what, text, bytesMax)
-    if (text === '') throw invalid(`${what} must not be empty`)
-  }
+  for (const text of list as readonly string[]) checkName(what, text, bytesMax)
   return list.length < 2 ? list : [...new Set(list as readonly string[])]
 }
 

@@ -3,7 +3,7 @@
  * events are left out, and personal data is decrypted.
  */
 import { defaultStreamOrder, directions, streamOrders, type StoredRecord } from '@synod/event-record'
-import { checkConsistency, checkInteger, checkReadLimit, checkStreamName, checkText } from '../check-arguments.ts'
+import { checkConsistency, checkCount, checkInteger, checkStreamName, checkText, readEventsMax } from '../check-arguments.ts'
 import { EventStoreError, invalid, readFailure, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { checkFilter } from './event-filter.ts'
 import type { ScanPage } from './event-reader.ts'
@@ -92,7 +92,7 @@ export class StoreReads {
 
   async listStreams(options: ListStreamsOptions): Promise<StreamPage> {
     this.#checkRead(options)
-    checkReadLimit(options.limit, listedStreamsMax)
+    checkCount('limit', options.limit, listedStreamsMax)
     const { prefixes = [], order = defaultStreamOrder(prefixes), cursor, limit, signal, atLeast = 0 } = options
     const { streamNameBytesMax } = this.#parts.limits
     for (const prefix of prefixes) checkText('prefix', prefix, streamNameBytesMax)
@@ -186,7 +186,7 @@ export class StoreReads {
   /** Throws if an option is invalid. Returns true if the read goes backward. */
   #checkRead({ from, direction = 'forward', limit, consistency, atLeast, signal }: ReadOptions): boolean {
     this.#parts.proposer.checkOpen()
-    checkReadLimit(limit)
+    checkCount('limit', limit, readEventsMax)
     if (from !== undefined) checkInteger('from', from)
     if (atLeast !== undefined) checkInteger('atLeast', atLeast)
     if (!directions.includes(direction)) throw invalid(`direction must be ${directions.join(' or ')}, not ${String(direction)}`)

@@ -20,8 +20,8 @@ import {
   type StoredRecord,
 } from '@synod/event-record'
 import { within } from '@synod/scheduler'
-import { checkPrincipal, checkText } from '../check-arguments.ts'
-import { EventStoreError, invalid } from '../event-store-error.ts'
+import { checkPrincipal, checkName } from '../check-arguments.ts'
+import { EventStoreError } from '../event-store-error.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
@@ -65,8 +65,7 @@ export class StoreSubjects implements Subjects {
   async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenSubject> {
     this.#parts.proposer.checkOpen()
     checkPrincipal(options.principal ?? '')
-    checkText('subject', subject, formatLimits.subjectBytesMax)
-    if (subject === '') throw invalid('subject must not be empty')
+    checkName('subject', subject, formatLimits.subjectBytesMax)
     return { subject, position: /* @fault forget-only-answered */ await this.#change({ op: 'forget', subject }, options) }
   }
 
