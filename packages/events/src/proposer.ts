@@ -1,6 +1,7 @@
 /** Proposes the commands of all operations to the log, and turns a missing verdict into an error for the caller. */
 import type { Bytes } from '@synod/codec'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
+import { checkPrincipal } from './check-arguments.ts'
 import { EventStoreError, shuttingDown } from './event-store-error.ts'
 import { commandVersion } from './machine/command-kinds.ts'
 import type { Verdict } from './machine/verdict.ts'
@@ -22,8 +23,9 @@ export class Proposer {
     if (this.#closed) throw shuttingDown()
   }
 
-  /** Proposes a command without events, given as its encoded body. */
+  /** Proposes a command without events, given as its encoded body. Throws if the principal is invalid. */
   change(body: Bytes, { principal = '', signal }: ChangeOptions): Promise<Verdict> {
+    checkPrincipal(principal)
     return this.propose({ version: commandVersion, principal, body, blobs: [] }, signal === undefined ? {} : { signal })
   }
 

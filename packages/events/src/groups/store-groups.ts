@@ -4,7 +4,7 @@
  */
 import { rejections, type Consistency, type EventPlace, type GroupDefinition, type GroupStatus, type Rejection } from '@synod/event-record'
 import { atMost, nextTurn, within, type Scheduler } from '@synod/scheduler'
-import { checkCount, checkInteger, checkPrincipal, checkText, readEventsMax } from '../check-arguments.ts'
+import { checkCount, checkInteger, checkText, readEventsMax } from '../check-arguments.ts'
 import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { ChangeOptions } from '../event-store.ts'
@@ -82,7 +82,7 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   async put(group: string, definition: GroupDefinition, { principal }: Pick<ChangeOptions, 'principal'> = {}): Promise<GroupStatus> {
-    this.#check(group, principal)
+    this.#check(group)
     const checked = checkDefinition(definition, this.#options.limits)
     const { from } = definition
     // It is safe to check the start position before proposing: the log only grows, so a position that exists now will
@@ -108,7 +108,7 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   async delete(group: string, { principal }: Pick<ChangeOptions, 'principal'> = {}): Promise<void> {
-    this.#check(group, principal)
+    this.#check(group)
     requireFound(group, await this.#propose({ kind: 'delete', group }, principal))
   }
 
@@ -156,7 +156,7 @@ export class StoreGroups implements ConsumerGroups {
     group: string,
     { positions, principal }: { readonly positions?: readonly number[] } & Pick<ChangeOptions, 'principal'>,
   ): Promise<{ readonly replayed: number }> {
-    this.#check(group, principal)
+    this.#check(group)
     if (positions !== undefined) {
       if (!Array.isArray(positions) || positions.length > groupFormat.parkedMax)
         throw invalid(`positions must be a list of up to ${groupFormat.parkedMax} positions`)
@@ -332,14 +332,12 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   #checkOpen(): void {
-    this.#options.proposer.checkOpen()
     if (this.#closed) throw shuttingDown()
   }
 
-  #check(group: string, principal = ''): void {
+  #check(group: string): void {
     this.#checkOpen()
     checkGroupName(group)
-    checkPrincipal(principal)
   }
 
   async #linearize(consistency: Consistency): Promise<void> {

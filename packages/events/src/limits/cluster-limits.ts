@@ -14,7 +14,6 @@ import type { Verdict } from '../machine/verdict.ts'
 import { encodeCell, readCell } from '../read-side/cells.ts'
 import type { ReadSide } from '../read-side/read-side.ts'
 import type { ChangeOptions } from '../event-store.ts'
-import { checkPrincipal } from '../check-arguments.ts'
 import { invalid } from '../event-store-error.ts'
 import type { StoreParts } from '../open-event-store.ts'
 
@@ -113,12 +112,8 @@ export class StoreLimits implements ClusterLimitsControl {
   }
 
   async set(limits: Partial<ClusterLimits>, options: ChangeOptions = {}): Promise<ClusterLimits> {
-    const { proposer } = this.#parts
-    proposer.checkOpen()
-    checkPrincipal(options.principal ?? '')
-    const problem = problemWith(limits)
-    if (problem !== undefined) throw invalid(problem)
-    const verdict = await proposer.change(writeLimits(kindWriter('limits'), limits).finish(), options)
+    checkLimits(limits)
+    const verdict = await this.#parts.proposer.change(writeLimits(kindWriter('limits'), limits).finish(), options)
     if (verdict.kind !== 'limitsSet') throw new Error(`a change to the limits was answered with ${verdict.kind}`)
     return this.#current()
   }
@@ -128,14 +123,12 @@ export class StoreLimits implements ClusterLimitsControl {
   }
 }
 
-/** Returns a description of what is wrong with the limits, or undefined if they are valid. */
-function problemWith(limits: Readonly<Record<string, unknown>>): string | undefined {
+function checkLimits(limits: Partial<ClusterLimits>): void {
   for (const [name, value] of Object.entries(limits)) {
-    if (!isClusterLimit(name)) return `${JSON.stringify(name.slice(0, 64))} is not the name of a cluster limit`
+    if (!isClusterLimit(name)) throw invalid(`${JSON.stringify(name.slice(0, 64))} is not the name of a cluster limit`)
     const max = clusterLimitsMax[name]
-    if (!Number.isInteger(value) || (value as number) < 1 || (value as number) > max) return `${name} must be an integer from 1 to ${max}`
+    if (!Number.isInteger(value) || value < 1 || value > max) throw invalid(`${name} must be an integer from 1 to ${max}`)
   }
-  return undefined
 }
 
 function isClusterLimit(name: string): name is keyof ClusterLimits {

@@ -1,6 +1,6 @@
 /** Changes the retention of streams: validates the caller's request, proposes it, and translates the verdict. */
 import type { Consistency, Expected, StreamMetadata, StreamMetadataState } from '@synod/event-record'
-import { checkConsistency, checkExpected, checkPrincipal, checkStreamName, refuseSystemName } from '../check-arguments.ts'
+import { checkConsistency, checkExpected, checkStreamName, refuseSystemName } from '../check-arguments.ts'
 import { EventStoreError, invalid, readFailure, tombstoned, WrongExpectedRevisionError } from '../event-store-error.ts'
 import type { ChangeOptions, StreamRetention } from '../event-store.ts'
 import type { StoreParts } from '../open-event-store.ts'
@@ -52,12 +52,9 @@ export class StoreRetention implements StreamRetention {
     return { stream, metadata: {}, version, state }
   }
 
-  #check(stream: string, { principal = '', signal }: ChangeOptions): void {
-    const { proposer, limits } = this.#parts
-    proposer.checkOpen()
-    checkStreamName(stream, limits)
+  #check(stream: string, { signal }: ChangeOptions): void {
+    checkStreamName(stream, this.#parts.limits)
     refuseSystemName('stream', stream)
-    checkPrincipal(principal)
     if (signal?.aborted === true) throw new EventStoreError('aborted', 'the change was aborted before it began: nothing was changed')
   }
 

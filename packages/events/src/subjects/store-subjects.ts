@@ -20,7 +20,7 @@ import {
   type StoredRecord,
 } from '@synod/event-record'
 import { within } from '@synod/scheduler'
-import { checkPrincipal, checkName } from '../check-arguments.ts'
+import { checkName } from '../check-arguments.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
@@ -63,8 +63,6 @@ export class StoreSubjects implements Subjects {
   }
 
   async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenSubject> {
-    this.#parts.proposer.checkOpen()
-    checkPrincipal(options.principal ?? '')
     checkName('subject', subject, formatLimits.subjectBytesMax)
     return { subject, position: /* @fault forget-only-answered */ await this.#change({ op: 'forget', subject }, options) }
   }
