@@ -81,12 +81,11 @@ export function shuttingDown(): EventStoreError {
   return new EventStoreError('unavailable', 'this node is shutting down: ask another one')
 }
 
-/** Translates storage errors into errors for callers. */
-export function readFailure(error: unknown): unknown {
-  if (error instanceof EventStoreError) return error
+/** Rethrows the error of a failed read. An error of the storage is translated into an error for callers. */
+export function failRead(error: unknown): never {
   if (error instanceof ReadSideError || error instanceof StoreError)
-    return new EventStoreError('unavailable', `this node cannot read: ${error.message}`, { cause: error })
-  return error
+    throw new EventStoreError('unavailable', `this node cannot read: ${error.message}`, { cause: error })
+  throw error
 }
 
 const elsewhere =

@@ -9,7 +9,7 @@ import type { Envelope } from '@synod/log'
 import { checkAppend, type CheckedAppend } from './append-request.ts'
 import { encodeAppendCommand, type Condition } from './append-command.ts'
 import type { AppendRequest } from '../event-store.ts'
-import { ConditionFailedError, EventStoreError, readFailure, unknownPosition, WrongExpectedRevisionError } from '../event-store-error.ts'
+import { ConditionFailedError, EventStoreError, failRead, unknownPosition, WrongExpectedRevisionError } from '../event-store-error.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { commandVersion } from '../machine/command-kinds.ts'
@@ -126,7 +126,7 @@ class ConditionLookup {
     } catch (error) {
       if (error instanceof EventStoreError && error.code === 'aborted')
         throw new EventStoreError('aborted', 'the append was aborted while its condition was looked up: nothing was written')
-      throw readFailure(error)
+      return failRead(error)
     } finally {
       const next = this.#waiting.shift()
       // The next lookup begins in a later turn of the event loop, because a lookup in memory may never yield.

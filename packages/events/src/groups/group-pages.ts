@@ -7,7 +7,7 @@ import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { EventReader } from '../read/event-reader.ts'
 import type { Ticket } from '../machine/wakeups.ts'
-import { readFailure } from '../event-store-error.ts'
+import { failRead } from '../event-store-error.ts'
 import { isVisible } from '../machine/visibility.ts'
 import { deliveriesPerTurn, pageCost, sizeCost, TurnBudget } from '../turn-budget.ts'
 import type { ParkedEvent } from './consumer-groups.ts'
@@ -44,11 +44,7 @@ export class GroupPages {
   async at(position: number): Promise<StoredRecord | undefined> {
     if (position > this.head()) return undefined
     const page = { from: position, to: position, backward: false, limit: 1, bytesMax: 1, scanMax: 1 }
-    try {
-      return (await this.#reader.all(page)).events[0]
-    } catch (error) {
-      throw readFailure(error)
-    }
+    return (await this.#reader.all(page).catch(failRead)).events[0]
   }
 
   /**

@@ -2,10 +2,10 @@
  * The API of consumer groups. It validates the caller's request and proposes it. For each group with consumers on this
  * node, it runs a dispatcher.
  */
-import { rejections, type Consistency, type EventPlace, type GroupDefinition, type GroupStatus, type Rejection } from '@synod/event-record'
+import { rejections, type Consistency, type GroupDefinition, type GroupStatus, type Rejection } from '@synod/event-record'
 import { atMost, nextTurn, within, type Scheduler } from '@synod/scheduler'
 import { checkCount, checkInteger, checkText, readEventsMax } from '../check-arguments.ts'
-import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
+import { EventStoreError, invalid, failRead, shuttingDown } from '../event-store-error.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
@@ -173,7 +173,7 @@ export class StoreGroups implements ConsumerGroups {
     // The verdict also counts hidden events, which are not delivered again, so subtract them. The difference can be
     // negative: `parked` was listed before the proposal, and may include events that were no longer parked when the
     // replay was applied.
-    return { replayed: Math.max(0, verdict.count - (await this.#hidden(parked)).length) }
+    return { replayed: Math.max(0, verdict.count - (await this.#pages.hidden(parked).catch(failRead)).length) }
   }
 
   consume(group: string, options: ConsumeOptions): GroupConsumer {
@@ -308,7 +308,7 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   async #status(view: GroupView): Promise<GroupStatus> {
-    const hidden = await this.#hidden(view.parked())
+    const hidden = await this.#pages.hidden(view.parked()).catch(failRead)
     const at = {
       hidden: new Set(hidden),
       head: this.#options.machine.position(),
@@ -317,12 +317,6 @@ export class StoreGroups implements ConsumerGroups {
       progress: this.#progress,
     }
     return groupStatus(view, this.#dispatchers.get(view.name), at)
-  }
-
-  #hidden(places: Iterable<EventPlace>): Promise<readonly number[]> {
-    return this.#pages.hidden(places).catch((error: unknown) => {
-      throw readFailure(error)
-    })
   }
 
   #view(group: string): GroupView {

@@ -4,7 +4,7 @@
  */
 import { defaultStreamOrder, directions, streamOrders, type StoredRecord } from '@synod/event-record'
 import { checkConsistency, checkCount, checkInteger, checkStreamName, checkText, readEventsMax } from '../check-arguments.ts'
-import { EventStoreError, invalid, readFailure, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
+import { EventStoreError, invalid, failRead, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { checkFilter } from './event-filter.ts'
 import type { ScanPage } from './event-reader.ts'
 import type { ListStreamsOptions, QueryOptions, QueryPage, ReadOptions, StreamInfo, StreamInfoOptions, StreamPage } from '../event-store.ts'
@@ -46,7 +46,7 @@ export class StoreReads {
     await this.#waitForState(options)
     await this.#turnToBuild(options)
     const { from = 0, signal } = options
-    const events = await this.#reading(async () => {
+    try {
       let state = await this.#stream(stream)
       // The revision just before `from` has to exist. `from` itself need not exist yet, because a reader that has
       // reached the end of the stream continues at the next revision.
@@ -54,13 +54,34 @@ export class StoreReads {
         await this.#parts.barrier.requireRevisionBefore(stream, from, signal)
         state = await this.#stream(stream)
       }
-      return this.#paced(await this.#streamPage(state, isBackward, options), options)
-    })
-    return this.#parts.subjects.decryptPage(events, signal)
+      return await this.#answer(await this.#streamPage(state, isBackward, options), options)
+    } catch (error) {
+      return failRead(error)
+    }
   }
 
   async readAll(options: ReadOptions): Promise<readonly StoredRecord[]> {
-    return this.#parts.subjects.decryptPage(await this.#allPage(options), options.signal)
+    const backward = this.#checkRead(options)
+    await this.#waitForState(options, options.from)
+    await this.#turnToBuild(options)
+    let range = allRange(this.#parts.machine.position(), backward, options)
+    const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
+    let considered: number | undefined
+    try {
+      while (range.from <= range.to) {
+        const { events, next } = await this.#parts.reader.all({ ...range, ...page })
+        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
+        if (events.length > 0) return await this.#answer(events, options)
+        range = backward ? { ...range, to: next } : { ...range, from: next }
+        considered = backward ? next + 1 : next - 1
+      }
+      return []
+    } catch (error) {
+      // Report how far the read got, so that the caller can continue from there. A retry from the start would run out
+      // of time at the same position again.
+      if (considered !== undefined && options.signal?.aborted === true) throw new UnfinishedReadError(considered, backward)
+      return failRead(error)
+    }
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {
@@ -71,12 +92,10 @@ export class StoreReads {
     const head = this.#parts.machine.position()
     const range = allRange(head, backward, options)
     if (range.from > range.to) return { events: [], considered: backward ? Math.min(1, head) : head, isEnd: true }
-    const scanMax = this.#parts.limits.scanEventsMax
-    const { events, next } = await this.#reading(() =>
-      this.#parts.reader.filtered(filter, { ...range, ...this.#page(backward, options), scanMax }),
-    )
+    const page = { ...range, ...this.#page(backward, options), scanMax: this.#parts.limits.scanEventsMax }
+    const { events, next } = await this.#parts.reader.filtered(filter, page).catch(failRead)
     return {
-      events: await this.#parts.subjects.decryptPage(await this.#paced(events, options), options.signal),
+      events: await this.#answer(events, options),
       considered: backward ? next + 1 : next - 1,
       isEnd: next < range.from || next > range.to,
     }
@@ -86,7 +105,7 @@ export class StoreReads {
     checkStreamName(stream, this.#parts.limits)
     this.#checkRead({ ...options, limit: 1 })
     await this.#waitForState(options)
-    const { lastEvent, ...info } = await this.#reading(() => this.#info(stream, options))
+    const { lastEvent, ...info } = await this.#info(stream, options).catch(failRead)
     return lastEvent === undefined ? info : { ...info, lastEvent: (await this.#parts.subjects.decryptPage([lastEvent]))[0]! }
   }
 
@@ -101,11 +120,11 @@ export class StoreReads {
     const page = { prefixes: prefixes.length === 0 ? [''] : prefixes, limit, ...(signal !== undefined && { signal }) }
     if (order === 'name') {
       await this.#waitForState(options)
-      return this.#reading(() => this.#list.byName(cursor ?? '', page))
+      return this.#list.byName(cursor ?? '', page).catch(failRead)
     }
     const place = cursor === undefined ? undefined : parseChangeCursor(cursor)
     await this.#waitForState({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
-    return this.#reading(() => this.#list.byLastChange(place, page))
+    return this.#list.byLastChange(place, page).catch(failRead)
   }
 
   async #info(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
@@ -126,31 +145,6 @@ export class StoreReads {
     if (state.isTombstoned) throw tombstoned(stream)
     if (state.actualRevision < 0) throw new EventStoreError('stream_not_found', `there is no stream ${JSON.stringify(stream)}`)
     return state
-  }
-
-  async #allPage(options: ReadOptions): Promise<readonly StoredRecord[]> {
-    const backward = this.#checkRead(options)
-    await this.#waitForState(options, options.from)
-    await this.#turnToBuild(options)
-    let range = allRange(this.#parts.machine.position(), backward, options)
-    const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
-    let considered: number | undefined
-    try {
-      while (range.from <= range.to) {
-        const { events, next } = await this.#parts.reader.all({ ...range, ...page })
-        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (events.length > 0) return await this.#paced(events, options)
-        range = backward ? { ...range, to: next } : { ...range, from: next }
-        considered = backward ? next + 1 : next - 1
-      }
-      return []
-    } catch (error) {
-      // Report how far the read got, so that the caller can continue from there. A retry from the start would run out
-      // of time at the same position again.
-      throw considered !== undefined && options.signal?.aborted === true
-        ? new UnfinishedReadError(considered, backward)
-        : readFailure(error)
-    }
   }
 
   async #streamPage(state: StreamState, backward: boolean, options: ReadOptions): Promise<readonly StoredRecord[]> {
@@ -174,9 +168,10 @@ export class StoreReads {
     return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
   }
 
-  async #paced(events: readonly StoredRecord[], { signal }: ReadOptions): Promise<readonly StoredRecord[]> {
+  /** Waits for this read's turn to answer, and returns the events with their personal data decrypted. */
+  async #answer(events: readonly StoredRecord[], { signal }: ReadOptions): Promise<readonly StoredRecord[]> {
     await this.#answering.spend(events.length + sizeCost(events), signal)
-    return events
+    return this.#parts.subjects.decryptPage(events, signal)
   }
 
   #page(backward: boolean, { limit, bytesMax = Infinity, signal }: ReadOptions): Omit<ScanPage, 'from' | 'to' | 'scanMax'> {
@@ -204,14 +199,6 @@ export class StoreReads {
     await this.#parts.barrier.linearize(consistency, signal)
     // @fault at-least-does-not-wait
     await this.#parts.barrier.requirePosition(Math.max(atLeast, from - 1), signal, Math.max(atLeast, from))
-  }
-
-  async #reading<T>(read: () => Promise<T>): Promise<T> {
-    try {
-      return await read()
-    } catch (error) {
-      throw readFailure(error)
-    }
   }
 }
 

@@ -1,7 +1,7 @@
 /** Changes the retention of streams: validates the caller's request, proposes it, and translates the verdict. */
 import type { Consistency, Expected, StreamMetadata, StreamMetadataState } from '@synod/event-record'
 import { checkConsistency, checkExpected, checkStreamName, refuseSystemName } from '../check-arguments.ts'
-import { EventStoreError, invalid, readFailure, tombstoned, WrongExpectedRevisionError } from '../event-store-error.ts'
+import { EventStoreError, invalid, failRead, tombstoned, WrongExpectedRevisionError } from '../event-store-error.ts'
 import type { ChangeOptions, StreamRetention } from '../event-store.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import { checkMetadata, toStreamMetadata } from './stream-metadata.ts'
@@ -33,13 +33,9 @@ export class StoreRetention implements StreamRetention {
     checkConsistency(consistency)
     if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted before it began')
     await barrier.linearize(consistency, signal)
-    try {
-      const state = await machine.index.streams.find(stream)
-      const { metadata, version } = state.retention
-      return { stream, metadata: toStreamMetadata(metadata), version, state: state.status }
-    } catch (error) {
-      throw readFailure(error)
-    }
+    const state = await machine.index.streams.find(stream).catch(failRead)
+    const { metadata, version } = state.retention
+    return { stream, metadata: toStreamMetadata(metadata), version, state: state.status }
   }
 
   async delete(

@@ -1,6 +1,6 @@
 /** Keeps track of the open subscriptions, and works out where each new one starts. */
 import { fingerprintOf, type EventFilter, type StoredRecord } from '@synod/event-record'
-import { EventStoreError, invalid, readFailure, shuttingDown } from '../event-store-error.ts'
+import { EventStoreError, invalid, failRead, shuttingDown } from '../event-store-error.ts'
 import { checkInteger, checkStreamName } from '../check-arguments.ts'
 import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
@@ -116,7 +116,7 @@ export class StoreSubscriptions {
         } else yield { ...message, fingerprint: await fingerprints.at(message.position) }
       }
     } catch (error) {
-      if (!ending.signal.aborted) throw readFailure(error)
+      if (!ending.signal.aborted) failRead(error)
     } finally {
       subscription?.close()
       this.#subscriptions.delete(ending)
