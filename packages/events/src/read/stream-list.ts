@@ -46,12 +46,6 @@ interface ChangeCursor {
 /** A request for one page of the list. `prefixes` is never empty. */
 type Page = Pick<ListStreamsOptions, 'limit' | 'signal'> & { readonly prefixes: readonly string[] }
 
-interface ListedEvents {
-  /** The last events of the streams. */
-  readonly found: readonly LocatedEvent[]
-  readonly cursor?: string | undefined
-}
-
 export class StreamList {
   readonly #index: EventIndex
   readonly #log: Pick<OrderedLog<unknown>, 'slices'>
@@ -67,21 +61,10 @@ export class StreamList {
    * Lists streams by their last change, newest first. The page begins at `place`, or at the newest event if `place` is
    * undefined.
    */
-  async byLastChange(place: ChangeCursor | undefined, page: Page): Promise<StreamPage> {
-    return this.#toPage(await this.#changed(place ?? this.#newest(), page))
-  }
-
-  /** Returns the streams whose names come after `after`. */
-  async byName(after: string, page: Page): Promise<StreamPage> {
-    return this.#toPage(await this.#named(after, page))
-  }
-
-  #newest(): ChangeCursor {
-    const { tail, streams } = this.#index
-    return { head: tail.head, through: tail.head, left: streams.count }
-  }
-
-  async #changed({ head, through, left }: ChangeCursor, { prefixes, limit, signal }: Page): Promise<ListedEvents> {
+  async byLastChange(place: ChangeCursor | undefined, { prefixes, limit, signal }: Page): Promise<StreamPage> {
+    const head = place?.head ?? this.#index.tail.head
+    const through = place?.through ?? head
+    let left = place?.left ?? this.#index.streams.count
     const found: LocatedEvent[] = []
     const passes = prefixMatcher(prefixes)
     let next = through
@@ -94,25 +77,26 @@ export class StreamList {
       left -= last === undefined ? events.length : events.filter(({ position }) => position > next).length
       if (last !== undefined || left <= 0) break
     }
-    return { found: found.slice(0, limit), cursor: next > 0 && left > 0 ? `${head}.${next}.${left}` : undefined }
+    return this.#toPage(found.slice(0, limit), next > 0 && left > 0 ? `${head}.${next}.${left}` : undefined)
   }
 
-  async #named(after: string, { prefixes, limit, signal }: Page): Promise<ListedEvents> {
+  /** Returns the streams whose names come after `after`. */
+  async byName(after: string, { prefixes, limit, signal }: Page): Promise<StreamPage> {
     const found: LocatedEvent[] = []
     const ranges = rangesAfter(after, prefixes)
     for (let [last, looked] = [after, 0]; ;) {
       const [prefix] = ranges
-      if (prefix === undefined) return { found }
+      if (prefix === undefined) return this.#toPage(found)
       // Fetching one extra name shows whether there is another page.
       const wanted = Math.max(namesMin, limit + 1 - found.length)
       const names = await streamNames(this.#index, prefix, last, wanted)
       found.push(...(await this.#visible(await this.#lastEvents(names))))
       checkAborted({ signal })
-      if (found.length > limit) return { found: found.slice(0, limit), cursor: found[limit - 1]?.stream }
+      if (found.length > limit) return this.#toPage(found.slice(0, limit), found[limit - 1]?.stream)
       last = names.at(-1)?.name ?? last
       if (names.length < wanted) ranges.shift()
       looked += names.length
-      if (looked >= namesMax) return { found, cursor: last }
+      if (looked >= namesMax) return this.#toPage(found, last)
     }
   }
 
@@ -148,13 +132,14 @@ export class StreamList {
     })
   }
 
-  async #toPage({ found, cursor }: ListedEvents): Promise<StreamPage> {
+  /** Builds a page from the last event of each listed stream. */
+  async #toPage(found: readonly LocatedEvent[], cursor?: string): Promise<StreamPage> {
     const flushed = found.filter(({ record }) => record === undefined)
     // Only the beginning of each record is read, so large events cost no more than small ones.
     const heads =
       flushed.length === 0 ? [] : await this.#log.slices(flushed.map(({ slot, offset }) => ({ slot, offset, length: recordTimeBytes })))
     const missing = flushed.filter((_, at) => heads[at] === undefined)
-    if (missing.length > 0 && (await this.#reader.repairMissing(missing))) return this.#toPage({ found, cursor })
+    if (missing.length > 0 && (await this.#reader.repairMissing(missing))) return this.#toPage(found, cursor)
     const headOf = new Map(flushed.map((event, at) => [event, heads[at]]))
     const streams: ListedStream<number>[] = []
     for (const event of found) {
