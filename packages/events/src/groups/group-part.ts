@@ -39,9 +39,9 @@ export interface GroupsView {
   instances(): ReadonlyMap<string, GroupInstance>
   /**
    * Registers a listener for changes. It is called while a command is being applied. Its argument is the name of the
-   * group that changed, or undefined if only an instance changed. The listener must be quick and never throw.
+   * group that changed. The listener must be quick and never throw.
    */
-  listen(listener: (group: string | undefined) => void): () => void
+  listen(listener: (group: string) => void): () => void
 }
 
 const instanceShape = record<GroupInstance>({ node: text(), seen: u53 })
@@ -52,7 +52,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   readonly #builder: Pick<SlotBuilder, 'cell' | 'head'>
   readonly #groups = new Map<string, GroupState>()
   readonly #instances = new Map<string, { readonly node: string; seen: number; consumers: number }>()
-  readonly #listeners = new Set<(group: string | undefined) => void>()
+  readonly #listeners = new Set<(group: string) => void>()
 
   constructor(readSide: Pick<ReadSide, 'cells'>, builder: Pick<SlotBuilder, 'cell' | 'head'>) {
     this.#readSide = readSide
@@ -71,7 +71,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
     return this.#instances
   }
 
-  listen(listener: (group: string | undefined) => void): () => void {
+  listen(listener: (group: string) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
@@ -167,7 +167,6 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
     if (known === undefined) return { result: 'stale', generation: 0 }
     known.seen = slot
     this.#writeInstance(instance)
-    this.#notify(undefined)
     return { result: 'done', generation: 0, count: 0 }
   }
 
@@ -232,7 +231,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
     )
   }
 
-  #notify(group: string | undefined): void {
+  #notify(group: string): void {
     for (const listener of this.#listeners) listener(group)
   }
 }

@@ -63,9 +63,7 @@ export class StoreGroups implements ConsumerGroups {
     const { instance, node, limits, reader } = options
     this.#pages = new GroupPages(this.#index, reader, limits)
     const { groups } = this.#index
-    this.#stopListening = groups.listen((group) => {
-      if (group !== undefined) this.#dispatchers.get(group)?.onApplied()
-    })
+    this.#stopListening = groups.listen((group) => this.#dispatchers.get(group)?.onApplied())
     this.#liveness = new GroupLiveness({
       instance,
       node,
