@@ -13,19 +13,15 @@ import type {
   Rejection,
   StoredRecord,
 } from '@synod/event-record'
-import type { ChangeOptions } from '../event-store.ts'
+import type { ChangeOptions, SubscribeOptions } from '../event-store.ts'
 
 export type ParkedEvent = ParkedEventOf<StoredRecord>
 
 export type GroupMessage = GroupNotice | { readonly kind: 'events'; readonly generation: number; readonly events: readonly GroupRecord[] }
 
-export interface ConsumeOptions {
+export interface ConsumeOptions extends Pick<SubscribeOptions, 'room' | 'releaseRoom'> {
   /** The consumer's name, as shown in the group's status. If omitted, a name is generated. */
   readonly consumer?: string
-  /** Returns how many bytes of records the consumer accepts in the next message, as in SubscribeOptions. */
-  readonly room?: () => number | Promise<number>
-  /** Called when the store will not use the bytes that `room` last granted, as in SubscribeOptions. */
-  readonly releaseRoom?: () => void
   /**
    * Aborting this signal ends the consumer, and the events whose handlers have begun count as failed. The node itself
    * ends a consumer by aborting with an EventStoreError as the reason. In that case, no event counts as failed, and the

@@ -88,7 +88,7 @@ export class GroupDispatcher {
     this.#scan = new GroupScan({
       pages,
       scheduler,
-      feeds: () => this.#local,
+      local: () => this.#local,
       onRead: (feeds) => {
         for (const feed of feeds) this.#local?.wakeIfReady(feed)
         this.#pump()

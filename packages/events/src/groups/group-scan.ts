@@ -4,25 +4,17 @@
  * The scan alternates: it reads one page for the partition that is farthest behind, and then one for the partition that
  * is farthest ahead. So neither has to wait long.
  */
-import type { GroupDefinition } from '@synod/event-record'
 import { nextTurn, pause, type Scheduler } from '@synod/scheduler'
 import type { GroupPages } from './group-pages.ts'
+import type { LocalGroup } from './local-group.ts'
 import { keyOf } from './partition-key.ts'
 import type { FeedShare, PartitionFeed } from './partition-feed.ts'
-
-/** The feeds of the partitions that are assigned to this node's consumers in one generation. */
-interface FeedSet {
-  readonly definition: Required<GroupDefinition>
-  readonly feeds: ReadonlyMap<number, PartitionFeed>
-  readonly share: () => FeedShare
-  readonly isDelayed: (feed: PartitionFeed, position: number) => boolean
-}
 
 interface GroupScanOptions {
   readonly pages: GroupPages
   readonly scheduler: Scheduler
-  /** Returns the FeedSet of the current generation. A new generation always has a new FeedSet object. */
-  readonly feeds: () => FeedSet | undefined
+  /** Returns the local state of the current generation. A new generation always has a new object. */
+  readonly local: () => LocalGroup | undefined
   /** Called when something was read for these partitions. */
   readonly onRead: (feeds: Iterable<PartitionFeed>) => void
   readonly onFailure: (error: unknown) => void
@@ -64,7 +56,7 @@ export class GroupScan {
       // Take the ticket before reading, so that it fires if an event is applied between the read and the wait.
       const { promise, resolve } = Promise.withResolvers<void>()
       this.#wake = resolve
-      const ticket = pages.ticket(this.#options.feeds()?.definition.filter, resolve)
+      const ticket = pages.ticket(this.#options.local()?.view.definition.filter, resolve)
       try {
         const hasRead = await this.#read()
         if (!hasRead && !this.#isStopped) await promise
@@ -86,27 +78,27 @@ export class GroupScan {
    * them.
    */
   async #read(): Promise<boolean> {
-    const set = this.#options.feeds()
-    if (set === undefined) return false
+    const local = this.#options.local()
+    if (local === undefined) return false
     if (this.#isHiddenDue) {
       this.#isHiddenDue = false
-      await this.#settleHidden(set, set.feeds.values())
+      await this.#settleHidden(local, local.feeds.values())
     }
-    const share = set.share()
-    const open = [...set.feeds.values()].filter((feed) => hasRoom(feed, share))
+    const share = local.share()
+    const open = [...local.feeds.values()].filter((feed) => hasRoom(feed, share))
     const replayed = open.filter(({ nextReplayed }) => nextReplayed !== undefined)
-    if (replayed.length > 0) await this.#readReplayed(set, replayed, share)
+    if (replayed.length > 0) await this.#readReplayed(local, replayed, share)
     const behind = open.filter((feed) => feed.nextReplayed === undefined && feed.next <= this.#options.pages.head())
-    if (behind.length > 0 && this.#options.feeds() === set) await this.#readPage(set, behind, share)
+    if (behind.length > 0 && this.#options.local() === local) await this.#readPage(local, behind, share)
     return replayed.length + behind.length > 0
   }
 
-  async #readReplayed(set: FeedSet, feeds: readonly PartitionFeed[], share: FeedShare): Promise<void> {
+  async #readReplayed(local: LocalGroup, feeds: readonly PartitionFeed[], share: FeedShare): Promise<void> {
     for (const feed of feeds) {
       for (let position = feed.nextReplayed; position !== undefined && feed.hasRoom(share); position = feed.nextReplayed) {
         const event = await this.#options.pages.at(position)
-        if (this.#options.feeds() !== set) return
-        feed.takeReplayed(event, event === undefined ? '' : keyOf(event, set.definition.partitionBy).name)
+        if (this.#options.local() !== local) return
+        feed.takeReplayed(event, event === undefined ? '' : keyOf(event, local.view.definition.partitionBy).name)
       }
     }
     this.#options.onRead(feeds)
@@ -116,24 +108,24 @@ export class GroupScan {
    * Settles the events that retention has hidden. Otherwise, later events would wait forever for a hidden event, or be
    * parked because of it.
    */
-  async #settleHidden(set: FeedSet, feeds: Iterable<PartitionFeed>): Promise<void> {
+  async #settleHidden(local: LocalGroup, feeds: Iterable<PartitionFeed>): Promise<void> {
     const settled: PartitionFeed[] = []
     for (const feed of feeds) {
       const hidden = await this.#options.pages.hidden(feed.places())
-      if (this.#options.feeds() !== set) return
+      if (this.#options.local() !== local) return
       // @fault hidden-event-holds-up-its-group
-      for (const position of hidden) feed.hide(position, set.isDelayed(feed, position))
+      for (const position of hidden) feed.hide(position, local.isDelayed(feed, position))
       if (hidden.length > 0) settled.push(feed)
     }
     if (settled.length > 0) this.#options.onRead(settled)
   }
 
-  async #readPage(set: FeedSet, feeds: readonly PartitionFeed[], share: FeedShare): Promise<void> {
+  async #readPage(local: LocalGroup, feeds: readonly PartitionFeed[], share: FeedShare): Promise<void> {
     const places = feeds.map(({ next }) => next)
     const from = this.#turn++ % 2 === 0 ? Math.min(...places) : Math.max(...places)
-    const { filter, partitionBy, partitions } = set.definition
+    const { filter, partitionBy, partitions } = local.view.definition
     const { events, considered } = await this.#options.pages.page(filter, from)
-    if (this.#options.feeds() !== set) return
+    if (this.#options.local() !== local) return
     // Give this page only to the partitions whose read position lies within it. A partition that is further behind
     // would miss the events before the page.
     const reading = new Map(feeds.filter(({ next }) => next >= from && next <= considered).map((feed) => [feed.partition, feed]))
@@ -141,8 +133,8 @@ export class GroupScan {
     const keys = events.map((event) => keyOf(event, partitionBy))
     const parking = keys.map((key) => reading.get(key.spread % partitions)).filter((feed, at) => feed?.isParked(keys[at]!.name) === true)
     if (parking.length > 0) {
-      await this.#settleHidden(set, new Set(parking as PartitionFeed[]))
-      if (this.#options.feeds() !== set) return
+      await this.#settleHidden(local, new Set(parking as PartitionFeed[]))
+      if (this.#options.local() !== local) return
     }
     for (const [at, event] of events.entries()) {
       const key = keys[at]!

@@ -4,9 +4,10 @@
  * is bounded by the number of delivered events, except that any answer can cause a `stale` notice.
  */
 import { asError } from '@synod/codec'
-import type { GroupNotice, GroupRecord } from '@synod/event-record'
+import type { GroupNotice } from '@synod/event-record'
 import type { EventStoreError } from '../event-store-error.ts'
 import type { ConsumeOptions, GroupMessage } from './consumer-groups.ts'
+import type { GroupDispatcher } from './group-dispatcher.ts'
 import type { PartitionFeed } from './partition-feed.ts'
 
 /** An event that has been delivered to the consumer. Times come from the node's monotonic clock. */
@@ -21,16 +22,6 @@ export interface DeliveredEvent {
 
 /** The initial limit on unanswered events (`window`) for a new consumer, whose speed is not known yet. */
 const windowFirst = 8
-
-/** The part of the dispatcher that a consumer uses. */
-interface EventSource {
-  hasEvents(consumer: LocalConsumer): boolean
-  /**
-   * Returns events with a total size of up to `bytesMax`. If any visible events are waiting, returns at least one, even
-   * if it is larger than `bytesMax`.
-   */
-  takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupRecord[]
-}
 
 export class LocalConsumer {
   readonly name: string
@@ -218,7 +209,7 @@ export class LocalConsumer {
     this.wake()
   }
 
-  async *messages(source: EventSource): AsyncGenerator<GroupMessage, void, undefined> {
+  async *messages(dispatcher: GroupDispatcher): AsyncGenerator<GroupMessage, void, undefined> {
     for (;;) {
       const { promise, resolve } = Promise.withResolvers<void>()
       this.#wake = resolve
@@ -226,17 +217,17 @@ export class LocalConsumer {
         if (this.#ended.error !== undefined) throw this.#ended.error
         return
       }
-      const message = this.#notices.shift() ?? this.#events(source)
+      const message = this.#notices.shift() ?? this.#events(dispatcher)
       if (message === undefined) await promise
       else yield message
     }
   }
 
-  #events(source: EventSource): GroupMessage | undefined {
-    if (this.#credit === undefined && source.hasEvents(this)) this.#ask()
+  #events(dispatcher: GroupDispatcher): GroupMessage | undefined {
+    if (this.#credit === undefined && dispatcher.hasEvents(this)) this.#ask()
     // `#ask` has already set the credit if `#room` returned a number rather than a promise.
     if (this.#credit === undefined) return undefined
-    const events = source.hasEvents(this) ? source.takeEvents(this, this.#credit) : []
+    const events = dispatcher.hasEvents(this) ? dispatcher.takeEvents(this, this.#credit) : []
     this.#credit = undefined
     if (events.length > 0) return { kind: 'events', generation: this.assignedGeneration ?? 0, events }
     // The events may have gone to another consumer while this one was waiting for room.

@@ -37,7 +37,6 @@ interface JoinedConsumer {
 
 export class LocalGroup {
   readonly view: GroupView
-  readonly definition: GroupView['definition']
   readonly generation: number
   readonly feeds = new Map<number, PartitionFeed>()
   /** The consumers on this node that have joined, by number. */
@@ -51,7 +50,6 @@ export class LocalGroup {
    */
   constructor(view: GroupView, consumers: Iterable<LocalConsumer>, instance: string, groupCount: () => number) {
     this.view = view
-    this.definition = view.definition
     this.generation = view.generation
     this.#groupCount = groupCount
     const byId = new Map<string | undefined, JoinedConsumer>()

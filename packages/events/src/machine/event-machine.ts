@@ -23,7 +23,7 @@ import { IdempotencyKeys } from './idempotency-keys.ts'
 import { LimitsPart } from '../limits/cluster-limits.ts'
 import { PostingsIndex } from '../read-side/postings-index.ts'
 import { ReadSideError, rebuildHint, type ReadSide } from '../read-side/read-side.ts'
-import { RetentionClock, type RetentionProgress } from '../retention/retention-clock.ts'
+import { RetentionClock } from '../retention/retention-clock.ts'
 import { RetentionJudge } from '../retention/retention-judge.ts'
 import { SlotBuilder } from './slot-builder.ts'
 import { decodeSlotIndex, loadShortHashes } from '../read-side/slot-index.ts'
@@ -79,7 +79,7 @@ export interface EventMachine extends Required<StateMachine<Verdict>> {
   /** Used by `openEventStore` and `startReclaiming` in this package. */
   readonly index: EventIndex
   /** The results of ticks: retention time, and how far all voters have flushed. */
-  readonly ticks: RetentionProgress
+  readonly ticks: Pick<RetentionClock, 'time' | 'reclaimable'>
   /** Says whether, and how often, this node has to propose ticks. Used by `startTicking` in this package. */
   readonly retention: Pick<RetentionJudge, 'hidesNothing' | 'shortestAgeSeconds'>
   /** The last applied position. */

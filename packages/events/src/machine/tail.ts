@@ -3,21 +3,16 @@
  * Readers at the head of the log need nothing else. Every event before the tail's first position is flushed, and can be
  * found in the read side.
  */
-import { firstWhere, type Bytes } from '@synod/codec'
-import type { EventPlace } from '@synod/event-record'
-import type { Slot } from '@synod/log'
+import { firstWhere } from '@synod/codec'
+import type { StoredRecord } from '@synod/event-record'
+import type { EventRow } from '../read-side/read-side.ts'
 import type { SlotEvents } from './slot-builder.ts'
 import type { StreamTable } from './stream-table.ts'
 
 const eventBytes = 40
 
-interface RecentEvent extends EventPlace {
-  readonly slot: Slot
-  readonly offset: number
-  readonly length: number
-  /** The event's record, as a view into the slot's entry. */
-  readonly record: Bytes
-}
+/** An event in memory. Its record is a view into the slot's entry. */
+type RecentEvent = EventRow & StoredRecord
 
 export class Tail {
   readonly #streams: StreamTable

@@ -11,13 +11,11 @@
 import { firstWhere, fnv1a, u32At, type Bytes } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'
 import { shortHashOf, type ConditionWindow } from '../append/condition-window.ts'
-import type { Postings, PostingsQuestion, ReadSide } from './read-side.ts'
+import { questionsMax, type Postings, type PostingsQuestion, type ReadSide } from './read-side.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { termOf, termOfBytes, type Term, type TermKind } from './terms.ts'
 
 const none: readonly number[] = []
-/** The maximum number of questions (`PostingsQuestion`) that the read side answers in one call. */
-const questionsMax = 1024
 /**
  * The maximum number of concurrent calls to the read side. Further questions wait and are batched into the next call.
  * Batching pays off, because on Postgres the overhead of a call takes about as much processor time as 30 questions.

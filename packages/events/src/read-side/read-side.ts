@@ -114,6 +114,9 @@ export const cellKeyBytesMax = 2100
 /** The maximum number of positions that one call of `slotsAt` may ask for. */
 export const slotsAtMax = 256
 
+/** The maximum number of questions in one call of `postingsOf`. */
+export const questionsMax = 1024
+
 export interface Flush {
   /**
    * The mark that the read side must be at before this flush. If it is at another mark, the flush rejects with

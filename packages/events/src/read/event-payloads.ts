@@ -5,7 +5,7 @@
 import type { Bytes } from '@synod/codec'
 import { isRecord, type EventPlace, type StoredRecord } from '@synod/event-record'
 import type { OrderedLog, Slot, SlotSlice } from '@synod/log'
-import { rebuildHint, ReadSideError } from '../read-side/read-side.ts'
+import { rebuildHint, ReadSideError, type EventRow } from '../read-side/read-side.ts'
 
 /**
  * Neighbouring records share a buffer of at most this size. The whole buffer stays in memory as long as one of its
@@ -14,10 +14,7 @@ import { rebuildHint, ReadSideError } from '../read-side/read-side.ts'
 const sharedBytesMax = 64 * 1024
 
 /** An event that a read has found. `record` is set only if the event came from the in-memory tail. */
-export interface LocatedEvent extends EventPlace {
-  readonly slot: Slot
-  readonly offset: number
-  readonly length: number
+export interface LocatedEvent extends EventPlace, EventRow {
   readonly record?: Bytes
 }
 

@@ -18,7 +18,8 @@
 import type { EventFilter } from '@synod/event-record'
 import { nextTurn, type Scheduler } from '@synod/scheduler'
 import { firstWhere } from '@synod/codec'
-import type { PostingsQuestion } from '../read-side/read-side.ts'
+import type { PostingsIndex } from '../read-side/postings-index.ts'
+import { questionsMax, type PostingsQuestion } from '../read-side/read-side.ts'
 import type { Term, TermKind } from '../read-side/terms.ts'
 
 /** A fetch counts as this many steps for each list whose postings it loads. */
@@ -35,8 +36,6 @@ const pointsMax = 64
  * just those ranks. Otherwise it fetches another run of consecutive postings.
  */
 const pointsSpreadFactor = 4
-/** The maximum number of postings lookups (`PostingsQuestion`) in one call to the read side. */
-const questionsMax = 1024
 
 const missing = 'missing'
 
@@ -63,11 +62,6 @@ interface Seek {
   readonly lists: number
 }
 
-interface PostingsSource {
-  termOf(kind: TermKind, text: string): Term
-  findAll(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]>
-}
-
 interface ScanRange {
   /** The range of positions to scan. Both `from` and `to` are inclusive. */
   readonly from: number
@@ -76,7 +70,7 @@ interface ScanRange {
 }
 
 interface FilteredPositionsOptions {
-  readonly postings: PostingsSource
+  readonly postings: PostingsIndex
   readonly scheduler: Scheduler
   readonly filter: EventFilter
   readonly range: ScanRange
@@ -180,12 +174,12 @@ function seekOf({ items = [], categories = [] }: EventFilter, lists: TermLists):
  * lists in one batch.
  */
 class TermLists {
-  readonly #source: PostingsSource
+  readonly #source: PostingsIndex
   readonly #range: ScanRange
   readonly #lists = new Map<Term, TermList>()
   #lacking = new Set<TermList>()
 
-  constructor(source: PostingsSource, range: ScanRange) {
+  constructor(source: PostingsIndex, range: ScanRange) {
     this.#source = source
     this.#range = range
   }

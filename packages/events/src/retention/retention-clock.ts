@@ -21,17 +21,7 @@ const tickCells = 'retention/tick/'
 const timeDigits = 16
 const ticked: Verdict = { kind: 'retention', outcome: 'ticked' }
 
-/** The state that this node has derived from all the ticks applied so far. */
-export interface RetentionProgress {
-  /** Retention time: milliseconds since the voters first reported their clocks. */
-  readonly time: number
-  /**
-   * Returns the slot up to which every voter has applied and flushed everything, or 0 if some voter has never ticked.
-   */
-  reclaimable(): Slot
-}
-
-export class RetentionClock implements CommandPart<Tick>, RetentionProgress {
+export class RetentionClock implements CommandPart<Tick> {
   readonly decode = readTick
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
@@ -44,6 +34,7 @@ export class RetentionClock implements CommandPart<Tick>, RetentionProgress {
     this.#horizon = new AgeHorizon((time, position) => this.#saveTick(time, position))
   }
 
+  /** Retention time: milliseconds since the voters first reported their clocks. */
   get time(): number {
     return this.#clocks.now.time
   }
@@ -54,6 +45,7 @@ export class RetentionClock implements CommandPart<Tick>, RetentionProgress {
     return ageMs > this.time ? 0 : this.#horizon.at(this.time - ageMs)
   }
 
+  /** Returns the slot up to which every voter has flushed everything, or 0 if some voter has never ticked. */
   reclaimable(): Slot {
     return this.#clocks.flushedByAll()
   }

@@ -5,6 +5,8 @@
  * would always send their checkpoints in the same turn of the event loop.
  */
 import type { Scheduler } from '@synod/scheduler'
+import type { EventLimits } from '../limits/event-limits.ts'
+import type { Subscription } from './subscription.ts'
 
 const roundsPerInterval = 32
 /**
@@ -13,17 +15,8 @@ const roundsPerInterval = 32
  */
 const countedPerInterval = 8
 
-interface Checkpointed {
-  /**
-   * The position of the last checkpoint that was sent. The next checkpoint is sent early if enough events have been
-   * appended after this position.
-   */
-  readonly checkpointed: number
-  checkpointDue(): void
-}
-
 interface Timer {
-  readonly subscription: Checkpointed
+  readonly subscription: Subscription
   dueAt: number
   countedAt: number
 }
@@ -37,11 +30,7 @@ export class CheckpointClock {
   #entered = 0
   #cancel: (() => void) | undefined
 
-  constructor(
-    scheduler: Scheduler,
-    head: () => number,
-    limits: { readonly checkpointIntervalMs: number; readonly checkpointEventsMax: number },
-  ) {
+  constructor(scheduler: Scheduler, head: () => number, limits: EventLimits) {
     this.#scheduler = scheduler
     this.#head = head
     this.#intervalMs = limits.checkpointIntervalMs
@@ -49,7 +38,7 @@ export class CheckpointClock {
   }
 
   /** Asks this subscription for checkpoints until the returned function is called. */
-  enter(subscription: Checkpointed): () => void {
+  enter(subscription: Subscription): () => void {
     const now = this.#scheduler.now()
     const share = ((this.#entered++ % roundsPerInterval) + 1) / roundsPerInterval
     const timer: Timer = {

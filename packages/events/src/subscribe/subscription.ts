@@ -145,6 +145,7 @@ export class Subscription {
     })
   }
 
+  /** The position of the last checkpoint that was sent. */
   get checkpointed(): number {
     return this.#checkpointed
   }
