@@ -153,7 +153,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     }
     const match = typeof condition?.found === 'object' ? condition.found.position : 0
     if (revisions.length > 0 || match > 0) return { kind: 'violated', revisions, position: match }
-    const hidden = visible === undefined || this.#visibility.hidesNothing ? -1 : visible.findIndex((place) => this.#isHidden(place))
+    const hidden = visible?.findIndex((place) => this.#isHidden(place)) ?? -1
     // @fault decided-on-what-is-hidden
     if (hidden >= 0) return { kind: 'eventHidden', place: hidden }
     if (condition?.found === 'tooBroad') return { kind: 'conditionTooBroad' }
@@ -163,13 +163,14 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   /** Returns true if the result of the condition's lookup may be outdated. */
   #isOutdated({ after, items, through, found }: Condition): boolean {
     if (found === 'tooBroad') return false
-    if (found !== undefined) return /* @fault condition-trusts-what-is-hidden */ !this.#visibility.hidesNothing && this.#isHidden(found)
+    if (found !== undefined) return /* @fault condition-trusts-what-is-hidden */ this.#isHidden(found)
     const shortHash = (kind: 'type' | 'tag') => (text: string) => shortHashOf(this.#postings.termOf(kind, text))
     const hashed = items.map(({ types, tags }) => ({ types: types.map(shortHash('type')), tags: tags.map(shortHash('tag')) }))
     return this.#window.mayMatch(hashed, Math.max(after, through))
   }
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {
+    if (this.#visibility.hidesNothing) return false
     // A stream without a loaded state has no hidden events. `streamsOf` leaves a stream out only if nothing was hidden
     // anywhere when the batch was prefetched (`hidesNothing`). And any command that has changed this stream's retention
     // since then has also loaded its state.
