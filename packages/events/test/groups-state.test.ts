@@ -339,7 +339,7 @@ test('a partition accepts repeated failures and those of replayed events, but on
     return state.settle(report, { generation: 1, attemptsMax: 10, hasRoom: () => true })
   }
   const replay = (run: number): void => {
-    for (let at = 1; at <= room; at++) state.replay(run * room + at, 2)
+    for (let at = 1; at <= room; at++) state.replay([run * room + at], 2)
   }
   expect([fail(0, 1, true), fail(1, 1, true), fail(2, 1)]).toEqual([true, true, true])
   // A node reads replayed events first, before the other failed events can fill the partition's feed. So replayed
@@ -376,7 +376,7 @@ test('the events of a key are parked in order, even if the consumer has a replay
   const rules = { generation: 1, attemptsMax, hasRoom: () => state.parkedOrReplayed < room }
   const failures = [1, 2].map((position) => ({ ...placeOf(position), attempt: 1, key: 'key', parks: true, reason: '' }))
   state.settle({ number: 1, partition: 0, through: 2, settled: [], failures }, rules)
-  state.replay(1, 2)
+  state.replay([1], 2)
   const feed = new PartitionFeed({ partition: 0, number: 1, group: { partition: () => state, definition: wholeDefinition(definition) } })
   const eventAt = (position: number): StoredRecord => ({ ...placeOf(position), record: new Uint8Array(1) }) as StoredRecord
   feed.takeReplayed(eventAt(1), 'key')

@@ -77,8 +77,6 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   }
 
   async open(): Promise<void> {
-    this.#groups.clear()
-    this.#instances.clear()
     for await (const { key, value } of cellsWith(this.#readSide, 'group-instance/'))
       this.#instances.set(key.slice('group-instance/'.length), { ...decodeCell(key, value, instanceShape.read), consumers: 0 })
     for await (const { key, value } of cellsWith(this.#readSide, 'group/')) {
@@ -92,8 +90,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   }
 
   judge(_envelope: Envelope, command: GroupCommand, at: CommandAt): Verdict {
-    const verdict = this.#judge(command, at)
-    return { kind: 'group', group: verdict }
+    return { kind: 'group', group: this.#judge(command, at) }
   }
 
   #judge(command: GroupCommand, at: CommandAt): GroupVerdict {

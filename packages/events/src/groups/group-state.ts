@@ -58,6 +58,7 @@ export interface GroupView {
 export class GroupState implements GroupView {
   readonly name: string
   readonly start: number
+  definition: Required<GroupDefinition>
   generation = 0
   parkedOrReplayed = 0
   consumers = new Map<string, GroupConsumer>()
@@ -65,7 +66,6 @@ export class GroupState implements GroupView {
   /** True if anything except the partitions has changed since the group was last written. */
   isChanged = true
   #parts: DefinitionParts
-  #definition: Required<GroupDefinition>
   readonly #partitions: (PartitionState | undefined)[]
   readonly #unreported: PartitionState
   readonly #changed = new Set<number>()
@@ -74,14 +74,10 @@ export class GroupState implements GroupView {
     this.name = name
     this.start = start
     this.#parts = parts
-    this.#definition = wholeDefinition(parts)
-    this.owners = Array.from({ length: this.#definition.partitions }, () => undefined)
-    this.#partitions = Array.from({ length: this.#definition.partitions }, () => undefined)
+    this.definition = wholeDefinition(parts)
+    this.owners = Array.from({ length: this.definition.partitions }, () => undefined)
+    this.#partitions = Array.from({ length: this.definition.partitions }, () => undefined)
     this.#unreported = new PartitionState(start)
-  }
-
-  get definition(): Required<GroupDefinition> {
-    return this.#definition
   }
 
   partition(partition: number): PartitionView {
@@ -112,7 +108,7 @@ export class GroupState implements GroupView {
 
   change(parts: DefinitionParts): void {
     this.#parts = parts
-    this.#definition = wholeDefinition(parts)
+    this.definition = wholeDefinition(parts)
     this.isChanged = true
   }
 
@@ -137,7 +133,7 @@ export class GroupState implements GroupView {
    * changes nothing.
    */
   settle(instance: string, parts: readonly PartitionReport[]): readonly number[] {
-    const { attemptsMax, parkedMax } = this.#definition
+    const { attemptsMax, parkedMax } = this.definition
     const refused: number[] = []
     for (const part of parts) {
       if (
@@ -167,8 +163,7 @@ export class GroupState implements GroupView {
     for (const [partition, state] of this.partitions()) {
       const found = [...state.parked.keys()].filter(isWanted)
       if (found.length === 0) continue
-      for (const position of found) state.replay(position, this.generation + 1)
-      state.order()
+      state.replay(found, this.generation + 1)
       this.#changed.add(partition)
       replayed += found.length
     }

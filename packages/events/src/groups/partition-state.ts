@@ -109,15 +109,13 @@ export class PartitionState implements PartitionView {
     return true
   }
 
-  /** Replays a parked event. It is delivered before the other events with the same key. */
-  replay(position: number, generation: number): void {
-    this.parked.delete(position)
-    this.changed.add(position)
-    this.replayed.set(position, generation)
-  }
-
-  /** Restores the order of `replayed`. Must be called after one or more calls of `replay`. */
-  order(): void {
+  /** Replays parked events. Each is delivered before the other events with the same key. */
+  replay(positions: readonly number[], generation: number): void {
+    for (const position of positions) {
+      this.parked.delete(position)
+      this.changed.add(position)
+      this.replayed.set(position, generation)
+    }
     this.replayed = new Map([...this.replayed].toSorted(([a], [b]) => a - b))
   }
 
@@ -156,12 +154,9 @@ export class PartitionState implements PartitionView {
     // The event has already been acknowledged or parked, so this failure report is a duplicate.
     if (!this.isOpen(position)) return
     const attempts = Math.max(attempt, this.attempts.get(position) ?? 0)
-    if (!parks && attempts < attemptsMax) {
-      if (attempts > 0) this.attempts.set(position, attempts)
-      return
-    }
+    if (attempts > 0) this.attempts.set(position, attempts)
+    if (!parks && attempts < attemptsMax) return
     if (!this.replayed.has(position) && !hasRoom()) {
-      if (attempts > 0) this.attempts.set(position, attempts)
       if (this.stoppedAt === 0 || position < this.stoppedAt) this.stoppedAt = position
       return
     }
