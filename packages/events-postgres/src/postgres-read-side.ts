@@ -26,7 +26,7 @@ import { endOfPrefix } from './cell-rows.ts'
 import { findPostings } from './find-postings.ts'
 import { form, slotsIn } from './copy-pages.ts'
 import { FlushConnection } from './flush-connection.ts'
-import { claim, markColumns, markOf } from './mark.ts'
+import { claim, markColumns, markOf, type OwnedMark } from './mark.ts'
 import { migrations } from './migrations.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import { ReadPool } from './read-pool.ts'
@@ -55,7 +55,7 @@ class PostgresReadSide implements ReadSide {
   readonly #node: string | undefined
   readonly #reads: ReadPool
   readonly #rowChecker: RowChecker
-  #flusher: FlushConnection | undefined
+  readonly #flusher: FlushConnection
   #closing: Promise<void> | undefined
   #running: Promise<void> = Promise.resolve()
   readonly #counters = { read_side_flushes: 0, read_side_rows: 0, read_side_flush_ms: 0 }
@@ -65,6 +65,7 @@ class PostgresReadSide implements ReadSide {
     this.#node = node
     this.#reads = new ReadPool(settings)
     this.#rowChecker = new RowChecker(settings, this.#reads)
+    this.#flusher = new FlushConnection(settings)
   }
 
   async open(settings: string, onFailure?: (error: ReadSideError) => void): Promise<ReadSideMark> {
@@ -89,7 +90,6 @@ class PostgresReadSide implements ReadSide {
       await this.#rowChecker.start(opened.boot, (rows[0] as { suspect: string | null }).suspect)
       this.#reads.lastMark = opened
       this.#reads.onFailure = onFailure
-      this.#flusher = new FlushConnection(this.#settings)
       return opened.mark
     } catch (error) {
       throw readSideErrorOf(error)
@@ -97,9 +97,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async takeSnapshot(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot> {
-    this.#reads.refuseClosed()
-    if (this.#reads.lastMark === undefined) throw new ReadSideError('closed', 'the read side is not open')
-    return takeSnapshot(this.#settings, this.#reads, this.#reads.lastMark, onPage).catch((error: unknown) => {
+    return takeSnapshot(this.#settings, this.#reads, this.#lastMark(), onPage).catch((error: unknown) => {
       if (error instanceof ReadSideError && error.code === 'damaged') this.#rowChecker.checkNow()
       throw error
     })
@@ -122,11 +120,9 @@ class PostgresReadSide implements ReadSide {
   }
 
   async flush(batch: Flush): Promise<void> {
-    this.#reads.refuseClosed()
-    const [flusher, lastMark] = [this.#flusher, this.#reads.lastMark]
-    if (flusher === undefined || lastMark === undefined) throw new ReadSideError('closed', 'the read side is not open')
+    const lastMark = this.#lastMark()
     const begun = performance.now()
-    const running = flusher.flush(batch, lastMark)
+    const running = this.#flusher.flush(batch, lastMark)
     this.#running = running.catch(() => {}) // `close` waits for the flush, even if it fails
     try {
       await running
@@ -149,7 +145,7 @@ class PostgresReadSide implements ReadSide {
     const rows = await this.#reads.query(
       'synod_sync',
       `update "${schema}".mark set boot = boot where boot = $1::bigint and set_config('synchronous_commit', 'on', true) = 'on' returning boot`,
-      [this.#reads.lastMark?.boot ?? 0],
+      [this.#reads.lastMark.boot],
     )
     if (rows.length === 0) throw new ReadSideError('fenced', `another process has taken over the read side ${schema}: stop this one`)
   }
@@ -326,7 +322,7 @@ class PostgresReadSide implements ReadSide {
       ...this.#counters,
       ...this.#reads.counters(),
       ...this.#rowChecker.counters,
-      read_side_flush_retries: this.#flusher?.retries ?? 0,
+      read_side_flush_retries: this.#flusher.retries,
     }
   }
 
@@ -339,8 +335,15 @@ class PostgresReadSide implements ReadSide {
 
   async #close(): Promise<void> {
     await this.#running
-    await this.#flusher?.close()
+    await this.#flusher.close()
     await this.#reads.end()
+  }
+
+  /** Returns the mark that this process wrote last. Throws if the read side is not open. */
+  #lastMark(): OwnedMark {
+    this.#reads.refuseClosed()
+    if (this.#reads.lastMark === undefined) throw new ReadSideError('closed', 'the read side is not open')
+    return this.#reads.lastMark
   }
 
   /** Brings the schema up to date, and checks that it does not belong to another node. */
