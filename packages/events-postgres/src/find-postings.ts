@@ -6,7 +6,8 @@
  */
 import type { PostingsQuestion } from '@synod/events'
 import { doesNotDecode, positionsOf, type PostingRow } from './posting-rows.ts'
-import { bytes, wrongRow, type Query } from './row.ts'
+import type { ReadPool } from './read-pool.ts'
+import { bytes, wrongRow } from './row.ts'
 
 /**
  * The maximum number of rows that one step (one SQL query) reads for all questions together. These rows take a few
@@ -25,7 +26,7 @@ const firstRows = 16
 export async function findPostings(
   questions: readonly PostingsQuestion[],
   schema: string,
-  query: Query,
+  reads: ReadPool,
 ): Promise<readonly (readonly number[])[]> {
   const searches = questions.map((question) => new Search(question))
   for (;;) {
@@ -33,7 +34,7 @@ export async function findPostings(
     if (open.length === 0) return searches.map(({ found }) => found)
     const rowsMax = Math.max(1, Math.floor(stepRowsMax / open.length))
     for (const search of open) search.ask(rowsMax)
-    const rows = await query('synod_postings', statement(schema), [
+    const rows = await reads.query('synod_postings', statement(schema), [
       open.map(({ term }) => Buffer.from(term, 'latin1')),
       open.map(({ low }) => low),
       open.map(({ high }) => high),

@@ -1,7 +1,7 @@
 import type { Flush } from '@synod/events'
 import { CopyBuffer } from './copy-buffer.ts'
 import { postingRows } from './posting-rows.ts'
-import { runBytes, runRows } from './runs.ts'
+import { runRows } from './runs.ts'
 import type { TableName } from './tables.ts'
 
 export interface TableRows {
@@ -16,7 +16,7 @@ export interface TableRows {
  */
 export function* flushRows(flush: Flush): Iterable<TableRows> {
   yield { table: 'streams', rows: streams(flush) }
-  yield { table: 'runs', rows: runs(flush) }
+  yield { table: 'runs', rows: runRows(flush) }
   yield { table: 'slots', rows: slots(flush) }
   yield { table: 'keys', rows: keys(flush) }
   for (const rows of postingRows(flush.postings)) yield { table: 'postings', rows }
@@ -29,12 +29,6 @@ function streams({ streams: names }: Flush): CopyBuffer {
     rows.integer(number)
     rows.text(name)
   }
-  return rows
-}
-
-function runs(flush: Flush): CopyBuffer {
-  const rows = new CopyBuffer(runBytes(flush))
-  runRows(flush, rows)
   return rows
 }
 

@@ -51,6 +51,7 @@ export const readSide: ReadSideFactory = {
 }
 
 class PostgresReadSide implements ReadSide {
+  readonly slotsIn = slotsIn
   readonly #settings: CheckedOptions
   readonly #node: string | undefined
   readonly #reads: ReadPool
@@ -101,10 +102,6 @@ class PostgresReadSide implements ReadSide {
       if (error instanceof ReadSideError && error.code === 'damaged') this.#rowChecker.checkNow()
       throw error
     })
-  }
-
-  slotsIn(page: Bytes): readonly SlotRow[] {
-    return slotsIn(page)
   }
 
   async restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration> {
@@ -296,7 +293,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   postingsOf(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
-    return findPostings(questions, this.#settings.schema, (name, statement, values) => this.#reads.query(name, statement, values))
+    return findPostings(questions, this.#settings.schema, this.#reads)
   }
 
   async cellsNamed(keys: readonly string[]): Promise<readonly Cell[]> {
@@ -336,7 +333,7 @@ class PostgresReadSide implements ReadSide {
   async #close(): Promise<void> {
     await this.#running
     await this.#flusher.close()
-    await this.#reads.end()
+    await this.#reads.pool.end()
   }
 
   /** Returns the mark that this process wrote last. Throws if the read side is not open. */

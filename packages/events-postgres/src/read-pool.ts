@@ -111,10 +111,6 @@ export class ReadPool {
     this.#isClosing = true
   }
 
-  end(): Promise<void> {
-    return this.pool.end()
-  }
-
   async #verify(client: pg.ClientBase, done: (error?: Error) => void): Promise<void> {
     let failure: Error | undefined
     try {

@@ -5,9 +5,6 @@ import type { TableName } from './tables.ts'
 /** A row as pg returns it in `rowMode: 'array'`. */
 export type Row = readonly (string | number | Buffer | null)[]
 
-/** Runs a prepared statement, which is identified by its name. */
-export type Query = (name: string, statement: string, values: readonly unknown[]) => Promise<readonly Row[]>
-
 /** Returns a column value as bytes. Throws a ReadSideError `damaged` if the value has a different type. */
 export function bytes(value: Row[number] | undefined): Uint8Array {
   if (!Buffer.isBuffer(value)) throw damaged('a binary column has no value, or one of the wrong type')

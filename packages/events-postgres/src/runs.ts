@@ -8,7 +8,7 @@
  */
 import { VarintReader, varintBytesMax, writeVarint } from '@synod/codec'
 import type { EventRow, Flush, ReadSideError } from '@synod/events'
-import type { CopyBuffer } from './copy-buffer.ts'
+import { CopyBuffer } from './copy-buffer.ts'
 import { damaged } from './row.ts'
 
 const version = 1
@@ -21,8 +21,9 @@ const runEventsMax = 512
 const placeBytesMax = 4 * varintBytesMax
 const rowBytes = 34
 
-/** Writes the runs of a flush, sorted by stream and revision to match the order of the index. */
-export function runRows(flush: Flush, buffer: CopyBuffer): void {
+/** Returns the runs of a flush, sorted by stream and revision to match the order of the index. */
+export function runRows(flush: Flush): CopyBuffer {
+  const buffer = new CopyBuffer(runBytes(flush))
   const { events, next, firstOf } = byStream(flush)
   const places = new Uint8Array(1 + runEventsMax * placeBytesMax)
   places[0] = version
@@ -46,10 +47,11 @@ export function runRows(flush: Flush, buffer: CopyBuffer): void {
       buffer.bytes(places.subarray(0, at))
     }
   }
+  return buffer
 }
 
 /** Returns roughly how many bytes the runs take. */
-export function runBytes({ from, to, slots }: Flush): number {
+function runBytes({ from, to, slots }: Flush): number {
   const events = to.position - from.position
   return events * 12 + Math.min(events, 64 * slots.length) * rowBytes
 }
