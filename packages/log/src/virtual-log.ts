@@ -36,7 +36,6 @@ import { reclaimOldSlots } from './store/reclaim-old-slots.ts'
 import { Reads } from './entries/reads.ts'
 import { answerJoin, Reconfiguration } from './members/reconfiguration.ts'
 import type { Slot } from './slot.ts'
-import { SlotWaiters } from './entries/slot-waiters.ts'
 import type { MachineSnapshots } from './snapshot/machine-snapshots.ts'
 import { mayBeginSnapshot } from './snapshot/snapshot-messages.ts'
 import { SnapshotSource } from './snapshot/snapshot-source.ts'
@@ -77,7 +76,6 @@ export class VirtualLog<O> implements OrderedLog<O> {
   readonly #reads: Reads
   readonly #reconfiguration: Reconfiguration
   readonly #state: LogState
-  readonly #waiters: SlotWaiters
   readonly #listeners: (() => void)[] = []
   readonly #applier: Applier<O>
   /** The functions that stop the background jobs. */
@@ -102,7 +100,6 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.#options = options
     this.#machine = machine
     this.#state = state
-    this.#waiters = new SlotWaiters(state.slot)
     const fail = (error: unknown): void => this.#fail(error)
     const applied = (): Slot => state.slot
     const isServing = (): boolean => this.#refusal() === undefined
@@ -148,7 +145,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       (entry) => this.#epochs.running.loglet.offer(entry),
       options.onBatch,
     )
-    this.#reads = new Reads({ scheduler, epochs: this.#epochs, state, waiters: this.#waiters, refusal: () => this.#refusal() })
+    this.#reads = new Reads({ scheduler, epochs: this.#epochs, state, refusal: () => this.#refusal() })
     this.#reconfiguration = new Reconfiguration({
       ...options,
       incarnation,
@@ -203,7 +200,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       state,
       hashes,
       onApplied: (id, slot, outputs) => this.#proposals.onApplied(id, slot, outputs),
-      onAdvance: (slot) => this.#waiters.advance(slot),
+      onAdvance: (slot) => this.#reads.onAdvance(slot),
       onFailure: fail,
     })
     this.space = logSpace(
@@ -357,7 +354,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   async #close(): Promise<void> {
     this.#proposals.close()
-    this.#waiters.close(LogError.closed())
+    this.#reads.close(LogError.closed())
     for (const end of this.#jobStoppers) end()
     this.#peers.exchange.close()
     await this.#epochs.close()
@@ -431,7 +428,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   }
 
   #onEpoch(): void {
-    this.#waiters.onEpoch()
+    this.#reads.onEpoch()
     this.#proposals.onEpoch()
     this.#histories.begin()
     this.#onLogletStatus()
@@ -461,7 +458,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const error = asError(reason)
     this.#failure = error
     this.#proposals.close()
-    this.#waiters.close(new LogError('closed', `the log has stopped: ${error.message}`))
+    this.#reads.close(new LogError('closed', `the log has stopped: ${error.message}`))
     this.#peers.exchange.close()
     void this.#epochs.close()
     for (const listener of this.#listeners) listener()

@@ -8,7 +8,6 @@ import type { Epochs } from '../epochs/epochs.ts'
 import type { LogState } from './log-state.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Epoch, Slot } from '../slot.ts'
-import type { SlotWaiters } from './slot-waiters.ts'
 
 /**
  * The result of a barrier. A read has to see every slot up to `slot`. If the epoch ended at or before that slot, the
@@ -33,7 +32,6 @@ interface ReadsOptions {
   readonly scheduler: Scheduler
   readonly epochs: Epochs
   readonly state: LogState
-  readonly waiters: SlotWaiters
   /** Returns a reason if reads should fail immediately, or undefined if they should wait for a quorum. */
   readonly refusal: () => string | undefined
 }
@@ -42,6 +40,9 @@ export class Reads {
   readonly #options: ReadsOptions
   #arrived: Read[] = []
   #waiting = 0
+  /** The reads that have their barrier, and wait for its slot to be applied. */
+  readonly #waiters = new Set<{ readonly slot: Slot; readonly wake: () => void }>()
+  #closed: Error | undefined
   #isRunning = false
   readonly #counters = { barriers: 0, reads: 0 }
 
@@ -54,16 +55,32 @@ export class Reads {
    * with a LogError: `busy`, `aborted`, `closed`, or `unavailable` if there is no quorum and none is expected soon.
    */
   async read(signal: AbortSignal | undefined): Promise<Slot> {
-    const { state, waiters, refusal } = this.#options
+    const { state, refusal } = this.#options
     for (;;) {
       const why = refusal()
       if (why !== undefined) throw new LogError('unavailable', why)
       // @fault stale-read
       const place = await this.#nextBarrier(signal)
       // @fault read-does-not-wait
-      while (!this.#isVoid(place) && state.slot < place.slot) await waiters.reached(place.slot, signal)
+      while (!this.#isVoid(place) && state.slot < place.slot) await this.#waitFor(place.slot, signal)
       if (!this.#isVoid(place)) return place.slot
     }
+  }
+
+  /** Called when everything up to this slot has been applied. */
+  onAdvance(applied: Slot): void {
+    for (const { slot, wake } of this.#waiters) if (slot <= applied) wake()
+  }
+
+  /** Called when another epoch begins. A read may be waiting for a slot that the previous epoch will never deliver. */
+  onEpoch(): void {
+    for (const { wake } of this.#waiters) wake()
+  }
+
+  /** Rejects the reads that wait for a slot, now or later. */
+  close(error: Error): void {
+    this.#closed = error
+    for (const { wake } of this.#waiters) wake()
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -79,6 +96,22 @@ export class Reads {
     return end !== undefined && /* @fault barrier-after-the-seal */ slot >= end
   }
 
+  /** Resolves when the slot is applied, or when another epoch begins. */
+  async #waitFor(slot: Slot, signal: AbortSignal | undefined): Promise<void> {
+    if (this.#closed === undefined && signal?.aborted !== true) {
+      const { promise, resolve } = Promise.withResolvers<void>()
+      const waiter = { slot, wake: () => resolve() }
+      this.#waiters.add(waiter)
+      signal?.addEventListener('abort', waiter.wake)
+      await promise
+      signal?.removeEventListener('abort', waiter.wake)
+      this.#waiters.delete(waiter)
+    }
+    if (this.#closed !== undefined) throw this.#closed
+    if (signal?.aborted === true)
+      throw new LogError('aborted', `aborted at slot ${this.#options.state.slot} while waiting for slot ${slot}`)
+  }
+
   async #nextBarrier(signal: AbortSignal | undefined): Promise<BarrierResult> {
     if (this.#waiting >= readsMax)
       throw new LogError('busy', `${readsMax} reads are already waiting for a quorum here: try again in a moment`)
@@ -87,16 +120,12 @@ export class Reads {
     try {
       return await new Promise<BarrierResult>((resolve, reject) => {
         this.#arrived.push({ signal, resolve, reject })
-        if (!this.#isRunning) this.#begin((run) => this.#options.scheduler.defer(run))
+        if (!this.#isRunning) this.#options.scheduler.defer(() => void this.#round())
+        this.#isRunning = true
       })
     } finally {
       this.#waiting--
     }
-  }
-
-  #begin(wait: (run: () => void) => void): void {
-    this.#isRunning = true
-    wait(() => void this.#round())
   }
 
   async #round(): Promise<void> {
@@ -120,7 +149,8 @@ export class Reads {
       else this.#arrived = reads.concat(this.#arrived)
     }
     if (this.#arrived.length === 0) this.#isRunning = false
-    else this.#begin((run) => (failed ? void scheduler.at(scheduler.now() + retryMs, run) : scheduler.defer(run)))
+    else if (failed) scheduler.at(scheduler.now() + retryMs, () => void this.#round())
+    else scheduler.defer(() => void this.#round())
   }
 
   async #barrier(): Promise<BarrierResult> {
