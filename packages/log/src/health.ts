@@ -1,9 +1,7 @@
 import type { NodeId } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
-import type { Epochs } from './epochs/epochs.ts'
 import type { Split } from './epochs/other-epochs.ts'
 import type { LogStatus } from './ordered-log.ts'
-import type { Slot } from './slot.ts'
+import type { LogParts } from './log-parts.ts'
 
 /** The grace period for an election. Callers are only told that there is no quorum after this much time has passed. */
 const graceMs = 3000
@@ -25,11 +23,7 @@ function splitText(self: NodeId, { members, isOurs }: Split, isAvailable: boolea
 
 /** Determines whether this node can serve in the running epoch, and if not, why. */
 export class Health {
-  readonly #self: NodeId
-  readonly #scheduler: Scheduler
-  readonly #epochs: Epochs
-  readonly #applied: () => Slot
-  readonly #inactiveState: LogStatus['state']
+  readonly #parts: LogParts
   readonly #openedAt: number
   /**
    * The time at which the epoch lost its quorum, as far as this node can tell. Infinity while the epoch has a quorum.
@@ -38,42 +32,35 @@ export class Health {
    */
   #unavailableSince = -Infinity
 
-  /** `inactiveState` is the state to report while this node takes no part in the running epoch. */
-  constructor(
-    self: NodeId,
-    scheduler: Scheduler,
-    epochs: Epochs,
-    applied: () => Slot,
-    inactiveState: 'unavailable' | 'recovering' | 'diverged',
-  ) {
-    this.#self = self
-    this.#inactiveState = inactiveState
-    this.#scheduler = scheduler
-    this.#epochs = epochs
-    this.#applied = applied
-    this.#openedAt = scheduler.now()
+  constructor(parts: LogParts) {
+    this.#parts = parts
+    this.#openedAt = parts.scheduler.now()
   }
 
   onStatus(): void {
-    if (this.#epochs.running.loglet.status().available) this.#unavailableSince = Infinity
-    else if (this.#unavailableSince === Infinity) this.#unavailableSince = this.#scheduler.now()
+    const { epochs, scheduler } = this.#parts
+    if (epochs.running.loglet.status().available) this.#unavailableSince = Infinity
+    else if (this.#unavailableSince === Infinity) this.#unavailableSince = scheduler.now()
   }
 
   current(): Pick<LogStatus, 'state' | 'why' | 'split'> {
-    const { split } = this.#epochs
+    const { self, epochs } = this.#parts
+    const { split } = epochs
     if (split === undefined) return this.#epochStatus()
-    const text = splitText(this.#self, split, this.#epochs.running.loglet.status().available)
+    const text = splitText(self, split, epochs.running.loglet.status().available)
     const found = this.#epochStatus()
     return split.isOurs || found.state === 'unavailable' ? { state: 'unavailable', why: text, split: text } : { ...found, split: text }
   }
 
   #epochStatus(): Pick<LogStatus, 'state' | 'why'> {
-    const { record, loglet, isFollowed } = this.#epochs.running
+    const { epochs, scheduler, state, diverged, setBack } = this.#parts
+    const { record, loglet, isFollowed } = epochs.running
     const { available, why, decidedHigh } = loglet.status()
-    if (isFollowed && this.#inactiveState !== 'unavailable') return { state: this.#inactiveState, ...(why !== undefined && { why }) }
-    if (!available && this.#scheduler.now() - this.#unavailableSince >= graceMs)
+    if (isFollowed && (diverged !== undefined || setBack !== undefined))
+      return { state: diverged === undefined ? 'recovering' : 'diverged', ...(why !== undefined && { why }) }
+    if (!available && scheduler.now() - this.#unavailableSince >= graceMs)
       return { state: 'unavailable', why: why ?? 'this node cannot reach a quorum of the cluster' }
-    const behind = record.base + decidedHigh - this.#applied()
+    const behind = record.base + decidedHigh - state.slot
     return behind > behindSlots
       ? { state: 'catchingUp', why: `${behind} decided slots have not been applied here yet` }
       : { state: 'serving' }
@@ -81,6 +68,6 @@ export class Health {
 
   /** Whether this node has been open long enough for an election to have finished. */
   get hadTimeToElect(): boolean {
-    return this.#scheduler.now() - this.#openedAt >= graceMs
+    return this.#parts.scheduler.now() - this.#openedAt >= graceMs
   }
 }

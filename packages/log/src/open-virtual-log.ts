@@ -18,7 +18,7 @@ import { RepairingLogStore } from './repair/repairing-log-store.ts'
 import { SlotSource } from './repair/slot-source.ts'
 import { recoverEpoch } from './epochs/recover-epoch.ts'
 import type { Slot } from './slot.ts'
-import { completeOptions, defaultLimits, type VirtualLogOptions } from './virtual-log-options.ts'
+import { completeOptions, type VirtualLogOptions } from './virtual-log-options.ts'
 import { VirtualLog } from './virtual-log.ts'
 
 /**
@@ -69,7 +69,6 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     source: new SlotSource({ exchange: peers.exchange, peers: () => peers.network.peers, scheduler: options.scheduler }),
     warn: options.warn,
   })
-  const limits = { ...defaultLimits, ...options.limits }
   machine.connect?.(machinePeers(peers, () => store.chain()))
   const flushed = await machine.open().catch((error: unknown) => continueAtNextStart(options.store, error))
   try {
@@ -90,19 +89,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
       const advice = options.keepsHistory === true ? historyAdvice(reclaimed) : 'start it again, and it will catch up with the other nodes'
       throw new LogError('restart', `the store of ${self} was set back (${why}): ${advice}`)
     }
-    const log = new VirtualLog(
-      { ...options, store },
-      {
-        limits,
-        genesis,
-        recovered,
-        chain,
-        state,
-        peers,
-        ...(setBack !== undefined && { setBack }),
-        ...(diverged !== undefined && { diverged }),
-      },
-    )
+    const log = new VirtualLog({ ...options, store }, peers, { genesis, recovered, chain, state, setBack, diverged })
     await log.start()
     return log
   } catch (error) {

@@ -11,7 +11,7 @@ import { asError, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import { Applier } from './entries/applier.ts'
 import { RecentHashes } from './history/chain-hash.ts'
 import type { Change } from './members/change.ts'
-import { logIdentity, type Configuration, type Genesis, type Voter } from './members/configuration.ts'
+import { logIdentity, type Configuration, type Genesis } from './members/configuration.ts'
 import { answerEntries } from './epochs/decided-entries.ts'
 import { principalBytesMax } from './entries/entry-codec.ts'
 import type { Envelope } from './entries/entry.ts'
@@ -23,7 +23,7 @@ import { HistoryComparison } from './history/history-comparison.ts'
 import { connectNodes, type LogPeers } from './peers/log-peers.ts'
 import { logSpace } from './store/log-space.ts'
 import type { LogState } from './entries/log-state.ts'
-import { StoreError, type Recovered } from './log-store.ts'
+import { StoreError } from './log-store.ts'
 import { installAtNextStart } from './store/log-values.ts'
 import { LogError, type AppliedEntry, type LogSpace, type LogStatus, type OrderedLog, type Outcome, type SlotSlice } from './ordered-log.ts'
 import { raiseFormats } from './epochs/raise-formats.ts'
@@ -41,26 +41,12 @@ import { mayBeginSnapshot } from './snapshot/snapshot-messages.ts'
 import { SnapshotSource } from './snapshot/snapshot-source.ts'
 import type { StateMachine } from './state-machine.ts'
 import { restoreVotes } from './members/restore-votes.ts'
-import type { CompleteOptions, VirtualLogLimits } from './virtual-log-options.ts'
+import { defaultLimits, type CompleteOptions } from './virtual-log-options.ts'
+import type { LogParts, NodeParts, FoundInStore } from './log-parts.ts'
 
-/** The objects that `openVirtualLog` has prepared for the log. */
-export interface Opened {
-  readonly limits: VirtualLogLimits
+interface Opened extends FoundInStore {
   readonly genesis: Genesis
-  readonly recovered: Recovered
   readonly chain: EpochChain
-  readonly state: LogState
-  readonly peers: LogPeers
-  /**
-   * Why the store was set back and had to begin a new incarnation. Absent if it is still in its first incarnation, or
-   * if an operator has vouched for the store at this start (`keepsHistory`).
-   */
-  readonly setBack?: string
-  /**
-   * The reason why this node must not take part in the cluster. Present only if its history differs from that of the
-   * majority.
-   */
-  readonly diverged?: string
 }
 
 type Options<O> = CompleteOptions<O> & { readonly store: RepairingLogStore }
@@ -70,7 +56,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   readonly space: LogSpace
   readonly #options: Options<O>
   readonly #machine: StateMachine<O>
-  readonly #peers: LogPeers
+  readonly #parts: LogParts
   readonly #epochs: Epochs
   readonly #proposals: Proposals<O>
   readonly #reads: Reads
@@ -80,8 +66,6 @@ export class VirtualLog<O> implements OrderedLog<O> {
   readonly #applier: Applier<O>
   /** The functions that stop the background jobs. */
   readonly #jobStoppers: (() => void)[]
-  /** Starts the background jobs that need an open epoch. Returns the functions that stop them. */
-  readonly #startJobs: () => readonly (() => void)[]
   readonly #histories: HistoryComparison
   readonly #scrub: Scrub
   readonly #health: Health
@@ -93,51 +77,47 @@ export class VirtualLog<O> implements OrderedLog<O> {
   #failure: Error | undefined
   #closing: Promise<void> | undefined
 
-  constructor(options: Options<O>, { limits, genesis, recovered, chain, state, peers, setBack, diverged }: Opened) {
-    const { self, store, machine, scheduler, nonce, warn, scrubBytesPerSecond = 0, keptSlotsMin } = options
-    const { incarnation, configuration } = genesis
-    const { boot } = recovered
+  constructor(options: Options<O>, peers: LogPeers, { genesis, chain, ...found }: Opened) {
+    const { self, store, machine, scheduler, nonce, scrubBytesPerSecond = 0 } = options
+    const { incarnation } = genesis
+    const { state } = found
+    const { boot } = found.recovered
+    const limits = { ...defaultLimits, ...options.limits }
     this.#options = options
     this.#machine = machine
     this.#state = state
-    const fail = (error: unknown): void => this.#fail(error)
-    const applied = (): Slot => state.slot
-    const isServing = (): boolean => this.#refusal() === undefined
-    const { router, network, exchange } = peers
-    this.#peers = peers
-    this.identity = bytesToHex(logIdentity(configuration))
-    // A node that has diverged may have applied wrong entries, so it does not serve entries to its peers.
-    if (diverged === undefined) {
-      exchange.answer('entries', (_, question) =>
-        answerEntries(/* @fault answer-waits-for-a-repair */ store.undamaged, this.#epochs.chain, state.slot, question, scheduler),
-      )
-      exchange.answer('kept', (_, question) => answerKept(store.undamaged, this.#epochs.chain, state.slot, question))
+    this.identity = bytesToHex(logIdentity(genesis.configuration))
+    const node: NodeParts = {
+      ...options,
+      ...peers,
+      ...found,
+      incarnation,
+      boot,
+      known: knownFormats(machine),
+      peers: () => peers.network.peers,
+      chain: () => this.#epochs.chain,
+      onFailure: (error) => this.#fail(error),
     }
-    this.#snapshots = machine.snapshots && this.#offerSnapshots(this.identity, machine.snapshots)
-    const known = knownFormats(machine)
-    answerJoin(exchange, genesis, known, () => this.#epochs.filled ?? state.slot)
     this.#epochs = new Epochs(
       {
-        ...options,
-        incarnation,
-        known,
-        ...(setBack !== undefined && { setBack }),
-        ...(diverged !== undefined && { halted: diverged }),
-        boot,
-        recovered,
-        router,
-        exchange,
-        peers: () => network.peers,
+        ...node,
         accepts: (from, nodeStart) => this.#histories.accepts(from, nodeStart),
-        onOpening: ({ voters }) => this.#connect(voters),
+        onOpening: ({ voters }) => connectNodes(options, peers.network, voters),
         onOpened: () => this.#onEpoch(),
         onStatus: () => this.#onLogletStatus(),
-        onFailure: fail,
       },
       chain,
     )
-    const inactiveState = diverged !== undefined ? 'diverged' : setBack !== undefined ? 'recovering' : 'unavailable'
-    this.#health = new Health(self, scheduler, this.#epochs, applied, inactiveState)
+    const parts: LogParts = {
+      ...node,
+      epochs: this.#epochs,
+      hashes: new RecentHashes(),
+      refusal: () => this.#refusal(),
+      reconfigure: (change, signal) => this.#reconfiguration.apply(change, signal),
+    }
+    parts.hashes.add(state.slot, state.hash)
+    this.#parts = parts
+    this.#health = new Health(parts)
     this.#proposals = new Proposals(
       { node: self, boot, nonce },
       limits,
@@ -145,101 +125,31 @@ export class VirtualLog<O> implements OrderedLog<O> {
       (entry) => this.#epochs.running.loglet.offer(entry),
       options.onBatch,
     )
-    this.#reads = new Reads({ scheduler, epochs: this.#epochs, state, refusal: () => this.#refusal() })
-    this.#reconfiguration = new Reconfiguration({
-      ...options,
-      incarnation,
-      known,
-      isServing,
-      agreesOnHistory: (node) => this.#histories.agrees(node),
-      epochs: this.#epochs,
-      exchange,
-      connect: (node, address) => {
-        options.transport.connect(node, [address])
-        network.admit(node)
-      },
-      connectMembers: () => this.#connect(this.#epochs.running.record.configuration.voters),
-      disconnectStranger: (node) => {
-        const isMember = this.configuration().voters.some((voter) => voter.node === node)
-        if (isMember || options.peers.includes(node) || network.latestStart(node) !== undefined) return
-        network.removePeer(node)
-        options.transport.disconnect(node)
-      },
-      applied,
-      hash: () => state.hash,
-      read: (signal) => this.#reads.read(signal),
-      isUnavailable: () => this.#readiness().state === 'unavailable' && this.#health.hadTimeToElect,
-      hasEnded: () => this.#closing !== undefined || this.#failure !== undefined,
-    })
-    const hashes = new RecentHashes()
-    hashes.add(state.slot, state.hash)
-    store.chain = () => this.#epochs.chain
-    store.reclaimableThrough = () => this.space.reclaimableThrough()
-    this.#histories = new HistoryComparison({
-      self,
-      nodeStart: { incarnation: hexToBytes(incarnation), boot, nonce },
-      peers,
-      store,
-      scheduler,
-      epochs: this.#epochs,
-      state,
-      hashes,
-      recovered,
-      flushed: machine.flushed(),
-      hasDiverged: diverged !== undefined,
-      warn,
-      onFailure: fail,
-    })
-    this.#scrub = new Scrub({ store, recovered, chain: () => this.#epochs.chain, applied, scheduler, bytesPerSecond: scrubBytesPerSecond })
+    this.#reads = new Reads(parts)
+    this.#reconfiguration = this.#createReconfiguration()
+    const nodeStart = { incarnation: hexToBytes(incarnation), boot, nonce }
+    this.#histories = new HistoryComparison({ ...parts, nodeStart, flushed: machine.flushed() })
+    this.#scrub = new Scrub({ ...parts, applied: () => state.slot, bytesPerSecond: scrubBytesPerSecond })
     this.#applier = new Applier({
-      epochs: this.#epochs,
-      store,
+      ...parts,
       machine,
-      scheduler,
       saveSlotsMax: limits.saveSlotsMax,
-      state,
-      hashes,
       onApplied: (id, slot, outputs) => this.#proposals.onApplied(id, slot, outputs),
       onAdvance: (slot) => this.#reads.onAdvance(slot),
-      onFailure: fail,
     })
+    this.#snapshots = machine.snapshots && this.#offerSnapshots(machine.snapshots)
     this.space = logSpace(
       store,
-      () => this.#epochs.chain,
+      parts.chain,
       // Reclaim nothing until the machine's state has been checked against the log, because the machine decides which
       // parts are kept.
       () => (this.#readableThrough === Infinity ? this.#applier.savedSlot : 0),
       () => this.#snapshots?.isHeld === true,
     )
-    const { space } = this
-    const endReclaiming = keptSlotsMin === undefined ? () => {} : reclaimOldSlots({ scheduler, space, applied, keptSlotsMin, warn })
-    this.#jobStoppers = [endReclaiming, () => this.#histories.close(), () => this.#scrub.close()]
-    const member = {
-      self,
-      incarnation,
-      known,
-      wasSetBack: setBack !== undefined,
-      epochs: this.#epochs,
-      exchange,
-      scheduler,
-      isServing,
-      reconfigure: (change: Change, signal: AbortSignal) => this.#reconfiguration.apply(change, signal),
-    }
-    this.#startJobs = () => [
-      restoreVotes(member),
-      raiseFormats({ ...member, warn }),
-      watchMissingSlots({
-        scheduler,
-        exchange,
-        peers: () => network.peers,
-        chain: () => this.#epochs.chain,
-        progress: () => {
-          const { applied, decided } = this.status()
-          return { applied: this.#epochs.filled ?? applied, decided }
-        },
-        onMissing: () => void this.#needSnapshot(`all peers have reclaimed the entries that ${self} needs next`).then(fail, fail),
-      }),
-    ]
+    store.chain = parts.chain
+    store.reclaimableThrough = () => this.space.reclaimableThrough()
+    this.#jobStoppers = [() => this.#histories.close(), () => this.#scrub.close()]
+    this.#answerPeers(genesis)
   }
 
   /** Opens the current epoch and begins to apply entries. Rejects with a StoreError. */
@@ -252,7 +162,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       await this.#epochs.close()
       throw error
     }
-    this.#jobStoppers.push(...this.#startJobs())
+    this.#startJobs()
     this.#applying = this.#apply().catch((error: unknown) => this.#fail(error))
   }
 
@@ -356,7 +266,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.#proposals.close()
     this.#reads.close(LogError.closed())
     for (const end of this.#jobStoppers) end()
-    this.#peers.exchange.close()
+    this.#parts.exchange.close()
     await this.#epochs.close()
     await this.#options.transport.close()
     await this.#snapshots?.close()
@@ -375,20 +285,66 @@ export class VirtualLog<O> implements OrderedLog<O> {
     }
   }
 
-  #offerSnapshots(identity: string, machine: MachineSnapshots): SnapshotSource {
-    const { store, scheduler, warn } = this.#options
-    const source = new SnapshotSource({
-      logIdentity: identity,
-      store,
-      machine,
-      chain: () => this.#epochs.chain,
-      scheduler,
-      ...(warn && { warn }),
+  #createReconfiguration(): Reconfiguration {
+    const options = this.#options
+    const { network } = this.#parts
+    return new Reconfiguration({
+      ...this.#parts,
+      agreesOnHistory: (node) => this.#histories.agrees(node),
+      connect: (node, address) => {
+        options.transport.connect(node, [address])
+        network.admit(node)
+      },
+      connectMembers: () => connectNodes(options, network, this.configuration().voters),
+      disconnectStranger: (node) => {
+        const isMember = this.configuration().voters.some((voter) => voter.node === node)
+        if (isMember || options.peers.includes(node) || network.latestStart(node) !== undefined) return
+        network.removePeer(node)
+        options.transport.disconnect(node)
+      },
+      read: (signal) => this.#reads.read(signal),
+      isUnavailable: () => this.#readiness().state === 'unavailable' && this.#health.hadTimeToElect,
+      hasEnded: () => this.#closing !== undefined || this.#failure !== undefined,
     })
-    store.onReplacing = () => source.onReplacingPiece()
+  }
+
+  /** Starts the background jobs that need an open epoch. */
+  #startJobs(): void {
+    const parts = this.#parts
+    const { self, state, onFailure } = parts
+    const { keptSlotsMin } = this.#options
+    if (keptSlotsMin !== undefined)
+      this.#jobStoppers.push(reclaimOldSlots({ ...parts, space: this.space, applied: () => state.slot, keptSlotsMin }))
+    this.#jobStoppers.push(
+      restoreVotes(parts),
+      raiseFormats(parts),
+      watchMissingSlots({
+        ...parts,
+        progress: () => ({ applied: this.#epochs.filled ?? state.slot, decided: this.status().decided }),
+        onMissing: () => void this.#needSnapshot(`all peers have reclaimed the entries that ${self} needs next`).then(onFailure, onFailure),
+      }),
+    )
+  }
+
+  #answerPeers(genesis: Genesis): void {
+    const { store } = this.#options
+    const { exchange, known, chain, state, scheduler, diverged } = this.#parts
+    answerJoin(exchange, genesis, known, () => this.#epochs.filled ?? state.slot)
+    // A node that has diverged may have applied wrong entries, so it does not serve entries to its peers.
+    if (diverged !== undefined) return
+    exchange.answer('entries', (_, question) =>
+      answerEntries(/* @fault answer-waits-for-a-repair */ store.undamaged, chain(), state.slot, question, scheduler),
+    )
+    exchange.answer('kept', (_, question) => answerKept(store.undamaged, chain(), state.slot, question))
+  }
+
+  #offerSnapshots(machine: MachineSnapshots): SnapshotSource {
+    const { store, chain, scheduler, warn } = this.#parts
+    const source = new SnapshotSource({ logIdentity: this.identity, store, machine, chain, scheduler, ...(warn && { warn }) })
+    this.#options.store.onReplacing = () => source.onReplacingPiece()
     // A node that takes no part in the epoch and only learns from its peers may be far behind, so it does not serve
     // snapshots.
-    this.#peers.exchange.answer('snapshot', (_, request) => (this.#epochs.running.isFollowed ? undefined : source.answer(request)))
+    this.#parts.exchange.answer('snapshot', (_, request) => (this.#epochs.running.isFollowed ? undefined : source.answer(request)))
     return source
   }
 
@@ -420,11 +376,6 @@ export class VirtualLog<O> implements OrderedLog<O> {
     if (machine.snapshots === undefined) return new LogError('invalid_configuration', `${why}: replace the node`)
     await installAtNextStart(store)
     return new LogError('restart', `${why}: it will restart from a snapshot`)
-  }
-
-  /** Connects to the voters of an epoch before it begins. */
-  #connect(nodes: readonly Pick<Voter, 'node' | 'address'>[]): void {
-    connectNodes(this.#options, this.#peers.network, nodes)
   }
 
   #onEpoch(): void {
@@ -459,7 +410,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.#failure = error
     this.#proposals.close()
     this.#reads.close(new LogError('closed', `the log has stopped: ${error.message}`))
-    this.#peers.exchange.close()
+    this.#parts.exchange.close()
     void this.#epochs.close()
     for (const listener of this.#listeners) listener()
     this.#options.onFailure(error)

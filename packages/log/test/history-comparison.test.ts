@@ -34,8 +34,8 @@ function node(self: string, answerers: Map<string, Answerer>, delay?: Promise<vo
     state,
     hashes,
     flushed: 0,
-    hasDiverged: false,
-    peers: { exchange, network: { latestStart: () => nodeStart } },
+    exchange,
+    network: { latestStart: () => nodeStart },
     scheduler: { now: () => 0, at },
     epochs: {
       running: { isFollowed: true, record: { configuration: { voters: ['n1', 'n2', 'n3'].map((id) => ({ node: id })) } } },

@@ -4,28 +4,24 @@
  * state.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
-import { nextTurn, type Scheduler } from '@synod/scheduler'
-import { nextHash, type RecentHashes } from '../history/chain-hash.ts'
+import { nextTurn } from '@synod/scheduler'
+import { nextHash } from '../history/chain-hash.ts'
 import { decodeEntry } from './entry-codec.ts'
 import type { Entry, EntryId, Envelope } from './entry.ts'
-import type { Epochs, SlotEntry } from '../epochs/epochs.ts'
+import type { SlotEntry } from '../epochs/epochs.ts'
 import { LogState } from './log-state.ts'
-import type { LogStore, Recovered } from '../log-store.ts'
+import type { Recovered } from '../log-store.ts'
 import { logValue, stateKey } from '../store/log-values.ts'
 import type { AppliedEntry } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 import type { StateMachine } from '../state-machine.ts'
 import { batchBlobsMax } from '../virtual-log-options.ts'
+import type { LogParts } from '../log-parts.ts'
 
-interface ApplierOptions<O> {
-  readonly epochs: Epochs
-  readonly store: LogStore
+interface ApplierOptions<O> extends LogParts {
   readonly machine: StateMachine<O>
-  readonly scheduler: Scheduler
   /** The state of the log is saved after this many slots. */
   readonly saveSlotsMax: number
-  readonly state: LogState
-  readonly hashes: RecentHashes
   /**
    * Called after an entry with commands has been applied. Not called for slots that the machine had already flushed
    * before the node started. `outputs` contains the machine's answer to each command. It is undefined if the entry was
@@ -34,7 +30,6 @@ interface ApplierOptions<O> {
   readonly onApplied: (id: EntryId, slot: Slot, outputs: readonly O[] | undefined) => void
   /** Called when everything up to this slot has been applied. */
   readonly onAdvance: (slot: Slot) => void
-  readonly onFailure: (error: unknown) => void
 }
 
 /**

@@ -3,11 +3,9 @@
  * Several reads can share one barrier. Reads that arrive while a barrier is under way wait for the next one, because a
  * barrier only covers reads that arrived before it was requested.
  */
-import type { Scheduler } from '@synod/scheduler'
-import type { Epochs } from '../epochs/epochs.ts'
-import type { LogState } from './log-state.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Epoch, Slot } from '../slot.ts'
+import type { LogParts } from '../log-parts.ts'
 
 /**
  * The result of a barrier. A read has to see every slot up to `slot`. If the epoch ended at or before that slot, the
@@ -28,16 +26,8 @@ const retryMs = 25
 /** The maximum number of reads that wait for a barrier. Further reads are refused as `busy`. */
 const readsMax = 16_384
 
-interface ReadsOptions {
-  readonly scheduler: Scheduler
-  readonly epochs: Epochs
-  readonly state: LogState
-  /** Returns a reason if reads should fail immediately, or undefined if they should wait for a quorum. */
-  readonly refusal: () => string | undefined
-}
-
 export class Reads {
-  readonly #options: ReadsOptions
+  readonly #parts: LogParts
   #arrived: Read[] = []
   #waiting = 0
   /** The reads that have their barrier, and wait for its slot to be applied. */
@@ -46,8 +36,8 @@ export class Reads {
   #isRunning = false
   readonly #counters = { barriers: 0, reads: 0 }
 
-  constructor(options: ReadsOptions) {
-    this.#options = options
+  constructor(parts: LogParts) {
+    this.#parts = parts
   }
 
   /**
@@ -55,7 +45,7 @@ export class Reads {
    * with a LogError: `busy`, `aborted`, `closed`, or `unavailable` if there is no quorum and none is expected soon.
    */
   async read(signal: AbortSignal | undefined): Promise<Slot> {
-    const { state, refusal } = this.#options
+    const { state, refusal } = this.#parts
     for (;;) {
       const why = refusal()
       if (why !== undefined) throw new LogError('unavailable', why)
@@ -92,7 +82,7 @@ export class Reads {
    * barrier was requested, and a read that only waits for this slot would miss them. Specified: Epochs.tla, IsVoid.
    */
   #isVoid({ epoch, slot }: BarrierResult): boolean {
-    const end = this.#options.epochs.chain.endOf(epoch)
+    const end = this.#parts.epochs.chain.endOf(epoch)
     return end !== undefined && /* @fault barrier-after-the-seal */ slot >= end
   }
 
@@ -108,8 +98,7 @@ export class Reads {
       this.#waiters.delete(waiter)
     }
     if (this.#closed !== undefined) throw this.#closed
-    if (signal?.aborted === true)
-      throw new LogError('aborted', `aborted at slot ${this.#options.state.slot} while waiting for slot ${slot}`)
+    if (signal?.aborted === true) throw new LogError('aborted', `aborted at slot ${this.#parts.state.slot} while waiting for slot ${slot}`)
   }
 
   async #nextBarrier(signal: AbortSignal | undefined): Promise<BarrierResult> {
@@ -120,7 +109,7 @@ export class Reads {
     try {
       return await new Promise<BarrierResult>((resolve, reject) => {
         this.#arrived.push({ signal, resolve, reject })
-        if (!this.#isRunning) this.#options.scheduler.defer(() => void this.#round())
+        if (!this.#isRunning) this.#parts.scheduler.defer(() => void this.#round())
         this.#isRunning = true
       })
     } finally {
@@ -129,7 +118,7 @@ export class Reads {
   }
 
   async #round(): Promise<void> {
-    const { scheduler, refusal } = this.#options
+    const { scheduler, refusal } = this.#parts
     const reads = this.#arrived.filter((read) => !abort(read))
     this.#arrived = []
     if (reads.length === 0) {
@@ -154,7 +143,7 @@ export class Reads {
   }
 
   async #barrier(): Promise<BarrierResult> {
-    const { running, chain } = this.#options.epochs
+    const { running, chain } = this.#parts.epochs
     const { record, loglet } = running
     const { epoch } = record.configuration
     // A sealed epoch stays open until its last slots are applied, which can take long. Without this check, its barriers

@@ -8,16 +8,13 @@
  * knows has ended.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
 import { logIdentity, hasVote, type Configuration } from '../members/configuration.ts'
 import { decodeEntry, encodeEntry, isSeal } from '../entries/entry-codec.ts'
 import type { Entry } from '../entries/entry.ts'
 import type { EpochChain, EpochRecord } from './epoch-chain.ts'
-import { firstFormats, formatsText, isKnown, type Formats } from '../formats.ts'
+import { firstFormats, formatsText, isKnown } from '../formats.ts'
 import { FollowedLoglet } from './followed-loglet.ts'
-import type { FrameRouter } from '../peers/frame-router.ts'
-import type { LogExchange } from '../peers/log-exchange.ts'
-import { missingSlot, type LogStore, type Recovered, type RecoveredEpoch, type StoreOperation } from '../log-store.ts'
+import { missingSlot, type RecoveredEpoch, type StoreOperation } from '../log-store.ts'
 import { chainKey } from '../store/log-values.ts'
 import type { Loglet, LogletFactory } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
@@ -29,38 +26,16 @@ import type { SurvivingLog } from '../forced-end/surviving-log.ts'
 import type { SurvivorRules } from '../forced-end/survivors.ts'
 import type { TakenVotes } from '../forced-end/taken-votes.ts'
 import { digestVotes, storedHeaders } from '../forced-end/voter-state.ts'
+import type { NodeParts } from '../log-parts.ts'
 
-interface EpochsOptions {
-  readonly self: NodeId
-  readonly incarnation: string
-  /** Why the store was set back and had to begin a new incarnation. Absent if it was not set back. */
-  readonly setBack?: string
-  /**
-   * If set, this node must neither vote nor learn, and the value says why. The slots that the node has applied can
-   * still be read.
-   */
-  readonly halted?: string
-  readonly boot: number
-  readonly nonce: number
-  /** The formats that this build knows. */
-  readonly known: Formats
-  readonly store: LogStore
-  readonly recovered: Recovered
-  readonly router: FrameRouter
-  readonly exchange: LogExchange
-  /** The peers that can be asked for decided slots. */
-  readonly peers: () => readonly NodeId[]
-  readonly scheduler: Scheduler
+interface EpochsOptions extends NodeParts {
   /** See `PeerNetworkOptions`. */
   readonly accepts: (from: NodeId, nodeStart?: NodeStart) => boolean
-  readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /** Called before anything is sent to the voters of an epoch. */
   readonly onOpening: (configuration: Configuration) => void
   /** Called after an epoch has been opened or reopened. */
   readonly onOpened: () => void
   readonly onStatus: () => void
-  readonly warn?: (message: string) => void
-  readonly onFailure: (error: Error) => void
 }
 
 export interface SlotEntry {
@@ -105,7 +80,6 @@ export class Epochs {
     this.#chain = chain
     this.#others = new OtherEpochs({
       ...options,
-      chain: () => this.#chain,
       part: () => ({ hasVote: this.#running?.isFollowed === false, isAvailable: this.#running?.loglet.status().available === true }),
       isTakenOver: (taken) => this.#isTakenOver(this.running, taken),
       onOver: (peer, seal) => {
@@ -171,10 +145,10 @@ export class Epochs {
    */
   async fetchMissingTail(saved: Slot, flushed: Slot): Promise<Slot | undefined> {
     const { base, configuration } = this.#chain.current
-    const { recovered, halted } = this.#options
-    // A halted node fetches nothing from its peers. If it lacks slots, it waits in the loop below until it is closed,
-    // so that it can still report why it halted.
-    if (!this.running.isFollowed || (halted !== undefined && holdsThrough(recovered, configuration.epoch, flushed - base))) return flushed
+    const { recovered, diverged } = this.#options
+    // A diverged node fetches nothing from its peers. If it lacks slots, it waits in the loop below until it is closed,
+    // so that it can still report that it has diverged.
+    if (!this.running.isFollowed || (diverged !== undefined && holdsThrough(recovered, configuration.epoch, flushed - base))) return flushed
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
@@ -347,8 +321,8 @@ export class Epochs {
    * Specified: Epochs.tla, TakesPart.
    */
   async #load({ epoch, protocol, protocolOptions, voters }: Configuration): Promise<LogletFactory | string> {
-    const { self, incarnation, setBack, halted, loadLoglet } = this.#options
-    if (halted !== undefined) return halted
+    const { self, incarnation, setBack, diverged, loadLoglet } = this.#options
+    if (diverged !== undefined) return diverged
     // @fault removed-node-counts-own-vote
     const own = voters.find(({ node }) => node === self)
     if (own === undefined)
@@ -398,7 +372,7 @@ export class Epochs {
   }
 
   #follow(record: EpochRecord, why: string): RunningEpoch {
-    const { self, store, exchange, scheduler, peers, halted, onFailure } = this.#options
+    const { self, store, exchange, scheduler, peers, diverged, onFailure } = this.#options
     const { epoch } = record.configuration
     const first = this.#provenEnd?.peer
     // This is used only if this node stopped voting because a peer proved that the epoch has ended. This node still has
@@ -428,7 +402,7 @@ export class Epochs {
       store,
       exchange,
       // Start with the peer that proved that the epoch has ended.
-      peers: () => (halted !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
+      peers: () => (diverged !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
       scheduler,
       why,
       ...(first !== undefined && this.#hasVote(record) && this.#isOver(epoch) && { source: { peer: first, onSilent } }),

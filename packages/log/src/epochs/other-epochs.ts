@@ -11,21 +11,14 @@
  * need this node's vote to end the epoch.
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
-import { epochHashBytes, epochRecordShape, type EpochChain, type EpochRecord } from './epoch-chain.ts'
-import type { FrameRouter } from '../peers/frame-router.ts'
-import type { LogExchange } from '../peers/log-exchange.ts'
+import { epochHashBytes, epochRecordShape, type EpochRecord } from './epoch-chain.ts'
 import { StoreError } from '../log-store.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch } from '../slot.ts'
 import type { TakenVotes } from '../forced-end/taken-votes.ts'
+import type { NodeParts } from '../log-parts.ts'
 
-interface OtherEpochsOptions {
-  readonly router: FrameRouter
-  readonly exchange: LogExchange
-  readonly scheduler: Scheduler
-  readonly peers: () => readonly NodeId[]
-  readonly chain: () => EpochChain
+interface OtherEpochsOptions extends NodeParts {
   /** Whether this node has a vote in the running epoch, and whether a quorum of the epoch answers. */
   readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
   /**

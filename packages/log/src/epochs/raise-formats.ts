@@ -1,22 +1,8 @@
-import type { NodeId } from '@synod/codec'
-import { type Scheduler, within } from '@synod/scheduler'
-import type { Change } from '../members/change.ts'
-import type { Configuration } from '../members/configuration.ts'
-import type { Epochs } from './epochs.ts'
-import { firstFormats, isKnown, type Formats } from '../formats.ts'
+import { within } from '@synod/scheduler'
+import { firstFormats, isKnown } from '../formats.ts'
 import { LogError } from '../ordered-log.ts'
 import { repeat } from '../waiting.ts'
-
-interface RaiseFormatsOptions {
-  readonly self: NodeId
-  /** The formats that this build knows. */
-  readonly known: Formats
-  readonly epochs: Epochs
-  readonly scheduler: Scheduler
-  readonly warn: ((message: string) => void) | undefined
-  readonly isServing: () => boolean
-  readonly reconfigure: (change: Change, signal: AbortSignal) => Promise<Configuration>
-}
+import type { LogParts } from '../log-parts.ts'
 
 const pauseMs = 2000
 const raiseMs = 5000
@@ -26,7 +12,7 @@ const raiseMs = 5000
  * that voter is down, any other node would fail too, because the switch needs an answer from every voter. Returns a
  * function that stops the attempts.
  */
-export function raiseFormats({ self, known, epochs, scheduler, warn, isServing, reconfigure }: RaiseFormatsOptions): () => void {
+export function raiseFormats({ self, known, epochs, scheduler, warn, refusal, reconfigure }: LogParts): () => void {
   let warned: string | undefined
   const onFailure = (error: Error): void => {
     // The usual reason is a voter that is restarting for its upgrade, which needs no warning.
@@ -37,7 +23,7 @@ export function raiseFormats({ self, known, epochs, scheduler, warn, isServing, 
   return repeat(scheduler, pauseMs, async () => {
     const { formats = firstFormats, voters } = epochs.running.record.configuration
     if (isKnown(known, formats)) return undefined
-    if (voters[0]?.node === self && isServing())
+    if (voters[0]?.node === self && refusal() === undefined)
       await within(scheduler, raiseMs, (signal) => reconfigure({ kind: 'raiseFormats' }, signal)).catch(onFailure)
     return pauseMs
   })

@@ -5,29 +5,18 @@
  * must answer, and the request fails if any of them could still continue the epoch. An operator can declare voters
  * lost, so that they need not answer. Entries that only those voters have are then lost too.
  */
-import { type Bytes, type NodeId, unlessMalformed, decode, encode } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { type NodeId, unlessMalformed, decode, encode } from '@synod/codec'
 import { withProtocol, type Change, type WantedProtocol } from '../members/change.ts'
 import type { Configuration, Voter } from '../members/configuration.ts'
-import type { Epochs } from '../epochs/epochs.ts'
-import { answerMs, SlowPeerError, type LogExchange } from '../peers/log-exchange.ts'
-import type { LogStore } from '../log-store.ts'
+import { answerMs, SlowPeerError } from '../peers/log-exchange.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 import { answerHeld, readSurvivingLog, slotsFromShape } from './surviving-log.ts'
 import { until } from '../waiting.ts'
 import { storedHeaders, voterStateShape, type VoterState } from './voter-state.ts'
+import type { LogParts } from '../log-parts.ts'
 
-export interface ForcedEndOptions {
-  readonly self: NodeId
-  readonly incarnation: string
-  readonly store: LogStore
-  readonly epochs: Epochs
-  readonly exchange: LogExchange
-  readonly scheduler: Scheduler
-  readonly applied: () => Slot
-  /** The hash of the log up to the last applied slot. */
-  readonly hash: () => Bytes
+export interface ForcedEndOptions extends LogParts {
   /** Resolves with a linearization point of the running epoch. */
   readonly read: (signal: AbortSignal | undefined) => Promise<Slot>
   /** Whether the epoch has had no quorum for longer than an election takes. */
@@ -125,7 +114,7 @@ export class ForcedEnd {
     const left = configuration.voters.filter(({ node }) => !without.includes(node))
     const next = { ...withProtocol(configuration, to ?? configuration), epoch: configuration.epoch + 1, voters: left, firstLeader: self }
     await provide(next, to)
-    const from = this.#options.applied() - base
+    const from = this.#options.state.slot - base
     if (from < 0) throw new LogError('unavailable', `${self} is still applying entries from before epoch ${configuration.epoch}: try again`)
     const states = new Map(
       await Promise.all(
@@ -146,10 +135,10 @@ export class ForcedEnd {
 
   /** Returns the state of this node, including its stored slots from the index `from` onwards. */
   async #state(from: number): Promise<VoterState> {
-    const { incarnation, store, epochs, applied, hash } = this.#options
+    const { incarnation, store, epochs, state } = this.#options
     const { epoch } = epochs.chain.current.configuration
-    // `applied` must be called before the store is read, so that the store is certain to contain the last applied slot.
-    const known = { incarnation, applied: applied(), hash: hash() }
+    // Note the last applied slot before the store is read, so that the store is certain to contain that slot.
+    const known = { incarnation, applied: state.slot, hash: state.hash }
     const stored = await storedHeaders(store, epoch, from)
     return { ...known, stored, isAvailable: epochs.running.loglet.status().available }
   }

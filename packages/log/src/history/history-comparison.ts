@@ -15,47 +15,23 @@
  * new incarnation (incarnation.ts).
  */
 import { bool, bytesEqual, bytesToHex, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
-import { chainStart, nextHash, type RecentHashes } from './chain-hash.ts'
+import { chainStart, nextHash } from './chain-hash.ts'
 import { markDiverged } from './divergence.ts'
 import { epochHashBytes } from '../epochs/epoch-chain.ts'
-import type { Epochs } from '../epochs/epochs.ts'
 import { storedEpoch } from '../epochs/recover-epoch.ts'
 import { answerMs } from '../peers/log-exchange.ts'
-import type { LogPeers } from '../peers/log-peers.ts'
-import type { LogState } from '../entries/log-state.ts'
-import type { LogStore, Recovered } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
 import type { NodeStart } from '../peers/peer-network.ts'
 import { fixed } from '../shapes.ts'
 import type { Slot } from '../slot.ts'
 import { beginIncarnation, nextIncarnation } from '../members/incarnation.ts'
+import type { LogParts } from '../log-parts.ts'
 
-interface HistoryComparisonOptions {
-  readonly self: NodeId
+interface HistoryComparisonOptions extends LogParts {
   /** Identifies the current run of this node by its incarnation, boot and nonce. */
   readonly nodeStart: NodeStart
-  readonly peers: LogPeers
-  readonly store: LogStore
-  readonly scheduler: Scheduler
-  readonly epochs: Epochs
-  readonly state: Readonly<Pick<LogState, 'slot' | 'hash'>>
-  readonly hashes: RecentHashes
-  readonly recovered: Recovered
   /** The last slot that the state machine had flushed when this node started. */
   readonly flushed: Slot
-  /**
-   * Whether this node already knows that its history is wrong. If so, it does not ask the other members for
-   * comparisons.
-   */
-  readonly hasDiverged: boolean
-  /** Called with a warning for the operator if another member has a different history. */
-  readonly warn: ((message: string) => void) | undefined
-  /**
-   * Called with a LogError `restart` if this node has the wrong history, or if its disk is an older copy. The reason is
-   * saved before this call, so that the node knows it after the restart.
-   */
-  readonly onFailure: (error: Error) => void
 }
 
 interface Claim {
@@ -132,14 +108,14 @@ export class HistoryComparison {
 
   constructor(options: HistoryComparisonOptions) {
     this.#options = options
-    options.peers.exchange.answer('history', async (from, body) => {
+    options.exchange.answer('history', async (from, body) => {
       if (this.#isReplaying()) return undefined
       const question = decode(questionShape, body)
       const member = this.#member(from)
       if (!member.hasAnswered) this.#askSoon(from)
       const isSame = await this.#judge(question)
       if (isSame !== undefined) this.#onCompared(member, isSame, question.slot)
-      const seen = options.peers.network.latestStart(from)
+      const seen = options.network.latestStart(from)
       return seen && encode(answerShape, { ...this.#claim(), seen, isSame })
     })
   }
@@ -170,10 +146,10 @@ export class HistoryComparison {
   /** Begins a new incarnation, and requests a restart. `evidence` says what shows that the disk is an older copy. */
   async onSetBack(evidence: string): Promise<void> {
     if (this.#closed) return
-    const { self, store, nodeStart, onFailure } = this.#options
+    const { self, store, nodeStart } = this.#options
     const why = `${evidence}, so the disk of ${self} is an older copy`
     const { incarnation, boot, nonce } = nodeStart
-    await this.#restart(() => beginIncarnation(store, nextIncarnation(self, bytesToHex(incarnation), boot, nonce), why), why, onFailure)
+    await this.#restart(() => beginIncarnation(store, nextIncarnation(self, bytesToHex(incarnation), boot, nonce), why), why)
   }
 
   close(): void {
@@ -206,12 +182,13 @@ export class HistoryComparison {
   }
 
   async #compareAll(): Promise<void> {
-    const { self, epochs, hasDiverged } = this.#options
+    const { self, epochs, diverged } = this.#options
     // Skip the members on another branch. Their history differs because an operator ended an epoch by force, not
     // because of a fault.
     const apart = epochs.split?.members ?? []
     const { voters } = epochs.running.record.configuration
-    const peers = hasDiverged ? [] : voters.map(({ node }) => node).filter((node) => node !== self && !apart.includes(node))
+    // A node that already knows that its history is wrong asks nobody.
+    const peers = diverged !== undefined ? [] : voters.map(({ node }) => node).filter((node) => node !== self && !apart.includes(node))
     await Promise.all(peers.map((peer) => this.#compare(peer)))
     const members = peers.map((peer) => this.#member(peer))
     const differing = peers.find((_, at) => members[at]!.isSame === false && !members[at]!.isReported)
@@ -229,7 +206,7 @@ export class HistoryComparison {
    * discarded.
    */
   #member(peer: NodeId): Member {
-    const nodeStart = this.#options.peers.network.latestStart(peer)
+    const nodeStart = this.#options.network.latestStart(peer)
     const known = this.#members.get(peer)
     if (known !== undefined && (nodeStart === undefined || isSameStart(known.nodeStart, nodeStart))) return known
     const member: Member = {
@@ -258,12 +235,12 @@ export class HistoryComparison {
 
   /** Resolves with what this node now knows about the peer, or with undefined if there was no usable answer. */
   async #ask(peer: NodeId): Promise<Member | undefined> {
-    const { peers, scheduler } = this.#options
+    const { exchange, scheduler } = this.#options
     if (this.#isReplaying()) return undefined
     this.#member(peer).askedAt = scheduler.now()
     const claim = this.#claim()
     const question = encode(questionShape, { ...claim, tail: await this.#tail(claim.slot) })
-    const answer = await peers.exchange.ask(peer, 'history', question, answerMs).catch(() => undefined)
+    const answer = await exchange.ask(peer, 'history', question, answerMs).catch(() => undefined)
     const answered = answer && unlessMalformed(() => decode(answerShape, answer))
     if (answered === undefined || this.#closed) return undefined
     if (this.#isLaterThanOwn(answered.seen)) {
@@ -345,7 +322,7 @@ export class HistoryComparison {
   }
 
   async #onDifference(peer: NodeId, members: readonly Member[]): Promise<void> {
-    const { self, store, state, warn, onFailure } = this.#options
+    const { self, store, state, warn } = this.#options
     const what = `${self} and ${peer} have applied different entries at or before slot ${state.slot}`
     // Count only the members whose history matches this node's at least up to the slot at which `peer` differs. A
     // member that was compared only at earlier slots could have either history.
@@ -365,16 +342,14 @@ export class HistoryComparison {
       this.#isUndecided = true
       return
     }
-    await this.#restart(() => markDiverged(store, what), what, onFailure)
+    await this.#restart(() => markDiverged(store, what), what)
   }
 
   /** Saves the reason for the restart by calling `remember`, and then requests the restart through `onFailure`. */
-  async #restart(remember: () => Promise<void>, why: string, onFailure: (error: Error) => void): Promise<void> {
+  async #restart(remember: () => Promise<void>, why: string): Promise<void> {
+    const { onFailure } = this.#options
     this.#closed = true
-    await remember().then(
-      () => onFailure(new LogError('restart', why)),
-      (error: unknown) => onFailure(error as Error),
-    )
+    await remember().then(() => onFailure(new LogError('restart', why)), onFailure)
   }
 }
 

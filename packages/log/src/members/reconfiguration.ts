@@ -24,14 +24,8 @@ import { until } from '../waiting.ts'
 const epochsMax = 524_288
 
 interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
-  /** The formats that this build knows. */
-  readonly known: Formats
-  readonly isServing: () => boolean
   /** Resolves with true if `node` answers, and its history agrees with this node's history. */
   readonly agreesOnHistory: (node: NodeId) => Promise<boolean>
-  /** The addresses in this node's config. */
-  readonly addresses?: ReadonlyMap<NodeId, string>
-  readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /**
    * Connects to a node that is about to be added. Only the given address is tried, to verify that it works, because the
    * other members will use it too. If `node` is this node itself, only the format of the address is checked.
@@ -64,7 +58,7 @@ export class Reconfiguration {
     // Answer only while this node is serving, so that an operator can still roll back an upgraded node that fails to
     // start serving. The answer allows the cluster to raise its formats for good, and after that, the previous build
     // can no longer run.
-    options.exchange.answer('formats', () => (options.isServing() ? encode(formatsShape, options.known) : undefined))
+    options.exchange.answer('formats', () => (options.refusal() === undefined ? encode(formatsShape, options.known) : undefined))
   }
 
   /**
@@ -240,7 +234,7 @@ export class Reconfiguration {
 
   /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
   async #admit(change: Extract<Change, { kind: 'add' | 'replace' }>, signal: AbortSignal | undefined): Promise<Voter> {
-    const { self, epochs, exchange, scheduler, connect, addresses, applied, hasEnded } = this.#options
+    const { self, epochs, exchange, scheduler, connect, addresses, state, hasEnded } = this.#options
     const { node } = change
     const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     const place = change.kind === 'add' && { address: change.address, url: change.url }
@@ -281,7 +275,7 @@ export class Reconfiguration {
             'refused',
             `it runs an older version of Synod, which only knows the formats ${formatsText(learner.formats)}. The cluster uses ${formatsText(formats)}: upgrade ${node} first`,
           )
-        const behind = applied() - learner.applied
+        const behind = state.slot - learner.applied
         // @fault learner-never-admitted
         if (behind > nearSlots) {
           said = `${node} is ${behind} slots behind`

@@ -1,22 +1,7 @@
 import type { NodeId } from '@synod/codec'
-import { type Scheduler, within } from '@synod/scheduler'
-import type { Change } from './change.ts'
-import type { Configuration } from './configuration.ts'
-import type { Epochs } from '../epochs/epochs.ts'
-import type { LogExchange } from '../peers/log-exchange.ts'
+import { within } from '@synod/scheduler'
 import { repeat } from '../waiting.ts'
-
-interface RestoreVotesOptions {
-  readonly self: NodeId
-  readonly incarnation: string
-  /** Whether the store of this node was set back. If so, the node asks the other members to give its vote back. */
-  readonly wasSetBack: boolean
-  readonly epochs: Epochs
-  readonly exchange: LogExchange
-  readonly scheduler: Scheduler
-  readonly isServing: () => boolean
-  readonly reconfigure: (change: Change, signal: AbortSignal) => Promise<Configuration>
-}
+import type { LogParts } from '../log-parts.ts'
 
 const askPauseMs = 1000
 /**
@@ -33,21 +18,20 @@ const replaceMs = 5000
  *
  * Returns a function that stops this node from asking to get its own vote back.
  */
-export function restoreVotes(options: RestoreVotesOptions): () => void {
-  const { self, incarnation, epochs, exchange, scheduler } = options
+export function restoreVotes({ self, incarnation, setBack, epochs, exchange, scheduler, refusal, reconfigure }: LogParts): () => void {
   /** The nodes whose votes this node is currently restoring. */
   const returning = new Set<NodeId>()
   exchange.answer('vote', async (from) => {
-    if (!options.isServing() || returning.has(from)) return undefined
+    if (refusal() !== undefined || returning.has(from)) return undefined
     returning.add(from)
     try {
-      await within(scheduler, replaceMs, (signal) => options.reconfigure({ kind: 'replace', node: from }, signal))
+      await within(scheduler, replaceMs, (signal) => reconfigure({ kind: 'replace', node: from }, signal))
       return new Uint8Array(0)
     } finally {
       returning.delete(from)
     }
   })
-  if (!options.wasSetBack) return () => {}
+  if (setBack === undefined) return () => {}
   let turn = 0
   // Keep asking until this node has its vote back. Ask the members in turn, because any one of them may be down or not
   // serving.
