@@ -1,73 +1,46 @@
 /**
  * The state after recovery: what the inner store contained when it was opened, plus the journal records that it was
- * missing.
+ * missing. The link to the journal is left out, because it is hidden from users of the store.
  */
-import type { Bytes } from '@synod/codec'
-import type { Epoch, Index, Recovered, RecoveredEpoch, StoredSlot, StoreOperation } from '@synod/log'
-
-interface EpochState {
-  readonly meta: Map<string, Bytes>
-  readonly window: Map<Index, StoredSlot>
-  decidedThrough: Index
-  readonly reclaimedThrough: Index | undefined
-}
+import type { Epoch, Index, Recovered, StoreOperation } from '@synod/log'
+import { MergedOperations } from '@synod/log/store-parts'
+import { linkKey } from './journal-link.ts'
 
 export class RecoveredState {
-  readonly #epochs = new Map<Epoch, EpochState>()
+  readonly #opened: Recovered
+  readonly #merged = new MergedOperations()
 
-  constructor({ epochs }: Recovered) {
-    for (const { epoch, meta, decidedThrough, window, reclaimedThrough } of epochs)
-      this.#epochs.set(epoch, {
-        meta: new Map(meta),
-        window: new Map(window.map((slot) => [slot.index, slot])),
-        decidedThrough,
-        reclaimedThrough,
-      })
+  constructor(opened: Recovered) {
+    this.#opened = opened
+    for (const { epoch, meta, decidedThrough, window } of opened.epochs) {
+      this.apply({ op: 'decidedThrough', epoch, index: decidedThrough })
+      for (const [key, value] of meta) this.apply({ op: 'meta', epoch, key, value })
+      for (const slot of window) this.apply({ op: 'slot', epoch, ...slot })
+    }
+    this.#merged.of(0).meta.delete(linkKey)
   }
 
   decidedThrough(epoch: Epoch): Index {
-    return this.#epochs.get(epoch)?.decidedThrough ?? 0
+    return this.#merged.of(epoch).decidedThrough
   }
 
+  /** Applies an operation. Only undecided slots are kept. */
   apply(operation: StoreOperation): void {
-    const state = this.#of(operation.epoch)
-    switch (operation.op) {
-      case 'meta':
-        state.meta.set(operation.key, operation.value)
-        break
-      case 'slot': {
-        const { index, header, entry } = operation
-        if (index > state.decidedThrough) state.window.set(index, { index, header, entry })
-        break
-      }
-      case 'truncateFrom':
-        for (const index of state.window.keys()) if (index >= operation.index) state.window.delete(index)
-        break
-      case 'decidedThrough':
-        state.decidedThrough = Math.max(state.decidedThrough, operation.index)
-        for (const index of state.window.keys()) if (index <= state.decidedThrough) state.window.delete(index)
-    }
+    const { slots, decidedThrough } = this.#merged.of(operation.epoch)
+    if (operation.op === 'slot' && operation.index <= decidedThrough) return
+    if (operation.op === 'decidedThrough') for (const index of slots.keys()) if (index <= operation.index) slots.delete(index)
+    this.#merged.add(operation)
   }
 
-  epochs(): readonly RecoveredEpoch[] {
-    return [...this.#epochs]
-      .filter(([, { meta, decidedThrough, window }]) => meta.size > 0 || decidedThrough > 0 || window.size > 0)
+  recovered(setBack?: string): Recovered {
+    const before = new Map(this.#opened.epochs.map((found) => [found.epoch, found]))
+    const epochs = [...this.#merged.epochs]
+      .filter(([, { meta, decidedThrough, slots }]) => meta.size > 0 || decidedThrough > 0 || slots.size > 0)
       .toSorted(([one], [other]) => one - other)
-      .map(([epoch, { meta, decidedThrough, window, reclaimedThrough }]) => ({
-        epoch,
-        meta,
-        decidedThrough,
-        window: [...window.values()].toSorted((one, other) => one.index - other.index),
-        ...(reclaimedThrough !== undefined && { reclaimedThrough }),
-      }))
-  }
-
-  #of(epoch: Epoch): EpochState {
-    let found = this.#epochs.get(epoch)
-    if (found === undefined) {
-      found = { meta: new Map(), window: new Map(), decidedThrough: 0, reclaimedThrough: undefined }
-      this.#epochs.set(epoch, found)
-    }
-    return found
+      .map(([epoch, { meta, decidedThrough, slots }]) => {
+        const window = Array.from(slots.values(), ({ index, header, entry }) => ({ index, header, entry }))
+        return { ...before.get(epoch), epoch, meta, decidedThrough, window: window.toSorted((one, other) => one.index - other.index) }
+      })
+    return { ...this.#opened, epochs, ...(setBack !== undefined && { setBack }) }
   }
 }

@@ -21,32 +21,24 @@ const unknownJournal = 'its database does not know its journal: the database is 
 export async function replayJournal(store: LogStore, opened: Recovered, segments: readonly FoundSegment[]): Promise<Replayed> {
   const state = new RecoveredState(opened)
   const saved = opened.epochs.find(({ epoch }) => epoch === 0)?.meta.get(linkKey)
-  const withoutLink = (setBack?: string): Recovered => {
-    const epochs = state.epochs().flatMap((found) => {
-      if (found.epoch !== 0) return [found]
-      const meta = new Map([...found.meta].filter(([key]) => key !== linkKey))
-      return meta.size === 0 ? [] : [{ ...found, meta }]
-    })
-    return { ...opened, epochs, ...(setBack !== undefined && { setBack }) }
-  }
   // Do not replay into a store that was set back. The store stops reporting `setBack` after any write, so its first
   // write must be the one that records the node's new incarnation.
-  if (opened.setBack !== undefined) return { recovered: withoutLink(), link: undefined }
+  if (opened.setBack !== undefined) return { recovered: state.recovered(), link: undefined }
   const link = saved && decodeLink(saved)
   const own = segments.filter(({ header }) => header.journal === link?.journal)
   if (link === undefined) {
     // A journal gets no records until the store contains the journal's name. So if there are records but the store has
     // no journal name, the store has lost data.
-    return { recovered: withoutLink(segments.some(hasRecords) ? unknownJournal : undefined), link }
+    return { recovered: state.recovered(segments.some(hasRecords) ? unknownJournal : undefined), link }
   }
-  if (own.length === 0) return { recovered: withoutLink('the journal of its database is gone'), link: undefined }
+  if (own.length === 0) return { recovered: state.recovered('the journal of its database is gone'), link: undefined }
   const replay = new Replay(store, state, link)
   // Check whether a later boot has replaced this journal with a new one. The files of the replaced journal may still
   // exist, because they have not been released yet.
   const { boot } = ordered(own).at(-1)!.header
   const isReplaced = segments.some((segment) => segment.header.boot > boot && hasRecords(segment))
   const why = (await replay.run(own)) ?? (isReplaced ? unknownJournal : undefined)
-  return why === undefined ? { recovered: withoutLink(), link: replay.link } : { recovered: withoutLink(why), link: undefined }
+  return { recovered: state.recovered(why), link: why === undefined ? replay.link : undefined }
 }
 
 class Replay {

@@ -1,27 +1,11 @@
 /**
- * The operations that are in the journal, but not yet in the inner store. Only their combined effect is kept. The
- * effects are written to the inner store in batches (`Copy`). An entry that is overwritten or truncated before it is
- * batched never reaches that store. Each effect is tagged with the number of the record that caused it.
+ * The operations that are in the journal, but not yet in the inner store. They are written to that store in
+ * batches (`Copy`). Only the combined effect of each batch is kept, so an entry that is overwritten or truncated in the
+ * same batch never reaches the store.
  */
 import type { Bytes } from '@synod/codec'
 import type { Epoch, Index, StoredSlot, StoreOperation } from '@synod/log'
-
-interface Effect<T> {
-  readonly value: T
-  readonly sequence: number
-}
-
-interface UnsavedEpoch {
-  /** The slots in the order in which they were written. */
-  readonly slots: Map<Index, Effect<StoredSlot>>
-  readonly meta: Map<string, Effect<Bytes>>
-  /**
-   * Truncations that have not been applied to the inner store yet. The inner store still has the truncated slots. A
-   * truncation deletes the slot at its index and all later slots.
-   */
-  truncations: Effect<Index>[]
-  decided: Effect<Index> | undefined
-}
+import { MergedOperations } from '@synod/log/store-parts'
 
 /**
  * The combined effect of consecutive records, as one write for the inner store. A copy must not be split, because
@@ -29,10 +13,10 @@ interface UnsavedEpoch {
  */
 interface Copy {
   /** The sequence number of the last journal record that the copy covers. */
-  readonly sequence: number
-  readonly operations: readonly StoreOperation[]
+  sequence: number
+  readonly merged: MergedOperations
   /** The size of the records that the copy covers. */
-  readonly bytes: number
+  bytes: number
 }
 
 /**
@@ -42,55 +26,56 @@ interface Copy {
 export const copyBytesMax = 8 * 1024 * 1024
 
 export class UnsavedOperations {
-  readonly #epochs = new Map<Epoch, UnsavedEpoch>()
   /** The copies that the inner store does not have yet, oldest first. */
   readonly #copies: Copy[] = []
-  #sequence = 0
-  /** The number of the last record that is part of a copy. `#newBytes` is the size of the later records. */
-  #packedThrough = 0
-  #newBytes = 0
+  /** The newest copy, as long as further records may be added to it. */
+  #open: Copy | undefined
 
   get bytes(): number {
-    return this.#copies.reduce((sum, { bytes }) => sum + bytes, this.#newBytes)
+    return this.#copies.reduce((sum, { bytes }) => sum + bytes, 0)
   }
 
   add(sequence: number, operations: readonly StoreOperation[], bytes: number): void {
-    if (this.#newBytes + bytes > copyBytesMax) this.#pack()
-    this.#sequence = sequence
-    this.#newBytes += bytes
-    for (const operation of operations) this.#apply(sequence, operation)
+    if (this.#open === undefined || this.#open.bytes + bytes > copyBytesMax) {
+      this.#open = { sequence, merged: new MergedOperations(), bytes: 0 }
+      this.#copies.push(this.#open)
+    }
+    this.#open.sequence = sequence
+    this.#open.bytes += bytes
+    for (const operation of operations) this.#open.merged.add(operation)
   }
 
   /** Returns all unsaved operations in batches, oldest first. The inner store must get them in that order. */
-  copies(): readonly Copy[] {
-    this.#pack()
-    return [...this.#copies]
+  copies(): readonly { readonly sequence: number; readonly operations: readonly StoreOperation[] }[] {
+    this.#open = undefined
+    return this.#copies.map(({ sequence, merged }) => ({ sequence, operations: operationsOf(merged) }))
   }
 
   /** Called when the inner store has the oldest copy. */
   onCopied(): void {
-    const { sequence } = this.#copies.shift()!
-    for (const [epoch, unsaved] of this.#epochs) {
-      for (const [index, slot] of unsaved.slots) {
-        if (slot.sequence > sequence) break
-        unsaved.slots.delete(index)
-      }
-      for (const [key, value] of unsaved.meta) if (value.sequence <= sequence) unsaved.meta.delete(key)
-      unsaved.truncations = unsaved.truncations.filter((cut) => cut.sequence > sequence)
-      if (unsaved.decided !== undefined && unsaved.decided.sequence <= sequence) unsaved.decided = undefined
-      if (unsaved.slots.size + unsaved.meta.size + unsaved.truncations.length === 0 && unsaved.decided === undefined)
-        this.#epochs.delete(epoch)
-    }
+    this.#copies.shift()
   }
 
+  /** Returns the newest version of a slot, unless a later copy truncates it. */
   slot(epoch: Epoch, index: Index): StoredSlot | undefined {
-    return this.#epochs.get(epoch)?.slots.get(index)?.value
+    let found: StoredSlot | undefined
+    for (const { merged } of this.#copies) {
+      const changes = merged.epochs.get(epoch)
+      if (changes === undefined) continue
+      if (index >= changes.truncatedFrom) found = undefined
+      found = changes.slots.get(index) ?? found
+    }
+    return found
   }
 
   /** Returns the unsaved slots in this range, in ascending order. */
   slots(epoch: Epoch, from: Index, to: Index): StoredSlot[] {
     const found: StoredSlot[] = []
-    for (const { value } of this.#epochs.get(epoch)?.slots.values() ?? []) if (value.index >= from && value.index <= to) found.push(value)
+    for (const { merged } of this.#copies)
+      for (const slot of merged.epochs.get(epoch)?.slots.values() ?? []) {
+        const { index, header, entry } = slot
+        if (index >= from && index <= to && this.slot(epoch, index) === slot) found.push({ index, header, entry })
+      }
     return found.toSorted((one, other) => one.index - other.index)
   }
 
@@ -99,59 +84,21 @@ export class UnsavedOperations {
    * above this index count as deleted.
    */
   voidFrom(epoch: Epoch): Index {
-    return Math.min(Infinity, ...(this.#epochs.get(epoch)?.truncations ?? []).map(({ value }) => value))
+    return this.#copies.reduce((lowest, { merged }) => Math.min(lowest, merged.epochs.get(epoch)?.truncatedFrom ?? Infinity), Infinity)
   }
 
   meta(epoch: Epoch): ReadonlyMap<string, Bytes> {
-    return new Map([...(this.#epochs.get(epoch)?.meta ?? [])].map(([key, { value }]) => [key, value]))
+    return new Map(this.#copies.flatMap(({ merged }) => [...(merged.epochs.get(epoch)?.meta ?? [])]))
   }
+}
 
-  /** Combines the records after `#packedThrough` into a new `Copy`. */
-  #pack(): void {
-    if (this.#sequence === this.#packedThrough) return
-    const isNew = ({ sequence }: Effect<unknown>): boolean => sequence > this.#packedThrough
-    const operations: StoreOperation[] = []
-    for (const [epoch, { slots, meta, truncations, decided }] of this.#epochs) {
-      const cuts = truncations.filter(isNew).map(({ value }) => value)
-      if (cuts.length > 0) operations.push({ op: 'truncateFrom', epoch, index: Math.min(...cuts) })
-      for (const slot of slots.values()) if (isNew(slot)) operations.push({ op: 'slot', epoch, ...slot.value })
-      for (const [key, effect] of meta) if (isNew(effect)) operations.push({ op: 'meta', epoch, key, value: effect.value })
-      if (decided !== undefined && isNew(decided)) operations.push({ op: 'decidedThrough', epoch, index: decided.value })
-    }
-    this.#copies.push({ sequence: this.#sequence, operations, bytes: this.#newBytes })
-    this.#packedThrough = this.#sequence
-    this.#newBytes = 0
+function operationsOf({ epochs }: MergedOperations): StoreOperation[] {
+  const operations: StoreOperation[] = []
+  for (const [epoch, { truncatedFrom, slots, meta, decidedThrough }] of epochs) {
+    if (truncatedFrom < Infinity) operations.push({ op: 'truncateFrom', epoch, index: truncatedFrom })
+    for (const { index, header, entry } of slots.values()) operations.push({ op: 'slot', epoch, index, header, entry })
+    for (const [key, value] of meta) operations.push({ op: 'meta', epoch, key, value })
+    if (decidedThrough > 0) operations.push({ op: 'decidedThrough', epoch, index: decidedThrough })
   }
-
-  #apply(sequence: number, operation: StoreOperation): void {
-    const unsaved = this.#of(operation.epoch)
-    switch (operation.op) {
-      case 'slot': {
-        const { index, header, entry } = operation
-        // Delete first, so that an overwritten slot moves to the end of the map. The map must stay ordered by record
-        // number.
-        unsaved.slots.delete(index)
-        unsaved.slots.set(index, { value: { index, header, entry }, sequence })
-        break
-      }
-      case 'meta':
-        unsaved.meta.set(operation.key, { value: operation.value, sequence })
-        break
-      case 'truncateFrom':
-        for (const index of unsaved.slots.keys()) if (index >= operation.index) unsaved.slots.delete(index)
-        unsaved.truncations.push({ value: operation.index, sequence })
-        break
-      case 'decidedThrough':
-        if (operation.index > (unsaved.decided?.value ?? 0)) unsaved.decided = { value: operation.index, sequence }
-    }
-  }
-
-  #of(epoch: Epoch): UnsavedEpoch {
-    let found = this.#epochs.get(epoch)
-    if (found === undefined) {
-      found = { slots: new Map(), meta: new Map(), truncations: [], decided: undefined }
-      this.#epochs.set(epoch, found)
-    }
-    return found
-  }
+  return operations
 }

@@ -1,14 +1,6 @@
 import type { Bytes } from '@synod/codec'
 import type { Epoch, Index, StoreOperation } from '@synod/log'
-
-export interface SlotRow {
-  readonly epoch: Epoch
-  readonly index: Index
-  readonly header: Bytes
-  readonly entry: Bytes
-  /** True if the row already has this entry, and only its header is new. */
-  readonly isEntryThere: boolean
-}
+import { MergedOperations, type MergedSlot } from '@synod/log/store-parts'
 
 interface MetaRow {
   readonly epoch: Epoch
@@ -23,52 +15,25 @@ interface MetaRow {
  */
 export interface Merged {
   readonly truncations: ReadonlyMap<Epoch, Index>
-  readonly slots: readonly SlotRow[]
+  readonly slots: readonly MergedSlot[]
   readonly meta: readonly MetaRow[]
   readonly decided: ReadonlyMap<Epoch, Index>
 }
 
 export function mergeOperations(operations: Iterable<StoreOperation>): Merged {
+  const merged = new MergedOperations()
+  for (const operation of operations) merged.add(operation)
   const truncations = new Map<Epoch, Index>()
-  const slots = new Map<Epoch, Map<Index, SlotRow>>()
-  const meta = new Map<Epoch, Map<string, MetaRow>>()
+  const slots: MergedSlot[] = []
+  const meta: MetaRow[] = []
   const decided = new Map<Epoch, Index>()
-  for (const operation of operations) {
-    const { epoch } = operation
-    switch (operation.op) {
-      case 'slot': {
-        const { index, header, entry } = operation
-        const rows = inner(slots, epoch)
-        // If the entry is new in this batch, it must be written even if a later operation only changes the header.
-        const isEntryThere =
-          operation.isEntryThere === true && /* @fault header-without-its-entry */ rows.get(index)?.isEntryThere !== false
-        rows.set(index, { epoch, index, header, entry, isEntryThere })
-        break
-      }
-      case 'truncateFrom': {
-        const written = slots.get(epoch)
-        if (written !== undefined) for (const index of written.keys()) if (index >= operation.index) written.delete(index)
-        truncations.set(epoch, Math.min(operation.index, truncations.get(epoch) ?? operation.index))
-        break
-      }
-      case 'meta':
-        inner(meta, epoch).set(operation.key, { epoch, key: operation.key, value: operation.value })
-        break
-      case 'decidedThrough':
-        if (operation.index > 0) decided.set(epoch, Math.max(operation.index, decided.get(epoch) ?? 0))
-    }
+  for (const [epoch, changes] of merged.epochs) {
+    if (changes.truncatedFrom < Infinity) truncations.set(epoch, changes.truncatedFrom)
+    for (const slot of changes.slots.values()) slots.push(slot)
+    for (const [key, value] of changes.meta) meta.push({ epoch, key, value })
+    if (changes.decidedThrough > 0) decided.set(epoch, changes.decidedThrough)
   }
-  return { truncations, slots: flat(slots), meta: flat(meta), decided }
-}
-
-function inner<K, V>(outer: Map<Epoch, Map<K, V>>, epoch: Epoch): Map<K, V> {
-  let found = outer.get(epoch)
-  if (found === undefined) outer.set(epoch, (found = new Map()))
-  return found
-}
-
-function flat<V>(outer: ReadonlyMap<Epoch, ReadonlyMap<unknown, V>>): V[] {
-  return [...outer.values()].flatMap((rows) => [...rows.values()])
+  return { truncations, slots, meta, decided }
 }
 
 /** Returns the number of bytes that an operation adds to a transaction. */

@@ -3,7 +3,7 @@
  * slot written so far. That way, no row ever has to move to another table.
  */
 import type { Epoch, Index } from '@synod/log'
-import type { SlotRow } from './operation-merge.ts'
+import type { MergedSlot } from '@synod/log/store-parts'
 import type { PieceDirectory } from './piece-directory.ts'
 
 /** How full the last piece of an epoch is. */
@@ -34,7 +34,7 @@ export class PieceFiller {
    * Returns the pieces that must be added before these slots are written. Returns several if the slots fill more than
    * one piece.
    */
-  missing(slots: readonly SlotRow[]): readonly { readonly epoch: Epoch; readonly from: Index }[] {
+  missing(slots: readonly MergedSlot[]): readonly { readonly epoch: Epoch; readonly from: Index }[] {
     const missing: { readonly epoch: Epoch; readonly from: Index }[] = []
     for (const [epoch, own] of Map.groupBy(slots, (slot) => slot.epoch)) {
       let { bytes, highest } = this.#fillOf(epoch)
@@ -60,7 +60,7 @@ export class PieceFiller {
     this.#fill.set(epoch, { from: below + 1, bytes: 0, highest: Math.max(below, this.#fillOf(epoch).highest) })
   }
 
-  onWritten(slots: readonly SlotRow[]): void {
+  onWritten(slots: readonly MergedSlot[]): void {
     for (const slot of slots) {
       const { epoch, index } = slot
       const { from = 1 } = this.#directory.last(epoch) ?? {}
@@ -75,6 +75,6 @@ export class PieceFiller {
   }
 }
 
-function sizeOf({ header, entry, isEntryThere }: SlotRow): number {
+function sizeOf({ header, entry, isEntryThere }: MergedSlot): number {
   return rowBytes + header.length + (isEntryThere ? 0 : entry.length)
 }

@@ -11,9 +11,10 @@
  * The statement writes directly to each piece's table, because writing through one partitioned table was measured to be
  * 2 % slower.
  */
+import type { MergedSlot } from '@synod/log/store-parts'
 import { list, pack } from './array-parameters.ts'
 import { blockChecksums, metaChecksum, slotChecksum } from './checksum.ts'
-import type { Merged, SlotRow } from './operation-merge.ts'
+import type { Merged } from './operation-merge.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { slotColumns, slotValues } from './piece-tables.ts'
 
@@ -66,7 +67,7 @@ export function writeStatements(
   }
 }
 
-function tableOf(directory: PieceDirectory, { epoch, index }: SlotRow): number {
+function tableOf(directory: PieceDirectory, { epoch, index }: MergedSlot): number {
   const table = directory.holding(epoch, index)?.slots
   if (table === undefined) throw new RangeError(`slot ${index} of epoch ${epoch} has no table to be written to`)
   return table
@@ -145,7 +146,7 @@ function fencePart(schema: string): string {
   returning boot)`
 }
 
-function slotPart(schema: string, table: number, slots: readonly SlotRow[], parameter: Parameter, parts: string[]): string {
+function slotPart(schema: string, table: number, slots: readonly MergedSlot[], parameter: Parameter, parts: string[]): string {
   const epochs = parameter(list(slots.map(({ epoch }) => epoch)), 'bigint[]')
   const indexes = parameter(list(slots.map(({ index }) => index)), 'bigint[]')
   const checksums = parameter(list(slots.map(({ epoch, index, header, entry }) => slotChecksum(epoch, index, header, entry))), 'integer[]')
@@ -169,7 +170,13 @@ function slotPart(schema: string, table: number, slots: readonly SlotRow[], para
  * upsert, because a plain `update` would silently ignore a missing row. If the row is missing, the upsert tries to
  * insert a row without an entry, which makes the statement fail.
  */
-function headerPart(schema: string, table: number, { epoch, index, header, entry }: SlotRow, parameter: Parameter, parts: string[]): void {
+function headerPart(
+  schema: string,
+  table: number,
+  { epoch, index, header, entry }: MergedSlot,
+  parameter: Parameter,
+  parts: string[],
+): void {
   const [ofEpoch, at] = [parameter(epoch, 'bigint'), parameter(index, 'bigint')]
   const checksum = parameter(slotChecksum(epoch, index, header, entry), 'integer')
   parts.push(`header${parts.length} as (insert into "${schema}".slots_${table} as former (epoch, index, checksum, header, entry)

@@ -3,5 +3,6 @@ export { fencedError, missingSlice, missingSlot, reclaimedError, requireOwner } 
 export { DiskSpace } from './store/disk-space.ts'
 export { GroupCommit, payloadBytes } from './store/group-commit.ts'
 export { KeptSizeChecker } from './store/kept-size-checker.ts'
+export { MergedOperations, type MergedSlot } from './store/merged-operations.ts'
 export { readInBatches } from './store/read-in-batches.ts'
 export { checkKept, StoreOperationChecker } from './store/store-operation-checker.ts'
