@@ -29,10 +29,11 @@ import { isSlotDamage, isRetryable, isTimeout, storeErrorOf } from './postgres-f
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
 import { PieceDirectory, type KnownPiece } from './piece-directory.ts'
-import { addPiece, beginOwned, readCheckedPieces, readPieces } from './piece-tables.ts'
+import { addPiece, readCheckedPieces, readPieces } from './piece-tables.ts'
 import type { RowCounter } from './row-counts.ts'
 import { connectForWriting } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
+import { beginOwned } from './fence-row.ts'
 
 /** The connection is replaced each time this many pieces have been added (see `#addPiece`). */
 const piecesAConnection = 64

@@ -10,7 +10,6 @@ import type { ClientBase } from 'pg'
 import type { FencedWriter } from './fenced-writer.ts'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import {
-  beginOwned,
   createKeptTable,
   createSlotsTable,
   insertParts,
@@ -21,6 +20,7 @@ import {
 } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import type { RowCounter } from './row-counts.ts'
+import { beginOwned } from './fence-row.ts'
 
 type Range = Pick<Piece, 'from' | 'to'>
 

@@ -9,6 +9,7 @@ import type { ClientBase } from 'pg'
 import { writeOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { replaceTable, salvagePiece } from './salvage-piece.ts'
+import { readFence } from './fence-row.ts'
 
 /** The undecided slots of an epoch: their first index, and how many there were when the store was last written. */
 export interface Undecided {
@@ -47,8 +48,8 @@ export async function readUndecided(
  * written since the votes were lost.
  */
 async function rememberLoss(client: ClientBase, schema: string): Promise<void> {
-  const { rows } = await client.query<{ sequence: string }>(`select write_sequence as sequence from "${schema}".fence`)
-  await writeOwnValue(client, schema, 'lost_votes', rows[0]?.sequence ?? '')
+  const { sequence } = await readFence(client, schema)
+  await writeOwnValue(client, schema, 'lost_votes', String(sequence))
 }
 
 /** Deletes rows that Postgres can read, but whose contents have a wrong checksum. */

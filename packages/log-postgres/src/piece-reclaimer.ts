@@ -18,11 +18,12 @@ import { dropUnlessLocked, splitIntoBatches } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { JobQueue } from '@synod/scheduler'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
-import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces, requireBoot } from './piece-tables.ts'
+import { createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { lostRowsError } from './row-counts.ts'
 import type { SlotReader } from './slot-reader.ts'
 import { withConnection } from './write-connection.ts'
+import { beginOwned, requireBoot } from './fence-row.ts'
 
 /** The maximum number of parts and bytes that one transaction copies, unless a single part is larger. */
 const copyPartsMax = 2048
@@ -199,8 +200,7 @@ export class PieceReclaimer {
   async #beginCopy(client: ClientBase, { epoch, from }: KnownPiece): Promise<void> {
     const { schema } = this.#settings
     await client.query(`begin; select from "${schema}".pieces where epoch = ${epoch} and from_index = ${from} for update`)
-    const { rows } = await client.query<{ boot: string }>(`select boot from "${schema}".fence`)
-    requireBoot(schema, this.#boot, rows[0])
+    await requireBoot(client, schema, this.#boot)
   }
 
   /** Reads the bytes of the parts that did not come from a peer. Reading also checks them for damage. */

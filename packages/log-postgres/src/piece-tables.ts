@@ -1,13 +1,13 @@
 /** The tables of the pieces (piece-directory.ts), and the statements that change them. */
 import type { Bytes } from '@synod/codec'
 import { StoreError, type Epoch, type Index, type StoredSlot } from '@synod/log'
-import { fencedError } from '@synod/log/store-parts'
 import type { ClientBase } from 'pg'
 import { list, pack } from './array-parameters.ts'
 import { blockChecksums, slotChecksum } from './checksum.ts'
 import { readOwnValue, writeOwnValue } from './own-values.ts'
 import type { PieceRow } from './piece-directory.ts'
 import { lostRowsError } from './row-counts.ts'
+import { beginOwned } from './fence-row.ts'
 
 /**
  * Returns the SQL that creates a table of slots. Entries are stored uncompressed (storage `external`), which lets
@@ -85,25 +85,6 @@ async function readPieceCount(client: ClientBase, schema: string): Promise<numbe
 /** The caller must have locked the fence row. */
 export function savePieceCount(client: ClientBase, schema: string, count: number): Promise<void> {
   return writeOwnValue(client, schema, 'piece_count', String(count))
-}
-
-/**
- * Begins a transaction whose commit is durable, and locks the fence row. Returns the sequence number of the last write.
- * Throws a StoreError `fenced` unless this boot owns the store.
- */
-export async function beginOwned(client: ClientBase, schema: string, boot: number, lock: 'update' | 'key share'): Promise<number> {
-  await client.query(`begin; select set_config('synchronous_commit', 'on', true)`)
-  const { rows } = await client.query<{ boot: string; write_sequence: string }>(
-    `select boot, write_sequence from "${schema}".fence for ${lock}`,
-  )
-  requireBoot(schema, boot, rows[0])
-  return Number(rows[0]?.write_sequence)
-}
-
-/** Throws a StoreError `fenced` if the fence row belongs to another boot, or `damaged` if the row is missing. */
-export function requireBoot(schema: string, boot: number, fence: { readonly boot: string } | undefined): void {
-  if (fence === undefined) throw lostRowsError(schema, 'fence')
-  if (Number(fence.boot) !== boot) throw fencedError(boot, Number(fence.boot))
 }
 
 /**

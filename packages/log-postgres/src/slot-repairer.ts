@@ -8,11 +8,12 @@
 import { StoreError, type Epoch, type StoredSlot } from '@synod/log'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
-import { beginOwned, slotColumns, slotValues } from './piece-tables.ts'
+import { slotColumns, slotValues } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
 import { withConnection } from './write-connection.ts'
 import { replaceSlot } from './write-statement.ts'
+import { beginOwned } from './fence-row.ts'
 
 export class SlotRepairer {
   readonly #settings: StoreSettings

@@ -9,7 +9,8 @@ import type { Undecided } from './lost-votes.ts'
 import { isOwnValue, readOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { readCheckedPieces, savePieceCount } from './piece-tables.ts'
-import { lostRowsError, parseRowCounts, type RowCounts } from './row-counts.ts'
+import { lostRowsError, parseRowCounts } from './row-counts.ts'
+import { readFence } from './fence-row.ts'
 
 /**
  * Ensures that the commit is durable. Also limits how long the transaction waits for the fence row, which a hanging
@@ -23,7 +24,7 @@ type Queryable = Pick<ClientBase, 'query'>
 export async function foundStore(pool: Pool, schema: string, genesis: Genesis): Promise<void> {
   await inTransaction(pool, async (client) => {
     await client.query(durableCommit)
-    const fence = await lockFence(client, schema)
+    const fence = await readFence(client, schema, 'update')
     const former = await readGenesis(client, schema)
     if (former !== undefined) {
       if (isDeepStrictEqual(former, genesis)) return
@@ -54,23 +55,24 @@ export async function takeOver(
 ): Promise<{ readonly recovered: Recovered; readonly sequence: number }> {
   return inTransaction(pool, async (client) => {
     await client.query(durableCommit)
-    const fence = await lockFence(client, schema)
+    const fence = await readFence(client, schema, 'update')
     const genesis = await readGenesis(client, schema)
     requireOwner(genesis, self, cluster)
+    const counts = parseRowCounts(fence.rowCounts)
     const boot = fence.boot + 1
     await client.query(`update "${schema}".fence set boot = $1`, [boot])
     const pieces = await readCheckedPieces(client, schema)
     directory.load(pieces)
     const epochs: RecoveredEpoch[] = []
     const decided = await readDecided(client, schema)
-    if (decided.size < fence.counts.epochs) throw lostRowsError(schema, 'epochs')
+    if (decided.size < counts.epochs) throw lostRowsError(schema, 'epochs')
     const metaByEpoch = new Map<Epoch, ReadonlyMap<string, Bytes>>()
     for (const epoch of await readEpochs(client, schema, directory, decided)) metaByEpoch.set(epoch, await readMeta(client, schema, epoch))
-    if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < fence.counts.meta) throw lostRowsError(schema, 'meta')
+    if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < counts.meta) throw lostRowsError(schema, 'meta')
     await savePieceCount(client, schema, pieces.length) // the count itself may have been lost
     for (const [epoch, meta] of metaByEpoch) {
       const decidedThrough = decided.get(epoch) ?? 0
-      const window = await readSlots({ epoch, from: decidedThrough + 1, count: fence.counts.undecided[epoch] ?? 0 })
+      const window = await readSlots({ epoch, from: decidedThrough + 1, count: counts.undecided[epoch] ?? 0 })
       const reclaimedThrough = directory.reclaimedThrough(epoch)
       if (meta.size === 0 && decidedThrough === 0 && window.length === 0) continue
       epochs.push({ epoch, meta, decidedThrough, window, ...(reclaimedThrough > 0 && { reclaimedThrough }) })
@@ -85,18 +87,6 @@ export async function takeOver(
       sequence: fence.sequence,
     }
   })
-}
-
-async function lockFence(
-  client: Queryable,
-  schema: string,
-): Promise<{ readonly boot: number; readonly sequence: number; readonly counts: RowCounts }> {
-  const { rows } = await client.query<{ boot: string; write_sequence: string; row_counts: string | null }>(
-    `select boot, write_sequence, row_counts from "${schema}".fence for update`,
-  )
-  const [row] = rows
-  if (row === undefined) throw lostRowsError(schema, 'fence')
-  return { boot: Number(row.boot), sequence: Number(row.write_sequence), counts: parseRowCounts(row.row_counts) }
 }
 
 /** Reads the genesis record. Returns undefined if there is none, or if the tables do not exist yet. */
