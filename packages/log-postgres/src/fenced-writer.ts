@@ -20,7 +20,7 @@
  * A write that can be read is also durable: Postgres makes a commit visible only after it has flushed the WAL. After a
  * crash, it flushes what it has recovered before it accepts connections.
  */
-import { StoreError, type Epoch, type Index, type StoreCommit, type StoreOperation } from '@synod/log'
+import { StoreError, type Epoch, type Index, type KeptEntry, type Piece, type StoreCommit, type StoreOperation } from '@synod/log'
 import { GroupCommit } from '@synod/log/store-parts'
 import { retry, type PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
@@ -34,6 +34,7 @@ import type { RowCounter } from './row-counts.ts'
 import { connectForWriting } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
 import { beginOwned } from './fence-row.ts'
+import { writeKept } from './write-kept.ts'
 
 /** The connection is replaced each time this many pieces have been added (see `#addPiece`). */
 const piecesAConnection = 64
@@ -43,14 +44,18 @@ const piecesAConnection = 64
  */
 const transactionBytesMax = 8 * 1024 * 1024
 
-interface WriterOptions {
+/** A store that this process has taken over. Everything that changes the store's tables needs these parts. */
+export interface OwnedStore {
   readonly settings: StoreSettings
   readonly boot: number
+  readonly directory: PieceDirectory
+  readonly rowCounter: RowCounter
+}
+
+interface WriterOptions extends OwnedStore {
   /** The value of `write_sequence` when the store was opened. */
   readonly sequence: number
   readonly connection: PostgresClient
-  readonly directory: PieceDirectory
-  readonly rowCounter: RowCounter
   /** Makes a piece writable again after a write has found a damaged page in it. */
   readonly salvage: (client: ClientBase, piece: KnownPiece) => Promise<void>
   /** How full the last piece of each epoch was when the store was opened. */
@@ -95,11 +100,20 @@ export class FencedWriter {
   }
 
   /**
-   * Called after the store has added reclaimed slots from a peer, up to the index `through`. The last piece now begins
-   * after these slots.
+   * Adds slots that a peer has reclaimed (write-kept.ts). If that fails, the store fails too, because the slots may or
+   * may not have been added. The outcome is known only when the store is next opened.
    */
-  onPieceAdded(epoch: Epoch, through: Index): void {
-    this.#filler.onBegun(epoch, through)
+  writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
+    return this.commits.alone(async () => {
+      // Read this index once, before the first attempt. An attempt raises the index even if its commit then fails.
+      const decided = this.#options.rowCounter.decidedThrough(epoch)
+      try {
+        await this.#retried((client) => writeKept(client, this.#options, epoch, decided, range, entries))
+      } catch (error) {
+        throw this.commits.fail(storeErrorOf(error))
+      }
+      this.#filler.onBegun(epoch, range.to)
+    })
   }
 
   /**
@@ -110,7 +124,7 @@ export class FencedWriter {
   async reloadPieces(): Promise<void> {
     const { settings, boot, directory } = this.#options
     try {
-      await this.retried(async (client) => {
+      await this.#retried(async (client) => {
         await beginOwned(client, settings.schema, boot, 'update')
         directory.load(await readCheckedPieces(client, settings.schema))
         await client.query('rollback')
@@ -180,7 +194,7 @@ export class FencedWriter {
     } catch (error) {
       if (!isSlotDamage(error)) throw error
       const { directory, salvage } = this.#options
-      await this.retried(async (client) => {
+      await this.#retried(async (client) => {
         // Salvaging copies a piece into a new table. Retrying is safe, because the old table is dropped only after the
         // commit has been answered. If an earlier attempt got no answer, the old table is simply copied again.
         for (const piece of new Set(merged.slots.map(({ epoch, index }) => directory.holding(epoch, index)!))) await salvage(client, piece)
@@ -191,7 +205,7 @@ export class FencedWriter {
 
   #execute(merged: Merged): Promise<void> {
     const statement = this.#statement(this.#sequence + 1, this.#options.rowCounter.encode(), merged)
-    return this.retried((client, isNew) => (isNew ? this.#settle(client, statement) : this.#tryAtOnce(client, statement)))
+    return this.#retried((client, isNew) => (isNew ? this.#settle(client, statement) : this.#tryAtOnce(client, statement)))
   }
 
   async #tryAtOnce(client: ClientBase, statement: WriteStatement): Promise<void> {
@@ -215,15 +229,14 @@ export class FencedWriter {
     // Each piece has its own prepared statements, which last until the connection is closed. To free them, the
     // connection is replaced after every `piecesAConnection` new pieces.
     if (++this.#counters.pieces_added % piecesAConnection === 0) this.#cut()
-    await this.retried(async (client) => directory.replace([], [await addPiece(client, settings.schema, boot, epoch, from)]))
+    await this.#retried(async (client) => directory.replace([], [await addPiece(client, settings.schema, boot, epoch, from)]))
   }
 
   /**
    * Calls `run`, and retries after transient errors for up to `reconnectTimeoutMs`. The connection is replaced after
-   * every failure. `run` must detect whether an earlier attempt has already taken effect. Other classes must call this
-   * method in `commits.alone`.
+   * every failure. `run` must detect whether an earlier attempt has already taken effect.
    */
-  retried(run: (client: ClientBase, isNew: boolean) => Promise<void>): Promise<void> {
+  #retried(run: (client: ClientBase, isNew: boolean) => Promise<void>): Promise<void> {
     const { settings } = this.#options
     const attempt = async (): Promise<void> => {
       if (this.commits.failure !== undefined) throw this.commits.failure

@@ -24,6 +24,7 @@ import { lostRowsError } from './row-counts.ts'
 import type { SlotReader } from './slot-reader.ts'
 import { withConnection } from './write-connection.ts'
 import { beginOwned, requireBoot } from './fence-row.ts'
+import type { OwnedStore } from './fenced-writer.ts'
 
 /** The maximum number of parts and bytes that one transaction copies, unless a single part is larger. */
 const copyPartsMax = 2048
@@ -50,14 +51,7 @@ export class PieceReclaimer {
   #closed = false
   readonly #counters = { pieces_reclaimed: 0, parts_kept: 0, bytes_kept: 0 }
 
-  constructor(
-    settings: StoreSettings,
-    boot: number,
-    directory: PieceDirectory,
-    reader: SlotReader,
-    unused: readonly string[],
-    reloadPieces: () => Promise<void>,
-  ) {
+  constructor({ settings, boot, directory }: OwnedStore, reader: SlotReader, unused: readonly string[], reloadPieces: () => Promise<void>) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory
@@ -240,12 +234,8 @@ export class PieceReclaimer {
  * store, no table is dropped. That process may have added tables that are missing from our directory, and they would
  * look unused.
  */
-export async function dropUnnamedTables(
-  client: ClientBase,
-  schema: string,
-  boot: number,
-  directory: PieceDirectory,
-): Promise<readonly string[]> {
+export async function dropUnnamedTables(client: ClientBase, { settings, boot, directory }: OwnedStore): Promise<readonly string[]> {
+  const { schema } = settings
   const pieces = directory.epochs.flatMap((epoch) => directory.of(epoch))
   const named = new Set(pieces.flatMap(({ slots, kept }) => [`slots_${slots}`, `kept_${kept}`]))
   const { rows } = await client.query<{ name: string }>(

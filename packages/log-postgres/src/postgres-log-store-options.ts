@@ -11,7 +11,7 @@ export interface PostgresLogStoreOptions {
   readonly schema?: string
   /**
    * The maximum number of connections for reading, at least 2. If all of them are in use, readers wait. Writing,
-   * reclaiming, repairing and `writeKept` each use one more connection. Default 4.
+   * reclaiming and repairing each use one more connection. Default 4.
    */
   readonly readConnectionsMax?: number
   /**

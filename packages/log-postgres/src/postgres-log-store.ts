@@ -26,7 +26,6 @@ import {
 import { DiskSpace, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
 import { firstUseOfSchema, migrate } from '@synod/postgres-schema'
 import { FencedWriter } from './fenced-writer.ts'
-import { KeptWriter } from './kept-writer.ts'
 import { readUndecided } from './lost-votes.ts'
 import { PieceDirectory } from './piece-directory.ts'
 import { dropUnnamedTables, PieceReclaimer } from './piece-reclaimer.ts'
@@ -46,7 +45,6 @@ const storageBytesAgeMs = 10_000
 interface Opened {
   readonly writer: FencedWriter
   readonly reclaimer: PieceReclaimer
-  readonly keptWriter: KeptWriter
   readonly repairer: SlotRepairer
   readonly checker: StoreOperationChecker
 }
@@ -167,16 +165,9 @@ class PostgresLogStore implements LogStore {
   }
 
   async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
-    const { writer, keptWriter, checker } = this.#usable()
+    const { writer, checker } = this.#usable()
     checker.beginKept(epoch, range, entries)
-    await writer.commits.alone(async () => {
-      try {
-        await keptWriter.write(epoch, range, entries)
-      } catch (error) {
-        throw writer.commits.fail(storeErrorOf(error))
-      }
-      writer.onPieceAdded(epoch, range.to)
-    })
+    await writer.writeKept(epoch, range, entries)
   }
 
   async repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void> {
@@ -231,31 +222,21 @@ class PostgresLogStore implements LogStore {
             this.#readAll(undecided.epoch, first, last),
           ),
       )
-      const unused = await dropUnnamedTables(connection, this.#settings.schema, recovered.boot, this.#directory)
-      const repairer = new SlotRepairer(this.#settings, recovered.boot, this.#directory)
-      const rowCounter = new RowCounter(recovered)
+      const owned = { settings: this.#settings, boot: recovered.boot, directory: this.#directory, rowCounter: new RowCounter(recovered) }
+      const unused = await dropUnnamedTables(connection, owned)
+      const repairer = new SlotRepairer(owned)
       const writer = new FencedWriter({
-        settings: this.#settings,
-        boot: recovered.boot,
+        ...owned,
         sequence,
         connection,
-        directory: this.#directory,
-        rowCounter,
         fill: await this.#lastFill(recovered.epochs),
         salvage: (client, piece) => repairer.salvage(client, piece),
         onCommit: this.#onCommit,
       })
       await Promise.all([this.#measureStorage(), this.#disk.measure()])
       this.#refuseClosed()
-      this.#opened = {
-        writer,
-        repairer,
-        reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory, this.#reader, unused, () =>
-          writer.commits.alone(() => writer.reloadPieces()),
-        ),
-        keptWriter: new KeptWriter(this.#settings, recovered.boot, this.#directory, rowCounter, writer),
-        checker: new StoreOperationChecker(recovered.epochs),
-      }
+      const reclaimer = new PieceReclaimer(owned, this.#reader, unused, () => writer.commits.alone(() => writer.reloadPieces()))
+      this.#opened = { writer, repairer, reclaimer, checker: new StoreOperationChecker(recovered.epochs) }
       return recovered
     } catch (error) {
       await connection.end()

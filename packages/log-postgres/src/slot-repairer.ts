@@ -14,6 +14,7 @@ import { replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
 import { withConnection } from './write-connection.ts'
 import { replaceSlot } from './write-statement.ts'
 import { beginOwned } from './fence-row.ts'
+import type { OwnedStore } from './fenced-writer.ts'
 
 export class SlotRepairer {
   readonly #settings: StoreSettings
@@ -23,7 +24,7 @@ export class SlotRepairer {
   #isMoveUnanswered = false
   readonly #counters = { slots_repaired: 0, pieces_salvaged: 0 }
 
-  constructor(settings: StoreSettings, boot: number, directory: PieceDirectory) {
+  constructor({ settings, boot, directory }: OwnedStore) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory
