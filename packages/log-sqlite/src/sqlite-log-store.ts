@@ -27,9 +27,10 @@ import {
   KeptSizeChecker,
   missingSlice,
   missingSlot,
-  reclaimedError,
   payloadBytes,
+  rangeOf,
   readInBatches,
+  reclaimedError,
   StoreOperationChecker,
 } from '@synod/log/store-parts'
 import { LogFile } from './log-file.ts'
@@ -249,12 +250,6 @@ class SqliteLogStore implements LogStore {
 function partsOf(file: LogFile, epoch: Epoch, index: Index): KeptEntry['parts'] {
   if (file.pieces.firstReclaimed(epoch, index, index) === index) return file.kept(epoch, index, index, Infinity)[0]?.parts ?? []
   return file.slots(epoch, index, index, Infinity).map(({ entry }) => ({ offset: 0, bytes: entry }))
-}
-
-/** Returns a range of an entry, or undefined if none of the parts contains all of it. */
-function rangeOf(parts: KeptEntry['parts'], offset: number, length: number): Bytes | undefined {
-  const part = parts.find(({ offset: from, bytes }) => from <= offset && offset + length <= from + bytes.length)
-  return part?.bytes.subarray(offset - part.offset, offset - part.offset + length)
 }
 
 function cut(file: LogFile, epoch: Epoch, index: Index, wanted: KeptSlot['parts']): KeptEntry['parts'] {

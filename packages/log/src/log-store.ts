@@ -292,6 +292,12 @@ export function pieceAt(store: Pick<LogStore, 'pieces'>, epoch: Epoch, index: In
   return store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)
 }
 
+/** Returns a range of an entry, or undefined if none of the parts contains all of it. */
+export function rangeOf(parts: KeptEntry['parts'], offset: number, length: number): Bytes | undefined {
+  const part = parts.find(({ offset: from, bytes }) => from <= offset && offset + length <= from + bytes.length)
+  return part?.bytes.subarray(offset - part.offset, offset - part.offset + length)
+}
+
 /** The error that `read` throws for a slot in a reclaimed piece. */
 export function reclaimedError(epoch: Epoch, index: Index): StoreError {
   return new StoreError('reclaimed', `slot ${index} of epoch ${epoch} was reclaimed, and only its visible events are left`)

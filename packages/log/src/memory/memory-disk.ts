@@ -4,6 +4,7 @@ import type { Genesis } from '../members/configuration.ts'
 import {
   fencedError,
   missingSlot,
+  rangeOf,
   reclaimedError,
   requireOwner,
   StoreError,
@@ -14,7 +15,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '../log-store.ts'
-import { cutKept, MemoryPieces, partOf } from './memory-pieces.ts'
+import { MemoryPieces } from './memory-pieces.ts'
 import type { Epoch, Index } from '../slot.ts'
 import { checkKept } from '../store/store-operation-checker.ts'
 
@@ -181,15 +182,16 @@ export class MemoryDisk {
     this.#refuseUnwritable(boot)
     const records = this.#epoch(epoch)
     checkKept(piece, keep, 0)
-    const kept = cutKept(keep, (index, offset, length) => {
-      const part = this.part(epoch, index, offset, length)
-      if (part === null && !records.slots.has(index)) throw missingSlot(epoch, index)
-      return part ?? undefined
-    })
-    if (kept === undefined) throw reclaimedError(epoch, piece.from)
+    const cut = (index: Index, { offset, length, bytes }: KeptSlot['parts'][number]): KeptEntry['parts'][number] => {
+      const part = bytes ?? this.part(epoch, index, offset, length)
+      if (part) return { offset, bytes: part.slice() }
+      throw part === null && !records.slots.has(index) ? missingSlot(epoch, index) : reclaimedError(epoch, piece.from)
+    }
+    const kept = new Map(
+      keep.filter(({ parts }) => parts.length > 0).map(({ index, parts }) => [index, parts.map((part) => cut(index, part))]),
+    )
     const before = records.pieces.keptBytes
-    if (!records.pieces.reclaim(piece, new Map(kept)))
-      throw new RangeError(`there is no piece from ${piece.from} to ${piece.to} in epoch ${epoch}`)
+    if (!records.pieces.reclaim(piece, kept)) throw new RangeError(`there is no piece from ${piece.from} to ${piece.to} in epoch ${epoch}`)
     this.#bytes += records.pieces.keptBytes - before
     for (const [index] of kept) this.#damaged.delete(`${epoch}/${index}`)
     this.#drop(epoch, piece.from, piece.to)
@@ -203,7 +205,7 @@ export class MemoryDisk {
   kept(epoch: Epoch, from: Index, to: Index): readonly KeptEntry[] {
     const entries = this.#epochs.get(epoch)?.pieces.keptIn(from, to) ?? []
     for (const [index] of entries) this.#refuseDamaged(epoch, index)
-    return entries.map(([index, parts]) => ({ index, parts: Array.from(parts, ([offset, bytes]) => ({ offset, bytes })) }))
+    return entries.map(([index, parts]) => ({ index, parts }))
   }
 
   /** Like `LogStore.writeKept`, but synchronous. The caller has checked the arguments. */
@@ -213,7 +215,7 @@ export class MemoryDisk {
     const { pieces } = records
     this.#drop(epoch, range.from, range.to)
     const before = pieces.keptBytes
-    const kept = entries.map(({ index, parts }) => [index, new Map(parts.map(({ offset, bytes }) => [offset, bytes.slice()]))] as const)
+    const kept = entries.map(({ index, parts }) => [index, parts.map(({ offset, bytes }) => ({ offset, bytes: bytes.slice() }))] as const)
     pieces.add(range, records.decidedThrough, new Map(kept))
     this.#bytes += pieces.keptBytes - before
     records.decidedThrough = range.to
@@ -262,7 +264,7 @@ export class MemoryDisk {
     this.#refuseDamaged(epoch, index)
     const records = this.#epochs.get(epoch)
     const reclaimed = records?.pieces.reclaimed(index)
-    if (reclaimed !== undefined) return partOf(reclaimed.get(index), offset, length)
+    if (reclaimed !== undefined) return rangeOf(reclaimed.get(index) ?? [], offset, length)
     const entry = records?.slots.get(index)?.entry
     if (entry === undefined || offset < 0 || length < 0 || offset + length > entry.length) return null
     return entry.subarray(offset, offset + length)

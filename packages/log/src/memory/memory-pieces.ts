@@ -1,9 +1,8 @@
 import { firstWhere } from '@synod/codec'
-import type { KeptSlot, Piece } from '../log-store.ts'
+import type { KeptEntry, Piece } from '../log-store.ts'
 import type { Index } from '../slot.ts'
 
-/** The parts of an entry that were kept when its slot was reclaimed, keyed by their offset in the entry. */
-type KeptParts = ReadonlyMap<number, Uint8Array>
+type KeptParts = KeptEntry['parts']
 
 interface MemoryPiece {
   readonly from: Index
@@ -117,31 +116,8 @@ export class MemoryPieces {
   }
 }
 
-/** Copies the parts to be kept. Returns undefined if one of them does not exist. */
-export function cutKept(batch: readonly KeptSlot[], part: (index: Index, offset: number, length: number) => Uint8Array | undefined) {
-  const cut: [Index, KeptParts][] = []
-  for (const { index, parts } of batch) {
-    const found = new Map<number, Uint8Array>()
-    for (const { offset, length, bytes: given } of parts) {
-      const bytes = given ?? part(index, offset, length)
-      if (bytes === undefined) return undefined
-      found.set(offset, bytes.slice())
-    }
-    if (found.size > 0) cut.push([index, found])
-  }
-  return cut
-}
-
-/** Returns the `length` bytes at `offset` if a single kept part contains all of them. */
-export function partOf(kept: KeptParts | undefined, offset: number, length: number): Uint8Array | undefined {
-  for (const [from, bytes] of kept ?? []) {
-    if (from <= offset && offset + length <= from + bytes.length) return bytes.subarray(offset - from, offset - from + length)
-  }
-  return undefined
-}
-
 function bytesOf(kept: ReadonlyMap<Index, KeptParts>): number {
   let sum = 0
-  for (const parts of kept.values()) for (const { length } of parts.values()) sum += length
+  for (const parts of kept.values()) for (const { bytes } of parts) sum += bytes.length
   return sum
 }
