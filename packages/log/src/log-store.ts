@@ -287,6 +287,12 @@ export function fencedError(boot: number, present: number): StoreError {
   )
 }
 
+/** Reads one slot. Returns undefined if it does not exist, and throws the same errors as `read`. */
+export async function readSlot(store: Pick<LogStore, 'read'>, epoch: Epoch, index: Index): Promise<StoredSlot | undefined> {
+  for await (const slots of store.read(epoch, index, index)) return slots[0]
+  return undefined
+}
+
 /** Returns the piece that contains a slot, or undefined if the slot is in the last piece, which is never reclaimed. */
 export function pieceAt(store: Pick<LogStore, 'pieces'>, epoch: Epoch, index: Index): Piece | undefined {
   return store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)

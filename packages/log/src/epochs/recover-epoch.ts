@@ -1,4 +1,4 @@
-import type { LogStore, Recovered, RecoveredEpoch } from '../log-store.ts'
+import { readSlot, type LogStore, type Recovered, type RecoveredEpoch } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 
 /** Returns what the store held of an epoch when it was opened. */
@@ -16,7 +16,7 @@ export async function recoverEpoch(store: LogStore, recovered: Recovered, epoch:
   const found = storedEpoch(recovered, epoch)
   const decidedThrough = Math.max(found.decidedThrough, flushed)
   const window = found.window.filter(({ index }) => index > decidedThrough)
-  const decidedHeader = await headerOf(store, epoch, decidedThrough)
+  const decidedHeader = decidedThrough > 0 ? (await readSlot(store, epoch, decidedThrough))?.header : undefined
   return { ...found, decidedThrough, window, ...(decidedHeader !== undefined && { decidedHeader }) }
 }
 
@@ -27,9 +27,4 @@ export async function recoverEpoch(store: LogStore, recovered: Recovered, epoch:
 export function holdsThrough(recovered: Recovered, epoch: Epoch, through: Index): boolean {
   const { decidedThrough, window } = storedEpoch(recovered, epoch)
   return decidedThrough + window.filter(({ index, entry }) => index <= through && entry.length > 0).length >= through
-}
-
-async function headerOf(store: LogStore, epoch: Epoch, index: Index): Promise<RecoveredEpoch['decidedHeader']> {
-  if (index > 0) for await (const slots of store.read(epoch, index, index)) return slots[0]?.header
-  return undefined
 }

@@ -4,7 +4,7 @@
  */
 import { JobQueue } from '@synod/scheduler'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
-import { isDamage, isReclaimed, pieceAt, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
+import { isDamage, isReclaimed, pieceAt, readSlot, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import type { DamagedPart, DamageRecord } from './damage-record.ts'
@@ -177,8 +177,7 @@ export class Repairer {
 
   async #isIntact(epoch: Epoch, index: Index): Promise<boolean> {
     try {
-      for await (const slots of this.#options.store.read(epoch, index, index)) return slots.length > 0
-      return false
+      return (await readSlot(this.#options.store, epoch, index)) !== undefined
     } catch (error) {
       if (isDamage(error)) return false
       // The slot was reclaimed in the meantime, so the complete slot is no longer needed.

@@ -4,7 +4,7 @@
  * that is further behind reads from the store.
  */
 import type { Bytes } from '@synod/codec'
-import { missingSlot, StoreError, type LogStore } from '../log-store.ts'
+import { missingSlot, readSlot, StoreError, type LogStore } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import type { Epoch, Index } from '../slot.ts'
 
@@ -73,7 +73,7 @@ export class DurableEntries {
   /** Reads an entry's header from the store. Returns undefined if the entry does not exist or was reclaimed. */
   async storedHeader(index: Index): Promise<Bytes | undefined> {
     try {
-      for await (const slots of this.#store.read(this.#epoch, index, index)) return slots[0]?.header
+      return (await readSlot(this.#store, this.#epoch, index))?.header
     } catch (error) {
       // A StoreError can be ignored here: if the store has failed, its next write reports the error.
       if (!(error instanceof StoreError)) throw error
