@@ -57,7 +57,8 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
     let joined: Bytes | undefined
     exchange.answer('join', async (_, question) => {
       const configuration = decode(configurationShape, question)
-      requireSame(cluster, configuration.cluster)
+      if (configuration.cluster !== cluster)
+        throw new LogError('refused', `it belongs to cluster ${cluster}, not to ${configuration.cluster}`)
       // Two clusters may have been founded with the same id. The node joins the one that asks first.
       if (!bytesEqual(question, (joined ??= question)))
         throw new LogError('refused', `it is already joining another cluster, which was founded with the same id ${cluster}`)
@@ -165,8 +166,4 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
   #error(): LogError {
     return new LogError('unavailable', this.#why)
   }
-}
-
-function requireSame(cluster: string, asked: string): void {
-  if (asked !== cluster) throw new LogError('refused', `it belongs to cluster ${cluster}, not to ${asked}`)
 }

@@ -86,8 +86,7 @@ export class Reconfiguration {
     let admitted: Voter | undefined
     let hasCaughtUp = false
     for (;;) {
-      refuseAborted(signal)
-      if (this.#options.hasEnded()) throw incompleteChangeError()
+      if (signal?.aborted === true || this.#options.hasEnded()) throw incompleteChangeError()
       const { configuration } = epochs.running.record
       if (
         (change.kind === 'add' || change.kind === 'replace') &&
@@ -186,14 +185,23 @@ export class Reconfiguration {
     )
   }
 
-  /** Ensures that an epoch with this configuration can be opened. `to` is present if the protocol changes. */
+  /**
+   * Ensures that an epoch with this configuration can be opened. `to` is present if the protocol changes. This must
+   * succeed before the seal is offered: if the current epoch ended and no node could open the next one, the log would
+   * be stuck.
+   */
   async #provide(next: Configuration, to: WantedProtocol | undefined): Promise<void> {
     // Check that the configuration can be decoded. Every node would halt at a seal that it cannot decode, and would
     // halt there again after each restart.
     if (unlessMalformed(() => decode(configurationShape, encode(configurationShape, next))) === undefined)
       throw new LogError('refused', 'a name, an address or the options of the new configuration are too long')
-    if (to === undefined) await provide(await this.#load(next), next)
-    else await this.#prepare(next, to)
+    const factory = await this.#load(next)
+    if (to !== undefined) await this.#checkSwitch(factory, next, to)
+    try {
+      await factory.prepare?.(next)
+    } catch (cause) {
+      throw new LogError('refused', `${next.protocol} cannot begin epoch ${next.epoch}: ${(cause as Error).message}`, { cause })
+    }
   }
 
   #load({ protocol, protocolOptions }: Configuration): Promise<LogletFactory> {
@@ -205,11 +213,10 @@ export class Reconfiguration {
 
   /**
    * Ensures that a majority of the members can load the new protocol's package, and that no member has reported a
-   * failure to load it. Also ensures that all external resources that the protocol needs exist.
+   * failure to load it. Also ensures that the operator has accepted external durability, if the protocol has it.
    */
-  async #prepare(next: Configuration, { acceptDurability }: WantedProtocol): Promise<void> {
+  async #checkSwitch(factory: LogletFactory, next: Configuration, { acceptDurability }: WantedProtocol): Promise<void> {
     const { self, exchange } = this.#options
-    const factory = await this.#load(next)
     if (factory.capabilities.durability === 'external' && acceptDurability !== 'external')
       throw new LogError(
         'refused',
@@ -229,7 +236,6 @@ export class Reconfiguration {
         'unavailable',
         `a majority of the nodes must confirm that they can load ${next.protocol}, and too few have answered`,
       )
-    await provide(factory, next)
   }
 
   /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
@@ -321,18 +327,6 @@ export class Reconfiguration {
   }
 }
 
-/**
- * Asks the loglet factory to prepare the next epoch. This must succeed before the seal is offered: if the current epoch
- * ended and no node could open the next one, the log would be stuck.
- */
-async function provide(factory: LogletFactory, next: Configuration): Promise<void> {
-  try {
-    await factory.prepare?.(next)
-  } catch (cause) {
-    throw new LogError('refused', `${next.protocol} cannot begin epoch ${next.epoch}: ${(cause as Error).message}`, { cause })
-  }
-}
-
 /** Decodes a peer's answer. An answer that this build cannot read counts as lost. */
 function readAnswer<T>(shape: Shape<T>, answer: Bytes): T {
   const decoded = unlessMalformed(() => decode(shape, answer))
@@ -368,10 +362,6 @@ function wanted(
   const now = [...voters.filter(({ node }) => node !== voter.node), voter].toSorted((a, b) => (a.node < b.node ? -1 : 1))
   if (now.length > votersMax) throw new LogError('refused', `a cluster has at most ${votersMax} members: remove one first`)
   return { ...current, voters: now }
-}
-
-function refuseAborted(signal: AbortSignal | undefined): void {
-  if (signal?.aborted === true) throw incompleteChangeError()
 }
 
 function removed(self: NodeId): LogError {
