@@ -5,7 +5,7 @@
  * the store has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation.
  * This node's promises and votes are left unchanged, and so is every slot after the snapshot.
  */
-import { bytesEqual, bytesToHex, hasAt, MalformedError, type Bytes } from '@synod/codec'
+import { bytesEqual, bytesToHex, hasAt, unlessMalformed, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import { EpochChain } from '../epochs/epoch-chain.ts'
 import { noopEntry } from '../entries/entry-codec.ts'
@@ -348,11 +348,7 @@ async function* undamagedSlots(store: LogStore, epoch: Epoch, from: Index, to: I
 
 /** Decodes a page. Its hash has already been verified, so an invalid page is the sender's fault. */
 function decoded(bytes: Bytes, { epoch, from, to }: LogPageDigest): LogPage {
-  try {
-    const page = decodeLogPage(bytes)
-    if (page.epoch === epoch && page.from === from && page.to === to) return page
-  } catch (error) {
-    if (!(error instanceof MalformedError)) throw error
-  }
+  const page = unlessMalformed(() => decodeLogPage(bytes))
+  if (page?.epoch === epoch && page.from === from && page.to === to) return page
   throw new SnapshotError('damaged', `a peer sent a page without the slots ${from} to ${to} of epoch ${epoch} that are in its manifest`)
 }

@@ -51,7 +51,7 @@ export class PeerSnapshot {
     }
     const encoded = Buffer.concat(parts)
     if (nameOf(encoded) !== name) throw wrong('manifest', 0)
-    this.#manifest = decoded(encoded)
+    this.#manifest = decoded(decodeManifest, encoded)
     this.name = name
     this.encoded = encoded
     return this.#manifest
@@ -82,11 +82,7 @@ export class PeerSnapshot {
     } catch (error) {
       throw new SnapshotError('unavailable', `a request for a snapshot has failed: ${String(error)}`, { cause: error })
     }
-    try {
-      return decodeReply(bytes)
-    } catch (error) {
-      throw malformed(error)
-    }
+    return decoded(decodeReply, bytes)
   }
 }
 
@@ -105,17 +101,13 @@ export async function* withPrefetch<T>(items: readonly T[], fetch: (item: T) => 
   }
 }
 
-function decoded(manifest: Bytes): Manifest {
+function decoded<T>(decode: (bytes: Bytes) => T, bytes: Bytes): T {
   try {
-    return decodeManifest(manifest)
+    return decode(bytes)
   } catch (error) {
-    throw error instanceof SnapshotError ? error : malformed(error)
+    if (!(error instanceof MalformedError)) throw error
+    throw new SnapshotError('damaged', `a peer sent an invalid part of a snapshot: ${error.message}`, { cause: error })
   }
-}
-
-function malformed(error: unknown): unknown {
-  if (!(error instanceof MalformedError)) return error
-  return new SnapshotError('damaged', `a peer sent an invalid part of a snapshot: ${error.message}`, { cause: error })
 }
 
 function wrong(kind: SnapshotPart, place: number): SnapshotError {
