@@ -158,16 +158,13 @@ export class Applier<O> {
   /** Specified: LogRepair.tla, Apply. */
   #applySlot({ slot, bytes, entry }: AppliedEntry): void {
     const isNew = this.#judge(slot, entry)
-    if (entry.kind !== 'commands') {
-      this.#advance(slot, bytes)
-      this.#machine.slotApplied(slot, this.#state.hash)
-      return
-    }
-    const { id, commands } = entry
-    const outputs = isNew ? commands.map((command, index) => this.#machine.apply(command, { slot, index, entry: bytes })) : undefined
+    const outputs =
+      isNew && entry.kind === 'commands'
+        ? entry.commands.map((command, index) => this.#machine.apply(command, { slot, index, entry: bytes }))
+        : undefined
     this.#advance(slot, bytes)
     this.#machine.slotApplied(slot, this.#state.hash)
-    this.#options.onApplied(id, slot, outputs)
+    if (entry.kind === 'commands') this.#options.onApplied(entry.id, slot, outputs)
   }
 
   /**
@@ -201,10 +198,6 @@ export class Applier<O> {
       this.#encodedSlot = slot
       this.#bytesSinceSave = 0
     }
-    this.#saveFlushed()
-  }
-
-  #saveFlushed(): void {
     const unsaved = this.#unsaved
     if (unsaved === undefined || unsaved.slot > this.#machine.flushed()) return
     this.#unsaved = undefined
