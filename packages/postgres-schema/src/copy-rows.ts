@@ -6,7 +6,7 @@
  */
 import type pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
-import { withClient } from './with-client.ts'
+import { withClient } from './pool.ts'
 
 export const copySignature = Buffer.from('PGCOPY\n\u{ff}\r\n\0\0\0\0\0\0\0\0\0', 'latin1')
 
