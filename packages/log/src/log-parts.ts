@@ -15,7 +15,7 @@ import type { CompleteOptions } from './virtual-log-options.ts'
 export interface FoundInStore {
   readonly recovered: Recovered
   /** The state of the log at the last applied slot. Only the applier changes it. */
-  readonly state: LogState
+  readonly state: Readonly<LogState>
   /**
    * Why the store was set back and had to begin a new incarnation. Undefined if it is still in its first incarnation,
    * or if an operator has vouched for the store at this start (`keepsHistory`).

@@ -187,7 +187,7 @@ export class HistoryComparison {
     // because of a fault.
     const apart = epochs.split?.members ?? []
     const { voters } = epochs.running.record.configuration
-    // A node that already knows that its history is wrong asks nobody.
+    // A node that already knows that its history is wrong skips these regular comparisons.
     const peers = diverged !== undefined ? [] : voters.map(({ node }) => node).filter((node) => node !== self && !apart.includes(node))
     await Promise.all(peers.map((peer) => this.#compare(peer)))
     const members = peers.map((peer) => this.#member(peer))
