@@ -2,7 +2,7 @@
  * Publishes all packages to a registry on this machine, and uses them like somebody who has never seen this repository:
  * `npx synod start` in an empty folder, `npm install @synod/client`, and the first code example in the README.
  */
-import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
@@ -136,7 +136,14 @@ test('a server is installed without development tools and without the data of th
   expect(installed.filter((name) => unwanted.test(name))).toEqual([])
 })
 
-test('all packages can be installed together', { timeout: 120_000 }, async () => {
+test('all packages can be installed together, in a service that has old versions of the test tools', { timeout: 120_000 }, async () => {
+  // Empty packages are enough, because npm looks only at their names and versions.
+  for (const name of ['vitest', 'fast-check']) {
+    const folder = join(root, name)
+    mkdirSync(folder)
+    writeFileSync(join(folder, 'package.json'), JSON.stringify({ name, version: '1.0.0' }))
+    await user.run('npm', 'pkg', 'set', `devDependencies.${name}=file:${folder}`)
+  }
   await user.run('npm', 'install', ...published)
 })
 

@@ -34,6 +34,10 @@ describe.each(published.map(({ folder, manifest }) => ({ folder, manifest })))('
     expect(manifest.files).toEqual(expect.arrayContaining(['dist', 'src']))
   })
 
+  test("does not restrict the versions of a service's own packages (decision 0091)", () => {
+    expect(manifest).not.toHaveProperty('peerDependencies')
+  })
+
   test('depends only on packages that are published too, in the same version', () => {
     const dependencies = Object.entries((manifest.dependencies ?? {}) as Record<string, string>)
     const own = dependencies.filter(([name, wanted]) => name.startsWith('@synod/') || wanted.startsWith('workspace:'))
