@@ -17,13 +17,11 @@ export interface EncryptedData {
 
 const keyVersionBytes = 4
 const formMask = 3 << subjectShift
-/** The names of the forms, indexed by their numbers. */
-const formNames = Object.keys(subjectForms) as (keyof typeof subjectForms)[]
 const nothing: Bytes = new Uint8Array(0)
 
 /** Returns true if the event has a subject. The record must be valid. */
 export function hasSubject(record: Bytes): boolean {
-  return (record[contentOffset]! & formMask) !== 0
+  return subjectFormOf(record) !== 'none'
 }
 
 /**
@@ -31,7 +29,14 @@ export function hasSubject(record: Bytes): boolean {
  * record must be valid.
  */
 export function subjectFormOf(record: Bytes): keyof typeof subjectForms {
-  return formNames[(record[contentOffset]! & formMask) >> subjectShift]!
+  const form = (record[contentOffset]! & formMask) >> subjectShift
+  return form === subjectForms.none
+    ? 'none'
+    : form === subjectForms.plaintext
+      ? 'plaintext'
+      : form === subjectForms.encrypted
+        ? 'encrypted'
+        : 'forgotten'
 }
 
 /**
