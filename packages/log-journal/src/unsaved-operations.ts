@@ -70,13 +70,15 @@ export class UnsavedOperations {
 
   /** Returns the unsaved slots in this range, in ascending order. */
   slots(epoch: Epoch, from: Index, to: Index): StoredSlot[] {
-    const found: StoredSlot[] = []
-    for (const { merged } of this.#copies)
-      for (const slot of merged.epochs.get(epoch)?.slots.values() ?? []) {
-        const { index, header, entry } = slot
-        if (index >= from && index <= to && this.slot(epoch, index) === slot) found.push({ index, header, entry })
-      }
-    return found.toSorted((one, other) => one.index - other.index)
+    const found = new Map<Index, StoredSlot>()
+    for (const { merged } of this.#copies) {
+      const changes = merged.epochs.get(epoch)
+      if (changes === undefined) continue
+      if (changes.truncatedFrom <= to) for (const index of found.keys()) if (index >= changes.truncatedFrom) found.delete(index)
+      for (const { index, header, entry } of changes.slots.values())
+        if (index >= from && index <= to) found.set(index, { index, header, entry })
+    }
+    return [...found.values()].toSorted((one, other) => one.index - other.index)
   }
 
   /**
