@@ -14,7 +14,7 @@
  * The function that maps a short hash to a bucket is chosen at random in each process, so that a client cannot choose
  * tags that all land in one bucket. The choice does not affect the result of a check.
  */
-import { doubled } from '../machine/recent-keys.ts'
+import { doubled } from '../machine/doubled.ts'
 import type { Term } from '../read-side/terms.ts'
 
 interface HashedItem {

@@ -181,6 +181,10 @@ export class GroupDispatcher {
     return this.#feedsOf(consumer).some((feed) => feed.hasReady && consumer.mayGet(feed))
   }
 
+  /**
+   * Returns events with a total size of up to `bytesMax`. If any visible events are waiting, returns at least one, even
+   * if it is larger than `bytesMax`.
+   */
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupRecord[] {
     // @fault deadline-runs-while-it-waits
     const events = this.#local?.takeEvents(consumer, bytesMax, this.#options.scheduler.now(), this.#options.pages) ?? []

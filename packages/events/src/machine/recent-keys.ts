@@ -9,6 +9,7 @@
  * that were added.
  */
 import { u32At, type Bytes } from '@synod/codec'
+import { doubled } from './doubled.ts'
 
 const initialCapacity = 64
 
@@ -193,17 +194,6 @@ export class RecentKeys {
     hash = Math.imul(hash ^ (hash >>> 16), 0x85eb_ca6b)
     return (hash ^ (hash >>> 13)) >>> 0
   }
-}
-
-/**
- * Returns a ring buffer of twice the length. An element's new index is either its old index, or that index plus the old
- * length. Copying the ring into both halves covers both cases.
- */
-export function doubled<Ring extends Uint32Array | Float64Array>(ring: Ring): Ring {
-  const larger = new (ring.constructor as new (length: number) => Ring)(ring.length * 2)
-  larger.set(ring)
-  larger.set(ring, ring.length)
-  return larger
 }
 
 function load(words: Uint32Array, to: number, bytes: Bytes, offset: number): void {

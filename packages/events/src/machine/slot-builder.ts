@@ -4,7 +4,7 @@ import type { CommandAt, Slot } from '@synod/log'
 import type { Cell, KeyRow } from '../read-side/read-side.ts'
 import type { ConditionWindow } from '../append/condition-window.ts'
 import { SlotIndexWriter } from '../read-side/slot-index.ts'
-import { doubled } from './recent-keys.ts'
+import { doubled } from './doubled.ts'
 import type { StreamState } from './stream-state.ts'
 import type { Tail } from './tail.ts'
 
