@@ -5,7 +5,8 @@ export class JobQueue {
   /** Runs the job after all earlier jobs have ended. The caller gets its result, and has to handle its error. */
   run<T>(job: () => Promise<T>): Promise<T> {
     const running = this.#last.then(job)
-    // The result is dropped too, so that the queue does not keep a large value in memory.
+    // `#last` ignores the error, so that later jobs still run. It also ignores the result, so that the queue does not
+    // keep a large value in memory.
     this.#last = running.then(ignore, ignore)
     return running
   }

@@ -43,8 +43,8 @@ export class RecentTerm {
   /** Ascending. */
   positions: number[] = []
   /**
-   * The position at which this term was listed in the PostingsIndex, or 0 if it is not listed. A term is listed while
-   * it has unflushed positions.
+   * The PostingsIndex lists a term while the term has unflushed positions. This is the position of the event that
+   * caused the term to be listed, or 0 if the term is not listed.
    */
   listedAt = 0
 

@@ -83,7 +83,8 @@ export function operatingRoutes(app: App, node: NodeView, bodies: BodyReader, me
       },
     },
     ({ caller }, reply) => {
-      // The `operate` right is enough too, because an operator has to read the limits to change only some of them.
+      // Either `monitor` or `operate` is enough. PUT resets any limit that is left out, so an operator who wants to
+      // change just one limit must read the others first.
       if (caller.rights?.operate !== true) caller.require('monitor')
       const store = servingStore({ node, caller })
       return reply.inTime((signal) => store.limits.get({ signal }))
