@@ -89,6 +89,16 @@ export function localPath(value: string): string {
   return value
 }
 
+/**
+ * Parses the path of a lock file. The suffix protects other files: a node would take any other file for a damaged lock,
+ * and replace it.
+ */
+export function lockPath(value: string): string {
+  if (!localPath(value).endsWith('.lock'))
+    throw new InvalidArgumentError('It must end in .lock, because the node overwrites this file and deletes it when it stops.')
+  return value
+}
+
 export function seconds(value: string): number {
   const number = /^\d{1,5}(\.\d{1,3})?$/.test(value) ? Number(value) : Number.NaN
   if (!(number >= 0.1 && number <= 86_400)) throw new InvalidArgumentError('It must be a number of seconds from 0.1 to 86400.')

@@ -18,7 +18,18 @@ import type { CompareOptions } from './cluster/compare.ts'
 import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
 import { filterOptions } from './read/filter-options.ts'
 import { addGroups } from './groups/group-commands.ts'
-import { collected, expectedOption, integer, localPath, nodeUrl, place, refuseSecondValues, seconds, wordOption } from './option-values.ts'
+import {
+  collected,
+  expectedOption,
+  integer,
+  localPath,
+  lockPath,
+  nodeUrl,
+  place,
+  refuseSecondValues,
+  seconds,
+  wordOption,
+} from './option-values.ts'
 import type { ReadCommandOptions } from './read/read.ts'
 import type { ClusterOptions } from './run-command.ts'
 import type { StatusCommandOptions } from './cluster/status.ts'
@@ -335,7 +346,7 @@ function addNode(program: Command): void {
     .requiredOption('--config <file>', 'configuration of the node (docs/config.md)', localPath)
     .option('--http-host <address>', 'overrides http.host')
     .option('--http-port <port>', 'overrides http.port', integer(1, 65_535))
-    .option('--lock <file>', 'lock file that keeps a second process from running the same node', localPath)
+    .option('--lock <file>', 'file (*.lock) that keeps a second process from running the same node', lockPath)
     .option('--found', 'found a new cluster if the stores of all its members are empty; use this option on every node')
     .option('--keep-history', 'join consensus even if the store may have lost writes or has diverged; you vouch for its history')
     .addHelpText('after', examples('synod node --config n1.json', 'SYNOD_LOG=debug synod node --config n1.json --http-port 8080'))

@@ -42,6 +42,7 @@ describe('usage errors', () => {
     [['demo', '--flights', '2000', '--flights', '3000', '--help'], /'--flights <count>' takes only one value/],
     [['limits', 'set', 'tagsMax=3', 'tagsMax=4', '--timeout', '0.1'], /tagsMax takes only one value/],
     [['backup', 'orders.tar.zst', '--timeout', '0.1'], /would be a folder.*synod backup -/],
+    [['node', '--config', 'n1.json', '--lock', 'n1.json'], /It must end in \.lock/],
     [['completion', 'tcsh'], /bash, zsh, fish/],
     [['status', '--config', '/nowhere/node.json'], /\/nowhere\/node\.json cannot be read \(ENOENT\)/],
   ])('%j', async (given, message) => {
