@@ -5,7 +5,7 @@ import { EventCodec } from './event-codec.ts'
 import { EventStoreClient } from './event-store-client.ts'
 import type { EventSchemas, EventType, InputsOf, OutputsOf, Stored } from './event-types.ts'
 import { connectKeys, toSettings, type ConnectOptions, type SchemaOptions, type UpcastOptions } from './options.ts'
-import { toStrictObject, wrongArgument } from './arguments.ts'
+import { toObject, toStrictObject, wrongArgument } from './arguments.ts'
 
 /**
  * Creates a client for a cluster. It connects when it is first used. One client is enough for a whole process; close it
@@ -28,15 +28,11 @@ export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSch
     throw new InvalidArgumentError('this platform has no WebSocket: use Node 22 or newer, or a browser')
   }
   toStrictObject(options, 'options', connectKeys)
-  const { events, parseJson } = options
-  if (
-    events !== undefined &&
-    Object.values(events).some((schema) => (schema as Partial<typeof schema> | undefined)?.['~standard'] === undefined)
-  ) {
-    throw new InvalidArgumentError(
-      'events must be a map of Standard Schemas by type, such as { CourseOpened: z.object({ seats: z.number() }) }',
-    )
-  }
+  const { events = {}, parseJson } = options
+  const example = '{ CourseOpened: z.object({ seats: z.number() }) }'
+  toObject(events, 'events', example)
+  if (Object.values(events).some((schema) => (schema as Partial<typeof schema> | undefined)?.['~standard'] === undefined))
+    throw new InvalidArgumentError(`events must be a map of Standard Schemas by type, such as ${example}`)
   if (parseJson !== undefined && typeof parseJson !== 'function')
     throw wrongArgument('parseJson', 'a function such as JSON.parse', parseJson)
   return new EventStoreClient(new EventCodec(options), new Dispatcher(toSettings(options)))

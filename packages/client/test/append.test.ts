@@ -256,6 +256,8 @@ describe('connect', () => {
     [{ nodes: ['http://127.0.0.1:1'], appendsInFlightMax: 1.5 }, /appendsInFlightMax/],
     [{ nodes: ['http://127.0.0.1:1'], events: { T: 7 } }, /Standard Schemas/],
     [{ nodes: ['http://127.0.0.1:1'], parseJson: 'text' }, /parseJson must be a function/],
+    [{ nodes: ['http://127.0.0.1:1'], events: null }, /events must be/],
+    [{ nodes: ['http://127.0.0.1:1'], events: 1 }, /events must be/],
   ])('refuses %j', (options, message) => {
     expect(() => connect(options as unknown as { nodes: string[] })).toThrow(message)
     expect(() => connect(options as unknown as { nodes: string[] })).toThrow(InvalidArgumentError)
