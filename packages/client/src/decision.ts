@@ -12,9 +12,7 @@
  */
 import { contentMatches } from '@synod/event-record'
 import { toCount } from './arguments.ts'
-import type { ClientAppends } from './client-appends.ts'
-import type { ClientReads } from './client-reads.ts'
-import type { StreamWrite } from './client.ts'
+import type { AppendRequest, Client, StreamWrite } from './client.ts'
 import {
   ConditionFailedError,
   EventHiddenError,
@@ -25,7 +23,6 @@ import {
 } from './client-error.ts'
 import { DecisionIds } from './decision-ids.ts'
 import type { EventType, NewEvent, RecordedEvent } from './event-types.ts'
-import type { StreamCalls } from './stream-calls.ts'
 import type { Appended, EventPlace, EventQuery } from './vocabulary.ts'
 
 /** The rules for building a state. They know nothing about the store and may be called several times. */
@@ -98,13 +95,16 @@ export interface EventTaker {
   readonly onLeftOut: ((event: RecordedEvent) => void) | undefined
 }
 
-/** The parts of a client that a decision uses. */
+/**
+ * The parts of a client that a decision uses. Their classes are not imported here, because every service's compiler
+ * would then load the types of the client's internals.
+ */
 export interface DecisionStore {
   /** A conflict is not retried once the decision has been running for this long. */
   readonly timeoutMs: number
-  readonly appends: ClientAppends
-  readonly reads: ClientReads
-  readonly streams: StreamCalls
+  readonly appends: { appendAndRead(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents> }
+  readonly reads: { read(source: string | EventQuery, taker: EventTaker, signal: AbortSignal | undefined): Promise<bigint | undefined> }
+  readonly streams: Pick<Client, 'streamInfo'>
 }
 
 const backoffMillisecondsMin = 10
