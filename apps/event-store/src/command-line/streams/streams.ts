@@ -130,6 +130,6 @@ export function listStreams(options: ListCommandOptions): Promise<number> {
 }
 
 function streamLine({ stream, revision, recordedAt }: ListedStream): string {
-  const time = styleText('dim', recordedAt.toISOString().replace('T', ' '), { stream: process.stdout })
-  return `${time}  ${styleText('cyan', `${printable(stream)}@${revision}`, { stream: process.stdout })}`
+  const time = styleText('dim', recordedAt.toISOString().replace('T', ' '))
+  return `${time}  ${styleText('cyan', `${printable(stream)}@${revision}`)}`
 }
