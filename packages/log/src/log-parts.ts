@@ -1,4 +1,4 @@
-/** What the parts of a running log share. virtual-log.ts creates these objects once, and passes them to each part. */
+/** The parts of a running log share these objects. virtual-log.ts creates them once, and passes them to each part. */
 import type { NodeId } from '@synod/codec'
 import type { LogState } from './entries/log-state.ts'
 import type { EpochChain } from './epochs/epoch-chain.ts'
@@ -11,7 +11,7 @@ import type { Configuration } from './members/configuration.ts'
 import type { LogPeers } from './peers/log-peers.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
 
-/** What `openVirtualLog` has found in the store. */
+/** `openVirtualLog` reads these values from the store. */
 export interface FoundInStore {
   readonly recovered: Recovered
   /** The state of the log at the last applied slot. Only the applier changes it. */

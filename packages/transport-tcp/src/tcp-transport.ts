@@ -39,7 +39,7 @@ export const transport: TransportFactory = {
   },
 }
 
-/** What all connections of a node have in common. */
+/** All connections of a node share these values. */
 export interface LocalNode {
   readonly self: NodeId
   /** The identity of this node's log. Empty until the node has joined a cluster. */
