@@ -2,7 +2,7 @@
 import type { Bytes } from '@synod/codec'
 import { StoreError, type Epoch, type Index, type StoredSlot } from '@synod/log'
 import type { ClientBase } from 'pg'
-import { list, pack } from './array-parameters.ts'
+import { arrayLiteral, packRows } from '@synod/postgres-schema'
 import { blockChecksums, slotChecksum } from './checksum.ts'
 import { readOwnValue, writeOwnValue } from './own-values.ts'
 import type { PieceRow } from './piece-directory.ts'
@@ -129,17 +129,17 @@ export async function insertParts(
   parts: readonly { readonly index: Index; readonly offset: number; readonly bytes: Bytes }[],
 ): Promise<void> {
   const checksums = parts.map(({ index, offset, bytes }) => blockChecksums(epoch, index, offset, bytes))
-  const packed = pack(parts.map(({ bytes }, at) => [bytes, checksums[at]!]))
+  const packed = packRows(parts.map(({ bytes }, at) => [bytes, checksums[at]!]))
   await client.query(
     `insert into ${table} (index, start, bytes, block_checksums)
       select t.index, t.start, substring($6::bytea from t.at for t.length), substring($6::bytea from t.at + t.length for t.sums)
       from unnest($1::bigint[], $2::integer[], $3::integer[], $4::integer[], $5::integer[]) as t (index, start, at, length, sums)`,
     [
-      list(parts.map(({ index }) => index)),
-      list(parts.map(({ offset }) => offset)),
-      list(packed.starts),
-      list(parts.map(({ bytes }) => bytes.length)),
-      list(checksums.map(({ length }) => length)),
+      arrayLiteral(parts.map(({ index }) => index)),
+      arrayLiteral(parts.map(({ offset }) => offset)),
+      arrayLiteral(packed.starts),
+      arrayLiteral(parts.map(({ bytes }) => bytes.length)),
+      arrayLiteral(checksums.map(({ length }) => length)),
       packed.bytes,
     ],
   )

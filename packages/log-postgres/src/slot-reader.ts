@@ -21,7 +21,7 @@ import { plainBytes, type Bytes } from '@synod/codec'
 import { StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
 import { KeptSizeChecker, missingSlice, missingSlot, reclaimedError } from '@synod/log/store-parts'
 import type pg from 'pg'
-import { list } from './array-parameters.ts'
+import { arrayLiteral } from '@synod/postgres-schema'
 import { blockBytes, blockChecksums, slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { isSlotDamage, isRetryable, isTableGone, storeErrorOf } from './postgres-failure.ts'
@@ -236,7 +236,7 @@ export class SlotReader {
   }
 
   async #blocks(piece: KnownPiece, slices: readonly Slice[]): Promise<readonly BlocksRow[]> {
-    const columns = (['index', 'offset', 'length'] as const).map((name) => list(slices.map((slice) => slice[name])))
+    const columns = (['index', 'offset', 'length'] as const).map((name) => arrayLiteral(slices.map((slice) => slice[name])))
     if (slices.reduce((sum, { length }) => sum + length + sliceExtraBytes, 0) >= copiedBytesMin) {
       const literals = columns.map((column) => `'${column}'`)
       return this.#retried(() => readRows(this.pool, this.#blocksQuery(piece, literals)))

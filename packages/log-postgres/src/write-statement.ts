@@ -12,7 +12,7 @@
  * 2 % slower.
  */
 import type { MergedSlot } from '@synod/log/store-parts'
-import { list, pack } from './array-parameters.ts'
+import { arrayLiteral, packRows } from '@synod/postgres-schema'
 import { blockChecksums, metaChecksum, slotChecksum } from './checksum.ts'
 import type { Merged } from './operation-merge.ts'
 import type { PieceDirectory } from './piece-directory.ts'
@@ -147,15 +147,18 @@ function fencePart(schema: string): string {
 }
 
 function slotPart(schema: string, table: number, slots: readonly MergedSlot[], parameter: Parameter, parts: string[]): string {
-  const epochs = parameter(list(slots.map(({ epoch }) => epoch)), 'bigint[]')
-  const indexes = parameter(list(slots.map(({ index }) => index)), 'bigint[]')
-  const checksums = parameter(list(slots.map(({ epoch, index, header, entry }) => slotChecksum(epoch, index, header, entry))), 'integer[]')
+  const epochs = parameter(arrayLiteral(slots.map(({ epoch }) => epoch)), 'bigint[]')
+  const indexes = parameter(arrayLiteral(slots.map(({ index }) => index)), 'bigint[]')
+  const checksums = parameter(
+    arrayLiteral(slots.map(({ epoch, index, header, entry }) => slotChecksum(epoch, index, header, entry))),
+    'integer[]',
+  )
   const blocks = slots.map(({ epoch, index, entry }) => blockChecksums(epoch, index, 0, entry))
-  const packed = pack(slots.map(({ header, entry }, at) => [header, entry, blocks[at]!]))
-  const starts = parameter(list(packed.starts), 'integer[]')
-  const headers = parameter(list(slots.map(({ header }) => header.length)), 'integer[]')
-  const entries = parameter(list(slots.map(({ entry }) => entry.length)), 'integer[]')
-  const sums = parameter(list(blocks.map(({ length }) => length)), 'integer[]')
+  const packed = packRows(slots.map(({ header, entry }, at) => [header, entry, blocks[at]!]))
+  const starts = parameter(arrayLiteral(packed.starts), 'integer[]')
+  const headers = parameter(arrayLiteral(slots.map(({ header }) => header.length)), 'integer[]')
+  const entries = parameter(arrayLiteral(slots.map(({ entry }) => entry.length)), 'integer[]')
+  const sums = parameter(arrayLiteral(blocks.map(({ length }) => length)), 'integer[]')
   const blob = parameter(packed.bytes, 'bytea')
   parts.push(`slot${table} as (insert into "${schema}".slots_${table} as former (${slotColumns})
   select t.epoch, t.index, t.checksum, substring(${blob} from t.start for t.header), substring(${blob} from t.start + t.header for t.entry),
@@ -186,16 +189,16 @@ function headerPart(
 }
 
 function metaPart(schema: string, { meta }: Merged, parameter: Parameter, parts: string[]): void {
-  const packed = pack(meta.map(({ value }) => [value]))
+  const packed = packRows(meta.map(({ value }) => [value]))
   const columns = [
-    parameter(list(meta.map(({ epoch }) => epoch)), 'bigint[]'),
+    parameter(arrayLiteral(meta.map(({ epoch }) => epoch)), 'bigint[]'),
     parameter(
       meta.map(({ key }) => key),
       'text[]',
     ),
-    parameter(list(meta.map(({ epoch, key, value }) => metaChecksum(epoch, key, value))), 'integer[]'),
-    parameter(list(packed.starts), 'integer[]'),
-    parameter(list(meta.map(({ value }) => value.length)), 'integer[]'),
+    parameter(arrayLiteral(meta.map(({ epoch, key, value }) => metaChecksum(epoch, key, value))), 'integer[]'),
+    parameter(arrayLiteral(packed.starts), 'integer[]'),
+    parameter(arrayLiteral(meta.map(({ value }) => value.length)), 'integer[]'),
   ]
   const blob = parameter(packed.bytes, 'bytea')
   parts.push(`meta as (insert into "${schema}".meta (epoch, key, checksum, value)
@@ -205,8 +208,8 @@ function metaPart(schema: string, { meta }: Merged, parameter: Parameter, parts:
 }
 
 function decidedPart(schema: string, { decided }: Merged, parameter: Parameter, parts: string[]): void {
-  const epochs = parameter(list([...decided.keys()]), 'bigint[]')
-  const indexes = parameter(list([...decided.values()]), 'bigint[]')
+  const epochs = parameter(arrayLiteral([...decided.keys()]), 'bigint[]')
+  const indexes = parameter(arrayLiteral([...decided.values()]), 'bigint[]')
   parts.push(decidedText(schema, `select t.epoch, t.index from fence, unnest(${epochs}, ${indexes}) as t (epoch, index)`))
 }
 

@@ -1,3 +1,4 @@
+export { arrayLiteral, packRows } from './array-parameters.ts'
 export { copiedRows, copySignature, copyTrailer, endOfRow, readRows } from './copy-rows.ts'
 export type { CopiedRow } from './copy-rows.ts'
 export { describeFailure } from './describe-failure.ts'
