@@ -5,7 +5,8 @@
  * common term does not read all rows of that term.
  */
 import type { PostingsQuestion } from '@synod/events'
-import { doesNotDecode, positionsOf, type PostingRow } from './posting-rows.ts'
+import { arrayLiteral } from '@synod/postgres-schema'
+import { doesNotDecode, positionsOf, termBytes, type PostingRow } from './posting-rows.ts'
 import type { ReadPool } from './read-pool.ts'
 import { bytes, wrongRow } from './row.ts'
 
@@ -35,11 +36,11 @@ export async function findPostings(
     const rowsMax = Math.max(1, Math.floor(stepRowsMax / open.length))
     for (const search of open) search.ask(rowsMax)
     const rows = await reads.query('synod_postings', statement(schema), [
-      open.map(({ term }) => Buffer.from(term, 'latin1')),
-      open.map(({ low }) => low),
-      open.map(({ high }) => high),
-      open.map(({ asked }) => asked),
-      open.map(({ backward }) => backward),
+      Buffer.from(open.map(({ term }) => term).join(''), 'latin1'),
+      arrayLiteral(open.map(({ low }) => low)),
+      arrayLiteral(open.map(({ high }) => high)),
+      arrayLiteral(open.map(({ asked }) => asked)),
+      arrayLiteral(open.map(({ backward }) => backward)),
     ])
     for (const [question, first, last, count, positions, isOfTerm] of rows) {
       if (Number(isOfTerm) !== 1) throw wrongRow('postings')
@@ -54,17 +55,23 @@ export async function findPostings(
  * the range and ends after `high`. The statement therefore also looks at the first row that ends at or after `high`,
  * and includes it if it overlaps the range. The union has one branch for each direction of reading, so that Postgres
  * stops reading the index at the row limit.
+ *
+ * Most backward questions come from the conditions of appends, and find nothing. `exists` answers these with one search
+ * of the index instead of two. `offset 0` stops Postgres from merging a subquery into the rest of the statement.
  */
 function statement(schema: string): string {
+  const questions = `select substring($1::bytea from (question::integer - 1) * ${termBytes} + 1 for ${termBytes}) as term, *
+    from unnest($2::bigint[], $3::bigint[], $4::integer[], $5::boolean[]) with ordinality as q (low, high, asked, backward, question) offset 0`
   const overlapping = `select first, last, count, positions, term from "${schema}".postings where term = q.term and last between q.low and
     coalesce((select case when first <= q.high then last end from "${schema}".postings where term = q.term and last >= q.high order by last limit 1), q.high)`
   return `select q.question, p.first, p.last, p.count, p.positions, (p.term = q.term)::integer
-    from unnest($1::bytea[], $2::bigint[], $3::bigint[], $4::integer[], $5::boolean[]) with ordinality as q (term, low, high, asked, backward, question)
+    from (${questions}) q
     cross join lateral (
       (${overlapping} and not q.backward order by last limit q.asked)
       union all
       (${overlapping} and q.backward order by last desc limit q.asked)
-    ) p`
+    ) p
+    where not q.backward or exists (select from "${schema}".postings where term = q.term and last >= q.low offset 0)`
 }
 
 class Search {

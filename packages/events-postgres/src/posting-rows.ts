@@ -15,6 +15,8 @@ import { CopyBuffer } from './copy-buffer.ts'
 import { damaged } from './row.ts'
 
 const version = 1
+/** Every term has this length (terms.ts in @synod/events). */
+export const termBytes = 16
 /**
  * The maximum number of positions in a row. A position usually takes one to three bytes, so a row fits into one
  * Postgres page. The limit also keeps reads small when only a few positions are needed.
@@ -59,9 +61,9 @@ function rowsOf(postings: readonly Postings[]): CopyBuffer {
   const rows = new CopyBuffer(postings.reduce((sum, { positions }) => sum + rowBytes + positions.length * 2, 0))
   const bytes = new Uint8Array(1 + postingsRowMax * varintBytesMax)
   bytes[0] = version
-  const term = new Uint8Array(16)
+  const term = new Uint8Array(termBytes)
   for (const { term: text, positions } of postings) {
-    for (let byte = 0; byte < 16; byte++) term[byte] = text.charCodeAt(byte)
+    for (let byte = 0; byte < termBytes; byte++) term[byte] = text.charCodeAt(byte)
     for (let from = 0; from < positions.length; from += postingsRowMax) {
       const end = Math.min(positions.length, from + postingsRowMax)
       const [first, last] = [positions[from]!, positions[end - 1]!]
