@@ -16,5 +16,3 @@ export const client = connect({ nodes: [nodeUrl], token, parseJson: (text) => te
 
 /** An event whose data and metadata are each either unparsed JSON text or, if they are not JSON, bytes. */
 export type StoredEvent = RecordedEvent
-
-export { messageOf as explain } from '@synod/codec'

@@ -1,8 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { everything, formatList, linkToEvents, parseEventCriteria, parseList } from '../src/events/event-criteria.ts'
+import { formatList, linkToEvents, parseEventCriteria, parseList } from '../src/events/event-criteria.ts'
 import { parsePlace } from '../src/place.ts'
 
+const everything = { types: [], tags: [], prefixes: [], categories: [], text: '' }
 const names = fc.uniqueArray(fc.string({ minLength: 1, unit: 'grapheme' }))
 
 test('a link shows the same events again', () => {

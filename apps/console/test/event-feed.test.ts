@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest'
 import { EventFeed } from '../src/events/event-feed.ts'
-import { everything } from '../src/events/event-criteria.ts'
 
 /**
  * The store has 300 events. The first read that reaches the position 90 fails there. Only the search for the last
@@ -18,11 +17,11 @@ vi.mock('../src/store.ts', () => {
       yield { position, data: '1' }
     }
   }
-  return { client: { readAll }, explain: String }
+  return { client: { readAll } }
 })
 
 test('neither a lagging node nor a read that fails halfway leaves a gap in the list', async () => {
-  const feed = new EventFeed({ ...everything, before: 300n }, () => undefined)
+  const feed = new EventFeed({ types: [], tags: [], prefixes: [], categories: [], text: '', before: 300n }, () => undefined)
   feed.start()
   await expect.poll(() => feed.isLoaded).toBe(true)
   await feed.readOlder()

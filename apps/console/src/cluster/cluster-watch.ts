@@ -2,11 +2,12 @@
  * Asks for the state of the cluster once a second while the page is visible, and remembers the last few minutes for the
  * charts. All views share one watch.
  */
+import { messageOf } from '@synod/codec'
 import { useEffect } from 'preact/hooks'
 import { pause } from '../parts/pause.ts'
 import { useRedraw } from '../parts/use-redraw.ts'
 import { token } from '../session.ts'
-import { explain, nodeUrl } from '../store.ts'
+import { nodeUrl } from '../store.ts'
 import { endOf, type ClusterAnswer } from './cluster-answer.ts'
 import { ReadTimer } from './read-timer.ts'
 
@@ -110,7 +111,7 @@ class ClusterWatch {
       this.problem = undefined
       return answer
     } catch (error) {
-      this.problem = explain(error)
+      this.problem = messageOf(error)
       return undefined
     }
   }

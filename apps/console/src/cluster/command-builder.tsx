@@ -6,7 +6,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { CopyButton } from '../parts/copy-button.tsx'
-import type { ClusterAnswer } from './cluster-answer.ts'
+import { isServing, type ClusterAnswer } from './cluster-answer.ts'
 
 interface Task {
   readonly label: string
@@ -60,5 +60,5 @@ function tasksFor({ nodes, protocol, mode }: ClusterAnswer): readonly Task[] {
 
 /** Returns the address of the leader or, if there is none, of another node that is serving. */
 function nodeFor({ nodes, leader }: ClusterAnswer): string {
-  return (nodes.find(({ id }) => id === leader) ?? nodes.find(({ state }) => state === 'serving') ?? nodes[0])?.url ?? ''
+  return (nodes.find(({ id }) => id === leader) ?? nodes.find(isServing) ?? nodes[0])?.url ?? ''
 }

@@ -1,13 +1,13 @@
 /** Appends one event. */
 import type { Appended, Expected, NewEvent } from '@synod/client'
-import { parseJsonExactly } from '@synod/codec'
+import { messageOf, parseJsonExactly } from '@synod/codec'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { formatCount } from '../parts/count.ts'
 import { formText } from '../parts/form-text.ts'
 import { findRepeatedKey } from '../parts/json-text.ts'
 import type { Place } from '../place.ts'
-import { client, explain } from '../store.ts'
+import { client } from '../store.ts'
 import { linkToEvents, parseList } from './event-criteria.ts'
 
 /** A copy of the store's `expectedWords`, which the console cannot import. `satisfies` checks that it is complete. */
@@ -39,7 +39,7 @@ export function AppendPage({ place: { parameters } }: { readonly place: Place })
       }
       return { stream, appended: await client.append(stream, event, { expected: parseExpected(valueOf('expected')) }) }
     } catch (error) {
-      return { problem: explain(error) }
+      return { problem: messageOf(error) }
     }
   }
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -125,7 +125,7 @@ function parseField(field: string, text: string): unknown {
   try {
     value = parseJsonExactly(text)
   } catch (cause) {
-    throw new SyntaxError(`${field} is not valid JSON: ${explain(cause)}`, { cause })
+    throw new SyntaxError(`${field} is not valid JSON: ${messageOf(cause)}`, { cause })
   }
   // Parsing keeps only the last value of a repeated key, so the other values would be lost without a word.
   const repeated = findRepeatedKey(text)

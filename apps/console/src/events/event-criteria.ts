@@ -21,8 +21,6 @@ export interface EventCriteria {
   readonly before?: bigint
 }
 
-export const everything: EventCriteria = { types: [], tags: [], prefixes: [], categories: [], text: '' }
-
 export function parseEventCriteria({ path, parameters }: Place): EventCriteria {
   const before = parsePosition(parameters.get('before'))
   return {

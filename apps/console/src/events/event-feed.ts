@@ -4,9 +4,10 @@
  * it.
  */
 import { StreamNotFoundError, StreamTombstonedError } from '@synod/client'
+import { messageOf } from '@synod/codec'
 import { jsonIncludes } from '../parts/json-text.ts'
 import { pause } from '../parts/pause.ts'
-import { client, explain, type StoredEvent } from '../store.ts'
+import { client, type StoredEvent } from '../store.ts'
 import { toFilter, type EventCriteria } from './event-criteria.ts'
 import { charactersMax, EventWindow, sizeOf } from './event-window.ts'
 
@@ -140,7 +141,7 @@ export class EventFeed {
       this.problem = undefined
     } catch (error) {
       if (error instanceof StreamTombstonedError) this.isTombstoned = true
-      if (!this.#stopping.signal.aborted) this.problem = explain(error)
+      if (!this.#stopping.signal.aborted) this.problem = messageOf(error)
     }
   }
 

@@ -1,12 +1,13 @@
 /** The events that a group has set aside, with the reason, and buttons that deliver them again. */
 import type { ParkedEvent } from '@synod/client'
+import { messageOf } from '@synod/codec'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { linkToEvents } from '../events/event-criteria.ts'
 import { formatCount } from '../parts/count.ts'
 import { previewOf } from '../parts/payload.tsx'
 import { useAnswer } from '../parts/use-answer.ts'
-import { client, explain } from '../store.ts'
+import { client } from '../store.ts'
 
 const refreshMilliseconds = 2_000
 /** The maximum number of parked events that are shown at the same time. */
@@ -89,6 +90,6 @@ async function replayIn(group: string, positions: readonly bigint[] | undefined)
     const { replayed } = await client.groups.replay(group, positions === undefined ? {} : { positions })
     return `${replayed === 1 ? 'One event is' : `${formatCount(replayed)} events are`} being delivered again`
   } catch (error) {
-    return explain(error)
+    return messageOf(error)
   }
 }

@@ -1,5 +1,5 @@
+import { messageOf } from '@synod/codec'
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
-import { explain } from '../store.ts'
 
 export interface Answered<T> {
   /** The newest answer. It is kept if a later request fails. */
@@ -22,7 +22,7 @@ export function useAnswer<T>(ask: () => Promise<T>, about: readonly unknown[], p
     const { ask: askNow, key: asked } = current.current
     const next = await askNow().then(
       (answer) => ({ answer }),
-      (error: unknown) => ({ problem: explain(error) }),
+      (error: unknown) => ({ problem: messageOf(error) }),
     )
     if (asked === current.current.key)
       setAnswered((before) => ({

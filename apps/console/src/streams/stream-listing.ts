@@ -1,8 +1,7 @@
 /** A list of streams that grows by a page whenever the user reaches its end. */
-import type { ListedStream, ListStreamsOptions } from '@synod/client'
-import { client, explain } from '../store.ts'
-
-export type StreamOrder = NonNullable<ListStreamsOptions['order']>
+import type { ListedStream, StreamOrder } from '@synod/client'
+import { messageOf } from '@synod/codec'
+import { client } from '../store.ts'
 
 const pageStreams = 256
 /**
@@ -81,7 +80,7 @@ export class StreamListing {
       this.problem = undefined
     } catch (error) {
       if (signal.aborted) return
-      this.problem = explain(error)
+      this.problem = messageOf(error)
     } finally {
       this.isReading = false
     }

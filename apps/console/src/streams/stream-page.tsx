@@ -1,4 +1,5 @@
 /** One stream: its properties, and its events with data and metadata side by side. */
+import type { StreamMetadata } from '@synod/client'
 import type { JSX } from 'preact'
 import { EventList } from '../events/event-list.tsx'
 import { linkToEvents, parseEventCriteria } from '../events/event-criteria.ts'
@@ -27,13 +28,7 @@ export function StreamPage({ place, stream }: { readonly place: Place; readonly 
   )
 }
 
-interface Retention {
-  readonly maxCount?: number | undefined
-  readonly maxAgeSeconds?: number | undefined
-  readonly truncateBefore?: bigint | undefined
-}
-
-function describeRetention({ maxCount, maxAgeSeconds, truncateBefore }: Retention): readonly string[] {
+function describeRetention({ maxCount, maxAgeSeconds, truncateBefore }: StreamMetadata): readonly string[] {
   return [
     ...(maxCount === undefined ? [] : [`keeps ${formatCount(maxCount)} events`]),
     ...(maxAgeSeconds === undefined ? [] : [`keeps events for ${formatCount(maxAgeSeconds)} s`]),

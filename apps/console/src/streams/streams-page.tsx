@@ -1,5 +1,5 @@
 /** Lists all streams, sorted by their last change or by name. */
-import type { ListedStream } from '@synod/client'
+import type { ListedStream, StreamOrder } from '@synod/client'
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
 import { linkToEvents } from '../events/event-criteria.ts'
@@ -8,7 +8,7 @@ import { formatAge, formatTime } from '../parts/time.ts'
 import { useKeys } from '../parts/use-keys.ts'
 import { VirtualRows } from '../parts/virtual-rows.tsx'
 import { linkTo, replacePlace, type Place } from '../place.ts'
-import { StreamListing, type StreamOrder } from './stream-listing.ts'
+import { StreamListing } from './stream-listing.ts'
 import { useRedraw } from '../parts/use-redraw.ts'
 
 const rowHeight = 28
