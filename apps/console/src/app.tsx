@@ -71,8 +71,8 @@ export function App(): JSX.Element {
 
 function View({ place, view, name }: { readonly place: Place; readonly view: string; readonly name: string | undefined }): JSX.Element {
   if (view === 'events') return <EventsPage place={place} />
-  if (view === 'streams') return name === undefined ? <StreamsPage place={place} /> : <StreamPage place={place} stream={name} />
-  if (view === 'groups') return name === undefined ? <GroupsPage /> : <GroupPage group={name} />
+  if (view === 'streams') return name === undefined ? <StreamsPage place={place} /> : <StreamPage key={name} place={place} stream={name} />
+  if (view === 'groups') return name === undefined ? <GroupsPage /> : <GroupPage key={name} group={name} />
   if (view === 'cluster') return <ClusterPage />
   // The key resets the form when the URL's parameters change. Without it, the fields that the user has edited would
   // keep their text, and only the other fields would get the new values.

@@ -13,7 +13,7 @@ const refreshMilliseconds = 1_000
 const rowHeight = 26
 
 export function GroupPage({ group }: { readonly group: string }): JSX.Element {
-  const { answer: status, problem, refresh } = useAnswer(() => client.groups.get(group), [group], refreshMilliseconds)
+  const { answer: status, problem, refresh } = useAnswer(() => client.groups.get(group), refreshMilliseconds)
   return (
     <div class="page group">
       <div class="stream-head">

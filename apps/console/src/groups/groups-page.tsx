@@ -9,7 +9,7 @@ import { client } from '../store.ts'
 const refreshMilliseconds = 1_000
 
 export function GroupsPage(): JSX.Element {
-  const { answer: groups, problem } = useAnswer(() => client.groups.list(), [], refreshMilliseconds)
+  const { answer: groups, problem } = useAnswer(() => client.groups.list(), refreshMilliseconds)
   return (
     <div class="page groups">
       {problem !== undefined && <p class="problem">{problem}</p>}

@@ -21,7 +21,7 @@ export interface ParkedEventsProps {
 }
 
 export function ParkedEvents({ group, parked, onReplayed }: ParkedEventsProps): JSX.Element | null {
-  const listed = useAnswer(() => Array.fromAsync(client.groups.parked(group, { limit: shownMax })), [group], refreshMilliseconds)
+  const listed = useAnswer(() => Array.fromAsync(client.groups.parked(group, { limit: shownMax })), refreshMilliseconds)
   const [outcome, setOutcome] = useState<string>()
   const [isReplaying, setIsReplaying] = useState(false)
   const replay = async (positions?: readonly bigint[]): Promise<void> => {

@@ -1,5 +1,5 @@
 import { messageOf } from '@synod/codec'
-import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 
 export interface Answered<T> {
   /** The newest answer. It is kept if a later request fails. */
@@ -10,27 +10,20 @@ export interface Answered<T> {
 }
 
 /**
- * Polls a node: calls `ask` repeatedly, with a pause between calls. `about` lists the values that the request depends
- * on.
+ * Polls a node: calls `ask` repeatedly, with a pause between calls. The request must stay the same for the life of the
+ * component. If it depends on a prop, use that prop as the component's `key`.
  */
-export function useAnswer<T>(ask: () => Promise<T>, about: readonly unknown[], pauseMilliseconds: number): Answered<T> {
-  const [answered, setAnswered] = useState<{ readonly about: string; readonly answer?: T; readonly problem?: string }>()
-  const key = JSON.stringify(about)
-  const current = useRef({ ask, key })
-  current.current = { ask, key }
-  const refresh = useCallback(async () => {
-    const { ask: askNow, key: asked } = current.current
-    const next = await askNow().then(
-      (answer) => ({ answer }),
-      (error: unknown) => ({ problem: messageOf(error) }),
-    )
-    if (asked === current.current.key)
-      setAnswered((before) => ({
-        ...(before?.about === asked && 'answer' in before && { answer: before.answer as T }),
-        about: asked,
-        ...next,
-      }))
-  }, [])
+export function useAnswer<T>(ask: () => Promise<T>, pauseMilliseconds: number): Answered<T> {
+  const [answer, setAnswer] = useState<T>()
+  const [problem, setProblem] = useState<string>()
+  const refresh = async (): Promise<void> => {
+    try {
+      setAnswer(await ask())
+      setProblem(undefined)
+    } catch (error) {
+      setProblem(messageOf(error))
+    }
+  }
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
     let isStopped = false
@@ -43,7 +36,6 @@ export function useAnswer<T>(ask: () => Promise<T>, about: readonly unknown[], p
       isStopped = true
       clearTimeout(timer)
     }
-  }, [key, pauseMilliseconds])
-  const isCurrent = answered?.about === key
-  return { answer: isCurrent ? answered.answer : undefined, problem: isCurrent ? answered.problem : undefined, refresh }
+  }, [])
+  return { answer, problem, refresh }
 }

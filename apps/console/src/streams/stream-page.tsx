@@ -11,10 +11,10 @@ import { client } from '../store.ts'
 const refreshMilliseconds = 5_000
 
 export function StreamPage({ place, stream }: { readonly place: Place; readonly stream: string }): JSX.Element {
-  const { answer } = useAnswer(() => client.streamMetadata(stream, { consistency: 'local' }), [stream], refreshMilliseconds)
+  const { answer } = useAnswer(() => client.streamMetadata(stream, { consistency: 'local' }), refreshMilliseconds)
   const category = stream.split('-')[0] ?? stream
   return (
-    <EventList key={stream} criteria={parseEventCriteria(place)}>
+    <EventList criteria={parseEventCriteria(place)}>
       <div class="stream-head">
         <h1>{stream}</h1>
         {answer !== undefined && answer.state !== 'open' && answer.state !== 'absent' && <span class="state bad">{answer.state}</span>}
