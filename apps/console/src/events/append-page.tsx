@@ -127,7 +127,7 @@ function parseField(field: string, text: string): unknown {
   } catch (cause) {
     throw new SyntaxError(`${field} is not valid JSON: ${messageOf(cause)}`, { cause })
   }
-  // Parsing keeps only the last value of a repeated key, so the other values would be lost without a word.
+  // Parsing keeps only the last value of a repeated key, so the other values would be lost silently.
   const repeated = findRepeatedKey(text)
   if (repeated !== undefined)
     throw new SyntaxError(`${field} has the key ${JSON.stringify(repeated)} twice in one object: remove or rename one`)

@@ -31,7 +31,6 @@ export class EventFeed {
   #still: EventWindow | undefined
   #redraw: ReturnType<typeof setTimeout> | undefined
   #turnBegan = 0
-  #isReading = false
   /**
    * The position of the newest event when the list was loaded. Reads wait until their node has reached this position,
    * because a node that is behind would leave a gap in the list.
@@ -43,6 +42,7 @@ export class EventFeed {
   missed = 0
   /** The number of events that are not in the list because they arrived faster than the page could read them. */
   skipped = 0n
+  isReading = false
   isFollowing = false
   /** Whether the stream was deleted for good. It cannot be read again, so the feed has ended. */
   isTombstoned = false
@@ -61,10 +61,6 @@ export class EventFeed {
 
   get isStill(): boolean {
     return this.#still !== undefined
-  }
-
-  get isReading(): boolean {
-    return this.#isReading
   }
 
   /** New events per second, over the last second or more. */
@@ -106,7 +102,7 @@ export class EventFeed {
 
   /** Adds older events at the end of the list. */
   async readOlder(): Promise<void> {
-    if (this.#isReading || !this.isLoaded || this.events.isComplete || this.events.isFull) return
+    if (this.isReading || !this.isLoaded || this.events.isComplete || this.events.isFull) return
     this.hold()
     const { events } = this
     const end = events.searchedDownTo ?? this.#placeOf(events.oldest)
@@ -165,7 +161,7 @@ export class EventFeed {
         return
       }
       if (message.kind === 'event') this.#add(message.event)
-      await this.#giveTurn()
+      await this.#yieldIfDue()
     }
   }
 
@@ -210,7 +206,7 @@ export class EventFeed {
     let read = 0
     let characters = 0
     const isPageFull = (): boolean => found.length === pageEvents || characters >= charactersMax
-    this.#isReading = true
+    this.isReading = true
     this.#onChange()
     try {
       const source =
@@ -223,13 +219,13 @@ export class EventFeed {
           characters += sizeOf(event)
         }
         if (isPageFull()) break
-        await this.#giveTurn()
+        await this.#yieldIfDue()
       }
     } catch (error) {
       // Retention may have hidden all events of the stream.
       if (!(error instanceof StreamNotFoundError)) throw error
     } finally {
-      this.#isReading = false
+      this.isReading = false
       // Keep the events that were found, even after a failure. The next read continues below `searchedDownTo`, so it
       // would not find them again.
       events.addOlder(found)
@@ -242,7 +238,7 @@ export class EventFeed {
     return text === '' || [data, metadata].some((payload) => typeof payload === 'string' && jsonIncludes(payload, text))
   }
 
-  async #giveTurn(): Promise<void> {
+  async #yieldIfDue(): Promise<void> {
     if (performance.now() - this.#turnBegan < turnMilliseconds) return
     await pause(0)
     this.#turnBegan = performance.now()

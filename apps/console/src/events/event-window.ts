@@ -40,7 +40,7 @@ export class EventWindow {
   addNewest(event: StoredEvent): void {
     this.#events.push(event)
     this.#characters += sizeOf(event)
-    while (this.length > 1 && this.#isFull) {
+    while (this.length > 1 && (this.length > eventsMax || this.#characters > charactersMax)) {
       const oldest = this.#events.shift()
       if (oldest !== undefined) this.#characters -= sizeOf(oldest)
       this.searchedDownTo = undefined
@@ -73,10 +73,6 @@ export class EventWindow {
   indexOf(position: bigint): number {
     for (let index = 0; index < this.length; index++) if (this.at(index)?.position === position) return index
     return -1
-  }
-
-  get #isFull(): boolean {
-    return this.length > eventsMax || this.#characters > charactersMax
   }
 }
 

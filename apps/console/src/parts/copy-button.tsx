@@ -2,14 +2,14 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 
 export function CopyButton({ text, label }: { readonly text: string; readonly label: string }): JSX.Element {
-  const [told, setTold] = useState<string>()
+  const [outcome, setOutcome] = useState<string>()
   const copy = async (): Promise<void> => {
-    setTold(await copyText(text))
-    setTimeout(() => setTold(undefined), 1500)
+    setOutcome(await copyText(text))
+    setTimeout(() => setOutcome(undefined), 1500)
   }
   return (
     <button type="button" class="quiet" title={text} onClick={() => void copy()}>
-      {told ?? label}
+      {outcome ?? label}
     </button>
   )
 }
