@@ -2,6 +2,7 @@
  * Plays a scene: runs virtual time, goes back in time, and begins the parts of the scene. It knows nothing about the
  * browser. The page calls `frame` for every frame that it draws.
  */
+import type { NodeId } from '@synod/codec'
 import { Timeline } from '@synod/consensus/lab'
 import { describePayload } from './describe-payload.ts'
 import { logOf } from './node-log.ts'
@@ -144,6 +145,14 @@ export class Player {
     this.#stepping = undefined
     this.#time = this.#timeline.change(this.#time, change).now
     this.#begun = this.#begun.filter((at) => at <= this.#time)
+  }
+
+  toggleNode(id: NodeId): void {
+    this.change((world) => (world.node(id).core === undefined ? world.start(id) : world.crash(id)))
+  }
+
+  toggleLink(one: NodeId, other: NodeId): void {
+    this.change((world) => (world.isCut(one, other) ? world.reconnect(one, other) : world.cut(one, other)))
   }
 
   /** Begins the next part of the scene. If the current part has not finished, fast-forwards to its end first. */

@@ -3,24 +3,20 @@ import { useState } from 'preact/hooks'
 import { nextWord, wordOf } from '../entries.ts'
 import { logOf, type ShownSlot } from '../node-log.ts'
 import { propose } from '../scenes/scene.ts'
-import type { Played } from './page.tsx'
+import type { PlayerProps } from './page.tsx'
 import { Proposals } from './proposals.tsx'
 import { Word } from './story.tsx'
 
 const slotsMax = 6
 
 /** The log of each node as a row of slots, with the buttons for the node. */
-export function Logs({ player, refresh }: Played): JSX.Element {
+export function Logs({ player, act }: PlayerProps): JSX.Element {
   const { world, protocol } = player
   const [typed, setTyped] = useState('')
   const logs = world.members.map((id) => logOf(world.node(id), protocol))
   const last = Math.max(slotsMax, ...logs.map(({ length }) => length))
   const indexes = Array.from({ length: slotsMax }, (_, at) => last - slotsMax + at + 1)
   const word = typed.trim() === '' ? nextWord(world.proposals) : typed.trim()
-  const change = (action: Parameters<typeof player.change>[0]) => () => {
-    player.change(action)
-    refresh()
-  }
   return (
     <section class="logs">
       <div class="head">
@@ -58,13 +54,13 @@ export function Logs({ player, refresh }: Played): JSX.Element {
                     type="button"
                     disabled={isDown}
                     onClick={() => {
-                      change((now) => propose(now, id, word))()
+                      act(() => player.change((now) => propose(now, id, word)))
                       setTyped('')
                     }}
                   >
                     Propose
                   </button>
-                  <button type="button" onClick={change((now) => (isDown ? now.start(id) : now.crash(id)))}>
+                  <button type="button" onClick={() => act(() => player.toggleNode(id))}>
                     {isDown ? 'Restart' : 'Crash'}
                   </button>
                 </td>

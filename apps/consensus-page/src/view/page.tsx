@@ -11,10 +11,11 @@ import { useFrames } from './use-frames.ts'
 import { useKeys } from './use-keys.ts'
 import { Wire } from './wire.tsx'
 
-/** The props of the components that control the player. A component calls `refresh` after it has changed something. */
-export interface Played {
+/** The props of the components that control the player. */
+export interface PlayerProps {
   readonly player: Player
-  readonly refresh: () => void
+  /** Runs an action that changes the player, and then redraws the page. */
+  readonly act: (action: () => void) => void
 }
 
 export function Page(): JSX.Element {
@@ -25,9 +26,13 @@ export function Page(): JSX.Element {
     addEventListener('hashchange', onAddress)
     return () => removeEventListener('hashchange', onAddress)
   }, [])
-  const played = { player, refresh: () => setDrawn((drawn) => drawn + 1) }
-  useFrames(played)
-  useKeys(played)
+  const act = (action: () => void): void => {
+    action()
+    setDrawn((drawn) => drawn + 1)
+  }
+  const props = { player, act }
+  useFrames(props)
+  useKeys(props)
   return (
     <>
       <header>
@@ -38,14 +43,14 @@ export function Page(): JSX.Element {
       </header>
       <Menu scene={player.scene} />
       <main>
-        <Story {...played} />
+        <Story {...props} />
         <section class="cluster" aria-label="Cluster">
-          <Stage {...played} />
+          <Stage {...props} />
           <p class="hint">Click a node to crash it, or a link to cut it.</p>
-          <Controls {...played} />
+          <Controls {...props} />
           <Wire player={player} />
         </section>
-        <Logs {...played} />
+        <Logs {...props} />
       </main>
     </>
   )

@@ -5,18 +5,14 @@ import { wordOf } from '../entries.ts'
 import { describePayload } from '../describe-payload.ts'
 import type { Player } from '../player.ts'
 import { between, circle, rightOf, type Point } from './geometry.ts'
-import type { Played } from './page.tsx'
+import type { PlayerProps } from './page.tsx'
 
 const [width, height, nodeRadius] = [560, 410, 46]
 
-export function Stage({ player, refresh }: Played): JSX.Element {
+export function Stage({ player, act }: PlayerProps): JSX.Element {
   const { world } = player
   const places = new Map(world.members.map((id, at) => [id, circle(at, world.members.length, centreOf(world.members.length), 160)]))
   const links = world.members.flatMap((one, at) => world.members.slice(at + 1).map((other) => [one, other] as const))
-  const change = (action: Parameters<typeof player.change>[0]): void => {
-    player.change(action)
-    refresh()
-  }
   return (
     <svg class="stage" viewBox={`0 0 ${width} ${height}`} role="group" aria-label="Nodes and messages">
       {links.map(([one, other]) => (
@@ -26,20 +22,14 @@ export function Stage({ player, refresh }: Played): JSX.Element {
           from={places.get(one)!}
           to={places.get(other)!}
           isCut={world.isCut(one, other)}
-          onClick={() => change((now) => (now.isCut(one, other) ? now.reconnect(one, other) : now.cut(one, other)))}
+          onClick={() => act(() => player.toggleLink(one, other))}
         />
       ))}
       {world.flights.map((flight) => (
         <Message key={flight.id} player={player} flight={flight} from={places.get(flight.from)!} to={places.get(flight.to)!} />
       ))}
       {world.members.map((id) => (
-        <Node
-          key={id}
-          id={id}
-          player={player}
-          at={places.get(id)!}
-          onClick={() => change((now) => (now.node(id).core === undefined ? now.start(id) : now.crash(id)))}
-        />
+        <Node key={id} id={id} player={player} at={places.get(id)!} onClick={() => act(() => player.toggleNode(id))} />
       ))}
     </svg>
   )
@@ -128,13 +118,13 @@ function Message({ player: { time, protocol }, flight, from, to }: MessageProps)
   return (
     <g class="message" data-word={word} transform={`translate(${x} ${y})`}>
       <g class="label">
-        {word === undefined ? <circle r={8} /> : <rect x={-wide(word) / 2} y={-11} width={wide(word)} height={22} rx={11} />}
+        {word === undefined ? <circle r={8} /> : <rect x={-widthOf(word) / 2} y={-11} width={widthOf(word)} height={22} rx={11} />}
         {word !== undefined && (
           <text class="entry" y={5}>
             {word}
           </text>
         )}
-        <text class="kind" {...besides(rightOf(from, to), word === undefined ? 8 : wide(word) / 2)}>
+        <text class="kind" {...labelPosition(rightOf(from, to), word === undefined ? 8 : widthOf(word) / 2)}>
           {kind}
         </text>
       </g>
@@ -146,13 +136,13 @@ function Message({ player: { time, protocol }, flight, from, to }: MessageProps)
  * Positions the label that shows a message's kind. The label goes to the right of the message, as seen in the direction
  * of travel, so the labels of messages that travel in opposite directions do not overlap.
  */
-function besides(right: Point, halfWidth: number): SVGAttributes<SVGTextElement> {
+function labelPosition(right: Point, halfWidth: number): SVGAttributes<SVGTextElement> {
   if (Math.abs(right.x) < 0.5) return { y: right.y > 0 ? 28 : -17 }
   const isRight = right.x > 0
   return { x: (halfWidth + 6) * (isRight ? 1 : -1), y: 5 + right.y * 8, style: { textAnchor: isRight ? 'start' : 'end' } }
 }
 
 /** Returns the width of a label that shows this word. */
-function wide(word: string): number {
+function widthOf(word: string): number {
   return 18 + word.length * 7.5
 }

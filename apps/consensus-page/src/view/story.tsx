@@ -1,25 +1,21 @@
 import type { JSX } from 'preact'
 import { words } from '../entries.ts'
-import type { Played } from './page.tsx'
+import type { PlayerProps } from './page.tsx'
 
 const marked = new RegExp(`\\b(${words.join('|')}|n[1-5])\\b`)
 
-export function Story({ player, refresh }: Played): JSX.Element {
+export function Story({ player, act }: PlayerProps): JSX.Element {
   const { scene, part } = player
-  const act = (action: () => void) => () => {
-    action()
-    refresh()
-  }
   return (
     <article class="story">
       <h2>{scene.title}</h2>
       <p aria-live="polite">{withMarks(scene.parts[part]!.text)}</p>
       {scene.parts.length > 1 && (
         <div class="parts">
-          <button type="button" onClick={act(() => player.previous())} disabled={part === 0}>
+          <button type="button" onClick={() => act(() => player.previous())} disabled={part === 0}>
             Back
           </button>
-          <button type="button" class="main" onClick={act(() => player.next())} disabled={!player.hasNext}>
+          <button type="button" class="main" onClick={() => act(() => player.next())} disabled={!player.hasNext}>
             Next
           </button>
           <span>

@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks'
-import type { Played } from './page.tsx'
+import type { PlayerProps } from './page.tsx'
 
 /** The space bar plays and pauses, and the arrow keys step. Fields and buttons still handle their own keys. */
-export function useKeys({ player, refresh }: Played): void {
+export function useKeys({ player, act }: PlayerProps): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const action = actions[event.key]
@@ -14,8 +14,7 @@ export function useKeys({ player, refresh }: Played): void {
       )
         return
       event.preventDefault()
-      action(player)
-      refresh()
+      act(() => action(player))
     }
     // Remove the focus from a button after a click. Otherwise, the next press of the space bar would trigger the
     // button.
@@ -32,7 +31,7 @@ export function useKeys({ player, refresh }: Played): void {
   }, [player])
 }
 
-const actions: Readonly<Record<string, (player: Played['player']) => void>> = {
+const actions: Readonly<Record<string, (player: PlayerProps['player']) => void>> = {
   ' ': (player) => (player.isPlaying ? player.pause() : player.play()),
   ArrowRight: (player) => player.step(),
   ArrowLeft: (player) => player.stepBack(),
