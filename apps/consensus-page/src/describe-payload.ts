@@ -1,5 +1,5 @@
 import type { Payload } from '@synod/consensus/lab'
-import { wordOf } from './entries.ts'
+import { describeSlots, onlyEntry } from './entries.ts'
 import type { MessageDescription, ShownProtocol } from './protocols/index.ts'
 
 /**
@@ -9,7 +9,5 @@ import type { MessageDescription, ShownProtocol } from './protocols/index.ts'
 export function describePayload(payload: Payload<unknown>, protocol: ShownProtocol<unknown>): MessageDescription {
   if (payload.kind === 'message') return protocol.describe(payload.message)
   if (payload.kind === 'fetch') return { kind: 'fetch', text: `What has been decided in slots ${payload.from} to ${payload.to}?` }
-  const { slots } = payload
-  const items = slots.map(({ index, entry }) => `${wordOf(entry)} in slot ${index}`)
-  return { kind: 'entries', text: `Decided: ${items.join(', ')}.`, entry: slots.length === 1 ? slots[0]!.entry : undefined }
+  return { kind: 'entries', text: `Decided: ${describeSlots(payload.slots)}.`, entry: onlyEntry(payload.slots) }
 }

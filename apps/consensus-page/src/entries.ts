@@ -1,5 +1,5 @@
 /** The entries that visitors propose. Each entry consists of a word and a unique value. */
-import type { Bytes } from '@synod/codec'
+import { bytesEqual, type Bytes } from '@synod/codec'
 import { noop } from '@synod/consensus/lab'
 
 /** The words that the page proposes, in this order. The style sheet has a colour for each. */
@@ -16,7 +16,16 @@ export function entryOf(word: string, unique: string): Bytes {
 }
 
 export function wordOf(entry: Bytes): string {
-  return entry.length === noop.length && entry[0] === noop[0] ? 'no-op' : decoder.decode(entry).split('\n', 1)[0]!
+  return bytesEqual(entry, noop) ? 'no-op' : decoder.decode(entry).split('\n', 1)[0]!
+}
+
+/** Lists entries with their slots, such as `tea in slot 1, rice in slot 2`. */
+export function describeSlots(slots: readonly { readonly index: number; readonly entry: Bytes }[]): string {
+  return slots.map(({ index, entry }) => `${wordOf(entry)} in slot ${index}`).join(', ')
+}
+
+export function onlyEntry(slots: readonly { readonly entry: Bytes }[]): Bytes | undefined {
+  return slots.length === 1 ? slots[0]!.entry : undefined
 }
 
 /** Returns the word for the next proposal: the one that has not been used for the longest time. */

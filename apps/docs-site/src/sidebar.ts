@@ -1,6 +1,7 @@
 /** The order of the pages in the sidebar. A test fails if a page of docs/ is missing from this list. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { clone } from './repository-links.ts'
 
 interface Item {
   readonly text: string
@@ -13,7 +14,7 @@ interface Part {
   readonly items: (Item | Part)[]
 }
 
-const decisions = join(import.meta.dirname, '..', '..', '..', 'docs', 'decisions')
+const decisions = join(clone, 'docs', 'decisions')
 
 export const sidebar: Part[] = [
   part('Tutorial', {

@@ -1,5 +1,5 @@
 import { protocol, type PaxosMessage } from '@synod/consensus-paxos'
-import { wordOf } from '../entries.ts'
+import { describeSlots, onlyEntry, wordOf } from '../entries.ts'
 import { ballotName, ballotsIn, describeShared, promiseForAll } from './ballots.ts'
 import type { MessageDescription, ShownProtocol } from './shown-protocol.ts'
 
@@ -31,20 +31,12 @@ function describe(message: PaxosMessage): MessageDescription {
             ? `Do you promise me ballot ${ballotName(message.ballot)} for slot ${message.index}?`
             : `Do you promise me ballot ${ballotName(message.ballot)} for slot ${message.index} and all later ones?`,
       }
-    case 'promise': {
-      const reported = message.slots.map(({ index, entry }) => `${wordOf(entry)} in slot ${index}`)
-      return {
-        kind,
-        text: reported.length === 0 ? 'I promise. I have accepted nothing there.' : `I promise. I have accepted ${reported.join(', ')}.`,
-        entry: onlyEntry(message.slots),
-      }
-    }
+    case 'promise':
+      return message.slots.length === 0
+        ? { kind, text: 'I promise. I have accepted nothing there.' }
+        : { kind, text: `I promise. I have accepted ${describeSlots(message.slots)}.`, entry: onlyEntry(message.slots) }
     case 'accept':
-      return {
-        kind,
-        text: `Please accept ${message.slots.map(({ index, entry }) => `${wordOf(entry)} in slot ${index}`).join(', ')}.`,
-        entry: onlyEntry(message.slots),
-      }
+      return { kind, text: `Please accept ${describeSlots(message.slots)}.`, entry: onlyEntry(message.slots) }
     case 'accepted':
       return { kind, text: `I have accepted slot ${message.indexes.join(', ')}. It is on my disk.` }
     case 'nack':
@@ -76,8 +68,4 @@ function describe(message: PaxosMessage): MessageDescription {
     case 'statusAck':
       return describeShared(message)
   }
-}
-
-function onlyEntry(slots: readonly { readonly entry: Uint8Array }[]): Uint8Array | undefined {
-  return slots.length === 1 ? slots[0]!.entry : undefined
 }

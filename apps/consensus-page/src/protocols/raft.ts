@@ -1,6 +1,6 @@
 import { ByteReader } from '@synod/codec'
 import { decodeTerms, protocol, type RaftMessage } from '@synod/consensus-raft'
-import { wordOf } from '../entries.ts'
+import { describeSlots, onlyEntry, wordOf } from '../entries.ts'
 import type { MessageDescription, ShownProtocol } from './shown-protocol.ts'
 
 export const raft: ShownProtocol<RaftMessage> = {
@@ -27,12 +27,9 @@ function describe(message: RaftMessage): MessageDescription {
       return { kind, text: message.granted ? 'Yes.' : 'No.' }
     case 'append': {
       const { entries, previous } = message
-      const items = entries.map(({ entry }, at) => `${wordOf(entry)} in slot ${previous + at + 1}`)
-      return {
-        kind,
-        text: items.length === 0 ? `Does your log match mine up to slot ${previous}?` : `Please add ${items.join(', ')}.`,
-        entry: entries.length === 1 ? entries[0]!.entry : undefined,
-      }
+      if (entries.length === 0) return { kind, text: `Does your log match mine up to slot ${previous}?` }
+      const slots = entries.map(({ entry }, at) => ({ index: previous + at + 1, entry }))
+      return { kind, text: `Please add ${describeSlots(slots)}.`, entry: onlyEntry(slots) }
     }
     case 'appended':
       return { kind, text: `My log matches yours up to slot ${message.match}. It is on my disk.` }

@@ -41,7 +41,7 @@ export function propose(world: AnyWorld, node: NodeId, word: string): AnyWorld {
   return world.node(node).core === undefined ? world : world.offer(node, entryOf(word, `${node} ${world.now}`))
 }
 
-const running = (world: AnyWorld): readonly NodeId[] => world.members.filter((id) => world.node(id).core !== undefined)
+const running = (world: AnyWorld): readonly NodeId[] => world.up.map(({ id }) => id)
 
 /** Returns the nodes that consider themselves the leader. */
 export const leaders = (world: AnyWorld): readonly NodeId[] => running(world).filter((id) => world.node(id).role?.role === 'leader')
