@@ -42,9 +42,12 @@ function describe(message: PaxosMessage): MessageDescription {
     case 'nack':
       return { kind: 'refused', text: `No. I have promised ballot ${ballotName(message.promised)}.` }
     case 'preVote':
-      return { kind: 'pre-vote', text: 'I hear no leader. Do you?' }
+      return { kind: 'pre-vote', text: 'I cannot hear a leader. Can you?' }
     case 'preVoteReply':
-      return { kind: 'pre-vote', text: message.granted ? 'I hear none either. Go ahead.' : 'I still hear one, or your log is behind.' }
+      return {
+        kind: 'pre-vote',
+        text: message.granted ? 'I cannot hear one either. Go ahead.' : 'I still hear one, or your log is behind.',
+      }
     case 'heartbeat':
       return { kind, text: 'I am the leader, and alive.', isRoutine: true }
     case 'heartbeatAck':

@@ -21,7 +21,7 @@ function describe(message: RaftMessage): MessageDescription {
   switch (kind) {
     case 'requestVote':
       return message.isPreVote
-        ? { kind: 'pre-vote', text: `I hear no leader. Would you vote for me in term ${message.term}?` }
+        ? { kind: 'pre-vote', text: `I cannot hear a leader. Would you vote for me in term ${message.term}?` }
         : { kind: 'request vote', text: `Will you vote for me in term ${message.term}?` }
     case 'vote':
       return { kind, text: message.granted ? 'Yes.' : 'No.' }

@@ -8,7 +8,7 @@ export const leaderDies: Scene = {
   prepare: withDecided('tea'),
   parts: [
     {
-      text: 'Multi-Paxos has a leader, here n1. The others have promised its ballot once, for all slots. This is what Synod uses by default.',
+      text: 'Multi-Paxos has a leader, here n1. Each of the others has given it a single promise that covers all slots. This is what Synod uses by default.',
     },
     {
       text: 'So an entry needs only one round trip: n1 asks the others to accept rice, and when one of them has it on disk, a majority has it. Then n1 tells the others that it is decided.',

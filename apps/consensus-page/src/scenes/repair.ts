@@ -15,7 +15,7 @@ export const repair: Scene = {
       text: 'Three nodes keep the same list: the log. An entry is chosen when a majority, here two of three nodes, has accepted it. Then its slot can never change again. A node that knows this marks the slot as decided, like slots 1 and 2.',
     },
     {
-      text: 'n1 is cut off and misses what follows. n3 proposes plum for slot 3. It first asks for promises, and then asks the others to accept plum. n2 does. With n3 itself, that is a majority, so plum is chosen. So far, only n3 knows.',
+      text: 'n1 is cut off and misses what follows. n3 proposes plum for slot 3. It first asks for promises, and then asks the others to accept plum. n2 accepts it. Together with n3, that is a majority, so plum is chosen. So far, only n3 knows.',
       begin: (world) => propose(world.cut('n1', 'n2').cut('n1', 'n3'), 'n3', 'plum'),
       until: (world) => know(world, 'plum', ['n3']),
     },
@@ -29,7 +29,7 @@ export const repair: Scene = {
       until: (world) => know(world, 'plum') && know(world, 'salt'),
     },
     {
-      text: 'n3 restarts with what is on its disk, and gets what it missed. All three logs are equal, and plum was never lost. This always works, because any two majorities have a node in common, and that node remembers.',
+      text: 'n3 restarts with what is on its disk, and gets what it missed. All three logs are identical, and plum was never lost. This always works, because any two majorities have a node in common, and that node remembers.',
       begin: (world) => world.reconnect('n1', 'n3').start('n3'),
       until: (world) => know(world, 'salt'),
     },

@@ -14,12 +14,12 @@ export const twoLeaders: Scene = {
       until: (world) => leaders(world).some((id) => id !== 'n1'),
     },
     {
-      text: 'For a moment there are two leaders. That does no harm: only the new one has the promises of a majority. Its plum is decided in slot 2.',
+      text: 'For a moment there are two leaders. That does no harm: only the new one has the promises of a majority. It proposes plum, which is decided in slot 2.',
       begin: (world) => propose(world, leaders(world).find((id) => id !== 'n1') ?? 'n2', 'plum'),
       until: (world) => know(world, 'plum', ['n2', 'n3']),
     },
     {
-      text: 'The links are mended. n1 learns that a higher ballot was promised, and follows the new leader. Its slot 2 now holds plum. rice was only accepted by n1 and never chosen, so it could be replaced.',
+      text: 'The links are restored. n1 learns that a higher ballot was promised, and follows the new leader. Its slot 2 now holds plum. rice was only accepted by n1 and never chosen, so it could be replaced.',
       begin: (world) => world.reconnect('n1', 'n2').reconnect('n1', 'n3'),
       until: (world) => know(world, 'plum') && leaders(world).length === 1,
     },
