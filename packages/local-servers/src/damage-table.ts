@@ -1,4 +1,4 @@
-import { Client } from 'pg'
+import { runStatement, withConnection } from './run-statement.ts'
 
 const pageBytes = 8192
 
@@ -24,7 +24,7 @@ async function overwrite(
 ): Promise<void> {
   const [file, page] = await placeOf(connectionString, table, which)
   const database = new URL(connectionString).pathname.slice(1)
-  await connected(Object.assign(new URL(connectionString), { pathname: '/postgres' }).href, async (client) => {
+  await withConnection(Object.assign(new URL(connectionString), { pathname: '/postgres' }).href, async (client) => {
     // If the server still had the page in memory, it would not notice the damage, and might overwrite it. So replace
     // the database with a copy, whose pages are only on disk.
     await client.query(`create database ${database}_copy template ${database} strategy file_copy`)
@@ -41,32 +41,9 @@ async function overwrite(
   })
 }
 
-function placeOf(connectionString: string, table: string, which: string | number): Promise<readonly [file: string, page: number]> {
-  return connected(connectionString, async (client) => {
-    const asked = typeof which === 'number' ? which : `(select (ctid::text::point)[0]::bigint from ${table} where ${which} limit 1)`
-    const { rows } = await client.query<{ file: string; page: string | null }>(
-      `select pg_relation_filenode('${table}')::text as file, ${asked} as page`,
-    )
-    const { file = '', page = null } = rows[0] ?? {}
-    if (page === null) throw new RangeError(`no row of ${table} matches ${which}`)
-    return [file, Number(page)]
-  })
-}
-
-/**
- * Runs one statement on a separate connection. Tests use this to access a database directly, bypassing the process that
- * normally uses it.
- */
-export function runStatement(connectionString: string, text: string): Promise<Record<string, unknown>[]> {
-  return connected(connectionString, async (client) => (await client.query<Record<string, unknown>>(text)).rows)
-}
-
-async function connected<T>(connectionString: string, run: (client: Client) => Promise<T>): Promise<T> {
-  const client = new Client({ connectionString })
-  await client.connect()
-  try {
-    return await run(client)
-  } finally {
-    await client.end()
-  }
+async function placeOf(connectionString: string, table: string, which: string | number): Promise<readonly [file: string, page: number]> {
+  const page = typeof which === 'number' ? which : `(select (ctid::text::point)[0]::bigint from ${table} where ${which} limit 1)`
+  const [row = {}] = await runStatement(connectionString, `select pg_relation_filenode('${table}')::text as file, ${page} as page`)
+  if (row.page === null) throw new RangeError(`no row of ${table} matches ${which}`)
+  return [String(row.file), Number(row.page)]
 }

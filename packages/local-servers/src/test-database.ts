@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { Client } from 'pg'
+import { runStatement } from './run-statement.ts'
 import type { TemporaryPostgres } from './temporary-postgres.ts'
 import { temporaryPostgres } from './temporary-postgres.ts'
 
@@ -30,10 +30,10 @@ export async function testDatabase(copyOf = 'template1'): Promise<TestDatabase> 
   shared.synodTestPostgres ??= temporaryPostgres({ settings: { max_connections: '200', shared_buffers: '64MB' } })
   const server = await shared.synodTestPostgres
   const database = `test_${randomBytes(6).toString('hex')}`
-  await administer(server, `create database ${database} template ${copyOf}`)
+  await runStatement(server.connectionString, `create database ${database} template ${copyOf}`)
   const drop = async (): Promise<void> => {
-    await administer(server, waitForSessions(database))
-    await administer(server, `drop database if exists ${database} with (force)`)
+    await runStatement(server.connectionString, waitForSessions(database))
+    await runStatement(server.connectionString, `drop database if exists ${database} with (force)`)
   }
   const { host, port, user, password } = server
   const connectionString = `postgres://${user}:${password}@${host}:${port}/${database}`
@@ -53,14 +53,4 @@ function waitForSessions(database: string): string {
       perform pg_sleep(0.02);
     end loop;
   end $$`
-}
-
-async function administer(server: TemporaryPostgres, statement: string): Promise<void> {
-  const client = new Client({ connectionString: server.connectionString })
-  await client.connect()
-  try {
-    await client.query(statement)
-  } finally {
-    await client.end()
-  }
 }
