@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { installOnce } from './install-once.ts'
+import { versionOf } from './version-of.ts'
 
 const run = promisify(execFile)
 const installers = ['micromamba', 'mamba', 'conda']
@@ -38,13 +39,6 @@ export async function installCondaPackage(
 }
 
 async function firstInstaller(): Promise<string> {
-  for (const installer of installers) {
-    try {
-      await run(installer, ['--version'], { timeout: 30_000 })
-      return installer
-    } catch {
-      // This installer does not exist here, so try the next one.
-    }
-  }
+  for (const installer of installers) if ((await versionOf(installer)) !== undefined) return installer
   throw new Error(`none of ${installers.join(', ')} is installed`)
 }

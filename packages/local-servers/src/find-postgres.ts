@@ -1,14 +1,11 @@
-import { execFile } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, readdirSync, realpathSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
-import { promisify } from 'node:util'
 import { installCondaPackage } from './conda-package.ts'
 import { downloadDebianPackage, libraryFolders, programCache } from './debian-package.ts'
 import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
 import { blockedFolder, unprivilegedUser } from './unprivileged-user.ts'
-
-const run = promisify(execFile)
+import { versionOf } from './version-of.ts'
 
 export interface PostgresPrograms {
   readonly initdb: string
@@ -68,7 +65,7 @@ export async function findPostgres(
   const failures: string[] = []
   for (const fetch of [fromCondaForge, fromDebian]) {
     try {
-      const found = await fetch(writtenBy ?? fetchedMajor, cache, report, signal)
+      const found = await fetch({ major: writtenBy ?? fetchedMajor, cache, report, signal })
       if (isRight(found)) return found
     } catch (error) {
       signal?.throwIfAborted()
@@ -127,33 +124,24 @@ function versionsIn(folder: string, name: string): string[] {
 async function programsIn(folder: string, environment: Readonly<Record<string, string>> = {}): Promise<PostgresPrograms | undefined> {
   const [initdb, postgres] = [resolve(folder, 'initdb'), resolve(folder, 'postgres')]
   if (!existsSync(initdb)) return undefined
-  try {
-    const { stdout } = await run(postgres, ['--version'], { timeout: 10_000, env: { ...process.env, ...environment } })
-    const major = Number(/PostgreSQL\) (\d+)/.exec(stdout)?.[1])
-    return { initdb, postgres, major, environment }
-  } catch {
-    return undefined
-  }
+  const version = await versionOf(postgres, environment)
+  if (version === undefined) return undefined
+  return { initdb, postgres, major: Number(/PostgreSQL\) (\d+)/.exec(version)?.[1]), environment }
 }
 
-async function fromCondaForge(
-  major: number,
-  cache: string,
-  report: (message: string) => void,
-  signal?: AbortSignal,
-): Promise<PostgresPrograms | undefined> {
+interface Download {
+  readonly major: number
+  readonly cache: string
+  readonly report: (message: string) => void
+  readonly signal: AbortSignal | undefined
+}
+
+async function fromCondaForge({ major, cache, report, signal }: Download): Promise<PostgresPrograms | undefined> {
   return programsIn(join(await installCondaPackage('postgresql', String(major), cache, report, signal), 'bin'))
 }
 
-/**
- * Fetches Postgres from the distribution's packages. Debian and Ubuntu offer only one version, so `_major` is ignored.
- */
-async function fromDebian(
-  _major: number,
-  cache: string,
-  report: (message: string) => void,
-  signal?: AbortSignal,
-): Promise<PostgresPrograms | undefined> {
+/** Fetches Postgres from the distribution's packages. Debian and Ubuntu offer only one version, so `major` is ignored. */
+async function fromDebian({ cache, report, signal }: Download): Promise<PostgresPrograms | undefined> {
   const folder = join(cache, 'postgresql')
   await downloadDebianPackage('postgresql', cache, { withDependencies: true, report, signal })
   const [programs] = versionsIn(join(folder, 'usr', 'lib', 'postgresql'), '')

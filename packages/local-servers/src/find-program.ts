@@ -1,11 +1,8 @@
 /** Finds the programs that `synod start`, tests and benchmarks run, except for Postgres (find-postgres.ts). */
-import { execFile } from 'node:child_process'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { downloadDebianPackage, libraryFolders, programCache } from './debian-package.ts'
 import { ServerError, type ServerErrorCode } from './server-error.ts'
-
-const run = promisify(execFile)
+import { versionOf } from './version-of.ts'
 
 export interface FoundProgram {
   readonly path: string
@@ -109,10 +106,5 @@ async function findProgram(program: Program, signal?: AbortSignal): Promise<Foun
 }
 
 async function answers({ path, environment }: FoundProgram, { greeting }: Program): Promise<boolean> {
-  try {
-    const { stdout } = await run(path, ['--version'], { timeout: 20_000, env: { ...process.env, ...environment } })
-    return stdout.includes(greeting)
-  } catch {
-    return false // the file does not exist or is another program, so try the next place
-  }
+  return (await versionOf(path, environment))?.includes(greeting) === true
 }
