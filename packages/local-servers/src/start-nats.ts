@@ -76,8 +76,13 @@ export async function startNats(options: NatsOptions = {}): Promise<NatsServer> 
   const configFile = join(dataDir, 'nats.conf')
   if ((statSync(logFile, { throwIfNoEntry: false })?.size ?? 0) > logBytesMax) renameSync(logFile, `${logFile}.1`)
   writeFileSync(configFile, natsConfig(options), { mode: 0o600 })
-  const named = natsArguments(options, { host, port, monitorPort, name, dataDir, pidFile, configFile })
-  const server = startInBackground(path, named, folder, logFile)
+  const { jetstream, cluster } = options
+  const parameters = ['--addr', host, '--port', String(port), '--http_port', String(monitorPort), '--name', name]
+  parameters.push('--pid', pidFile, '--config', configFile)
+  if (jetstream) parameters.push('--jetstream', '--store_dir', dataDir)
+  if (cluster)
+    parameters.push('--cluster_name', cluster.name, '--cluster', `nats://${host}:${cluster.port}`, '--routes', cluster.routes.join(','))
+  const server = startInBackground(path, parameters, folder, logFile)
   const { pid, isOver, exited } = server
   // Check the server's name, because another server may already be using the port. In that case, the answer comes from
   // that server, and the one just started is about to exit.
@@ -94,25 +99,6 @@ export async function startNats(options: NatsOptions = {}): Promise<NatsServer> 
   const stop = (): Promise<void> => server.end('SIGTERM')
   const kill = (): Promise<void> => server.end('SIGKILL')
   return { url: `nats://${host}:${port}`, host, port, monitorPort, pid, dataDir, pidFile, exited, stop, kill, [Symbol.asyncDispose]: stop }
-}
-
-interface NatsLocation {
-  readonly host: string
-  readonly port: number
-  readonly monitorPort: number
-  readonly name: string
-  readonly dataDir: string
-  readonly pidFile: string
-  readonly configFile: string
-}
-
-function natsArguments({ jetstream, cluster }: NatsOptions, at: NatsLocation): string[] {
-  const named = ['--addr', at.host, '--port', String(at.port), '--http_port', String(at.monitorPort), '--name', at.name]
-  named.push('--pid', at.pidFile, '--config', at.configFile)
-  if (jetstream) named.push('--jetstream', '--store_dir', at.dataDir)
-  if (cluster)
-    named.push('--cluster_name', cluster.name, '--cluster', `nats://${at.host}:${cluster.port}`, '--routes', cluster.routes.join(','))
-  return named
 }
 
 /**

@@ -54,6 +54,13 @@ it('recognises a NATS server by its greeting', async () => {
   expect(await natsNameAt('127.0.0.1', 1)).toBeUndefined()
 })
 
+it('gives up on a server that never finishes its greeting', async () => {
+  // The server can only be disposed of after its client has closed the connection.
+  await using server = createServer((socket) => socket.on('error', () => {}).write('INFO {')).listen({ port: 0, host: '127.0.0.1' })
+  await once(server, 'listening')
+  expect(await natsNameAt('127.0.0.1', (server.address() as AddressInfo).port)).toBeUndefined()
+})
+
 it('starts three servers that share JetStream', { timeout: 180_000 }, async () => {
   const cluster = await startNatsCluster()
   const pages = await Promise.all(
