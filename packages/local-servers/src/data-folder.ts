@@ -15,10 +15,9 @@ export interface DataFolder {
  * If this process is root, Postgres runs as another user, who may be unable to access the current folder. In that case,
  * the default is `/var/lib/synod/<hash of the current folder's path>`, and `notice` says so.
  */
-export function dataFolder(options: { readonly current?: string; readonly environment?: NodeJS.ProcessEnv } = {}): DataFolder {
-  const { current = process.cwd(), environment = process.env } = options
-  if (environment.SYNOD_DATA) return { path: resolve(environment.SYNOD_DATA) }
-  const folder = outsideNodeModules(resolve(current))
+export function dataFolder(): DataFolder {
+  if (process.env.SYNOD_DATA) return { path: resolve(process.env.SYNOD_DATA) }
+  const folder = outsideNodeModules(process.cwd())
   const blocked = blockedFolder(folder, unprivilegedUser())
   if (blocked === undefined) return { path: join(folder, '.synod') }
   const path = join('/var/lib/synod', createHash('sha256').update(folder).digest('hex').slice(0, 12))

@@ -37,7 +37,6 @@ export interface PostgresServer {
   readonly database: string
   readonly pid: number
   readonly dataDir: string
-  readonly logFile: string
   /** Resolves when the postmaster has ended, for whatever reason. */
   readonly exited: Promise<void>
   /**
@@ -182,7 +181,6 @@ function handle(
     database: 'postgres',
     pid: child.pid,
     dataDir: folder,
-    logFile: `${folder}.log`,
     exited,
     async stop(mode = 'fast') {
       if (isGone()) return
