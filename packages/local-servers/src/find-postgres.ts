@@ -87,7 +87,7 @@ function sharedCache(): string {
 }
 
 function notFound(what: string, writtenBy: number | undefined): ServerError {
-  const wanted = writtenBy === undefined ? `PostgreSQL ${oldestMajor} or newer` : `PostgreSQL ${writtenBy}, which wrote this data folder,`
+  const wanted = writtenBy === undefined ? `PostgreSQL ${oldestMajor} or newer` : `PostgreSQL ${writtenBy}, which wrote this data folder`
   return new ServerError(
     'postgres_not_found',
     `${what}: install ${wanted} (apt-get install postgresql, brew install postgresql@${writtenBy ?? fetchedMajor}), or set SYNOD_POSTGRES_BIN to the folder of its initdb and postgres`,

@@ -8,7 +8,7 @@ export interface PostgresFailure {
   readonly said: string
   /** Whether Postgres has found that one of its files is damaged or missing. */
   readonly isDamaged: boolean
-  /** What the operator can do to make Postgres usable again. */
+  /** Tells the operator how to make Postgres usable again. */
   readonly remedy: string
 }
 

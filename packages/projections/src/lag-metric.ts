@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { metrics, type ObservableResult } from '@opentelemetry/api'
 
 /**
- * A lag that takes longer than this to find is not reported. The SDK holds back all metrics of the service while it
- * waits, and Prometheus gives up a scrape after ten seconds.
+ * The lag is not reported if measuring it takes longer than this. The SDK holds back all metrics of the service while
+ * it waits, and Prometheus abandons a scrape after ten seconds.
  */
 const answerMillisecondsMax = 2_000
 

@@ -35,7 +35,7 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
     this.#followUps = followUps
     this.#works = [
       new BackgroundWork(`the reactor ${name}`, (...run) => this.#consume(...run), onError),
-      new BackgroundWork(`the follow-ups of the reactor ${name}`, (...run) => followUps.run(...run), onError),
+      new BackgroundWork(`the follow-up scheduler of the reactor ${name}`, (...run) => followUps.run(...run), onError),
     ]
     this.#lag = new LagMetric(name, async () => (await this.progress()).lag)
   }
