@@ -68,6 +68,26 @@ test('a scene continues, whatever the visitor has done to the cluster', () => {
   expect(player.time).toBeLessThan(60_000)
 })
 
+test.for([
+  ['repair', 'n3'],
+  ['leader-dies', 'n1'],
+  ['election', 'n1'],
+] as const)('%s: a proposal is answered if the visitor has restarted %s before the scene does', ([scene, node]) => {
+  const player = playerOf(scene)
+  while (player.part < player.scene.parts.length - 2) player.next()
+  for (let frames = 0; player.isPlaying && frames < 10_000; frames++) player.frame(100)
+  player.toggleNode(node)
+  // The restarted node catches up first, so that the next part begins without fast-forwarding.
+  player.change((world) => {
+    world.run(500)
+    return propose(world, node, 'fig')
+  })
+  player.next()
+  const world = player.world.fork()
+  world.run(5_000)
+  expect(world.proposals.at(-1)).toMatchObject({ node, outcome: 'offered' })
+})
+
 test('the parts can be seen again', () => {
   const player = playerOf('leader-dies')
   player.next()

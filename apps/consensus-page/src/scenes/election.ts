@@ -1,4 +1,4 @@
-import { know, leaders, propose, withDecided, type Scene } from './scene.ts'
+import { know, leaders, propose, restart, withDecided, type Scene } from './scene.ts'
 
 export const election: Scene = {
   id: 'election',
@@ -22,7 +22,7 @@ export const election: Scene = {
     },
     {
       text: 'n1 restarts. It learns of the new term, becomes a follower, and gets the entries that it missed.',
-      begin: (world) => world.start('n1'),
+      begin: (world) => restart(world, 'n1'),
       until: (world) => know(world, 'plum'),
     },
   ],

@@ -1,4 +1,4 @@
-import { holds, know, leaders, propose, withDecided, type Scene } from './scene.ts'
+import { holds, know, leaders, propose, restart, withDecided, type Scene } from './scene.ts'
 
 export const leaderDies: Scene = {
   id: 'leader-dies',
@@ -27,7 +27,7 @@ export const leaderDies: Scene = {
     },
     {
       text: 'n1 restarts, follows the new leader and repairs its log. Nothing that was decided is lost, and no service had to do anything.',
-      begin: (world) => world.reconnect('n1', 'n3').start('n1'),
+      begin: (world) => restart(world.reconnect('n1', 'n3'), 'n1'),
       until: (world) => know(world, 'plum'),
     },
   ],

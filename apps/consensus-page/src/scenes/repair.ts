@@ -1,4 +1,4 @@
-import { know, propose, withDecided, type Scene } from './scene.ts'
+import { know, propose, restart, withDecided, type Scene } from './scene.ts'
 
 /**
  * This scene shows the problem that originally motivated Synod. `packages/consensus-paxos/test/article.test.ts` tests
@@ -30,7 +30,7 @@ export const repair: Scene = {
     },
     {
       text: 'n3 restarts with what is on its disk, and gets what it missed. All three logs are identical, and plum was never lost. This always works, because any two majorities have a node in common, and that node remembers.',
-      begin: (world) => world.reconnect('n1', 'n3').start('n3'),
+      begin: (world) => restart(world.reconnect('n1', 'n3'), 'n3'),
       until: (world) => know(world, 'salt'),
     },
   ],

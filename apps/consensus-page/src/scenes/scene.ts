@@ -41,6 +41,11 @@ export function propose(world: AnyWorld, node: NodeId, word: string): AnyWorld {
   return world.node(node).core === undefined ? world : world.offer(node, entryOf(word, `${node} ${world.now}`))
 }
 
+/** Restarts a crashed node. Does nothing if the visitor has already restarted it. */
+export function restart(world: AnyWorld, node: NodeId): AnyWorld {
+  return world.node(node).core === undefined ? world.start(node) : world
+}
+
 const running = (world: AnyWorld): readonly NodeId[] => world.up.map(({ id }) => id)
 
 /** Returns the nodes that consider themselves the leader. */
