@@ -39,6 +39,9 @@ export function EventList({ criteria, children }: EventListProps): JSX.Element {
   const isNarrow = useIsNarrow()
   /** Whether the user has paused the list explicitly, as opposed to just scrolling it. */
   const isPaused = useRef(false)
+  useEffect(() => {
+    isPaused.current = false
+  }, [feed])
 
   const select = (index: number): void => {
     const next = events.at(index)

@@ -61,6 +61,24 @@ test('events appear as they are appended, and a filter selects some of them', as
   await page.close()
 })
 
+test('a list resumes when it is scrolled back to the top, even if the list before it was paused', async () => {
+  await client.append(
+    'clock-1',
+    Array.from({ length: 100 }, () => ({ type: 'Ticked', data: {} })),
+  )
+  const page = await open('events')
+  await page.getByText('live', { exact: true }).waitFor()
+  await page.getByRole('button', { name: 'Pause' }).click()
+  await page.getByLabel('type', { exact: true }).fill('Ticked')
+  await page.keyboard.press('Enter')
+  await page.getByText('live', { exact: true }).waitFor()
+  await page.evaluate('document.querySelector(".rows").scrollTo(0, 200)')
+  await page.getByRole('button', { name: 'Resume' }).waitFor()
+  await page.evaluate('document.querySelector(".rows").scrollTo(0, 0)')
+  await expect.poll(() => page.locator('.feed button').innerText()).toBe('Pause')
+  await page.close()
+})
+
 test('a stream is found by the beginning of its name, and an event leads to those with the same correlation', async () => {
   const metadata = { correlationId: 'c-4711', by: 'web' }
   await client.append('invoice-77', { type: 'InvoiceSent', data: { amount: '12.50' }, metadata })
