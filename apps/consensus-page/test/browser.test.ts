@@ -89,7 +89,14 @@ test('the keyboard plays, pauses and steps in both directions', async () => {
   await page.close()
 })
 
-test.for(['repair', 'free-fast-5'])('%s fits on a telephone', async (scene) => {
+test('the space bar opens the list of terms if its heading has the focus', async () => {
+  const page = await open('free-raft-3')
+  await page.getByText('What do these words mean?').press('Space')
+  expect(await page.locator('details[open]').count()).toBe(1)
+  await page.close()
+})
+
+test.for(['repair', 'free-fast-5'])('%s fits on a phone', async (scene) => {
   const page = await open(scene, { width: 360, height: 740 })
   await page.locator('.stage').waitFor()
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360)

@@ -10,7 +10,7 @@ export function useKeys({ player, act }: PlayerProps): void {
       const { target } = event
       if (
         target instanceof Element &&
-        target.closest(event.key === ' ' ? 'button, a, select, input:not([type=range]), [role=button]' : 'select, input') !== null
+        target.closest(event.key === ' ' ? 'button, a, summary, select, input:not([type=range]), [role=button]' : 'select, input') !== null
       )
         return
       event.preventDefault()
@@ -20,7 +20,7 @@ export function useKeys({ player, act }: PlayerProps): void {
     // button.
     const onClick = ({ detail }: MouseEvent): void => {
       const focused = document.activeElement as HTMLElement | SVGElement | null
-      if (detail > 0 && focused?.matches('button, [role=button]')) focused.blur()
+      if (detail > 0 && focused?.matches('button, summary, [role=button]')) focused.blur()
     }
     addEventListener('keydown', onKey)
     addEventListener('click', onClick)
