@@ -58,7 +58,7 @@ export async function loseMajority(run: Run): Promise<void> {
   asked.nodes = run.nodes.filter((node) => node.hasVote)
   const growMsMax = convergeMsMax + (lost.length - 1) * silentMs
   await requireServing(run, asked.nodes, `after ${lost[0]!.id} came back with an empty disk`, growMsMax)
-  for (const reader of [...run.subscribers, ...run.consumers]) reader.speedUp()
+  for (const reader of run.readers) reader.speedUp()
 }
 
 /** Makes each client append at randomly chosen nodes until `end()` is called. */

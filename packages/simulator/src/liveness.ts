@@ -35,8 +35,8 @@ export async function heal(run: Run): Promise<number | undefined> {
   for (const node of nodes) if (!quorum.includes(node)) node.pause()
   run.asked.nodes = quorum
   healNodes(run, quorum)
-  for (const client of clientsOf(run)) client.end()
-  for (const reader of [...run.subscribers, ...run.consumers]) reader.speedUp()
+  for (const client of run.allClients) client.end()
+  for (const reader of run.readers) reader.speedUp()
   const healedAt = world.now
   if (!(await requireServing(run, quorum, 'after the quorum was healed'))) return undefined
   const convergedMs = world.now - healedAt
@@ -112,10 +112,6 @@ export function hasLostKeys({ nodes, asked }: Run): boolean {
   return nodes.some(({ disk }) => disk.keys.wasEmptied) && asked.nodes.every(lacksKeys)
 }
 
-function clientsOf({ clients, boundaryClients, retentionClients, subjectClients }: Run) {
-  return [...clients, ...boundaryClients, ...retentionClients, ...subjectClients]
-}
-
 /** Returns the shortest prefix of `nodes` that is a quorum in both phases of Paxos, or all nodes if there is none. */
 function firstQuorum({ quorums }: Run, nodes: readonly SimNode[]): readonly SimNode[] {
   const first = nodes.map((_, at) => nodes.slice(0, at + 1))
@@ -131,9 +127,8 @@ export async function settle(run: Run): Promise<void> {
   const { world, subscribers, onViolation } = run
   if (hasLostKeys(run)) return
   const quorum = run.asked.nodes.filter((node) => isMember(run, node.id))
-  const clients = clientsOf(run)
-  let clientsLeft = clients.length
-  for (const client of clients) void client.done.then(() => clientsLeft--)
+  let clientsLeft = run.allClients.length
+  for (const client of run.allClients) void client.done.then(() => clientsLeft--)
   // `applied` is undefined while a node is starting, which can happen even this late. A node may have begun a clean
   // stop before it was healed, served a few more requests, and only then exited and restarted.
   const isEqual = (): boolean => {

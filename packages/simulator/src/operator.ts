@@ -30,7 +30,7 @@ export async function operate(run: Run): Promise<void> {
     await requireServing(run, asked.nodes, `after ${changeText(change)}`)
   }
   // Make the readers reconnect, because some of them may be connected to a node that was removed.
-  for (const reader of [...run.subscribers, ...run.consumers]) reader.speedUp()
+  for (const reader of run.readers) reader.speedUp()
 }
 
 /**

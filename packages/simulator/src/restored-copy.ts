@@ -41,5 +41,5 @@ export async function restoreCopy(run: Run): Promise<void> {
   if (violations.length > 0) return
   asked.nodes = voters
   await requireServing(run, voters, `after ${node.id} was restored`)
-  for (const reader of [...run.subscribers, ...run.consumers]) reader.speedUp()
+  for (const reader of run.readers) reader.speedUp()
 }

@@ -29,6 +29,7 @@ import { drawGroup, GroupConsumer } from './workload/group-consumer.ts'
 import { RetentionClient, type RetentionHistory } from './workload/retention-client.ts'
 import { SubjectClient } from './workload/subject-client.ts'
 import { Subscriber } from './workload/subscriber.ts'
+import type { ClientOptions } from './workload/workload-client.ts'
 import { Archive } from './world/archive.ts'
 import { Dice } from './world/dice.ts'
 import { FaultInjector } from './world/fault-injector.ts'
@@ -221,44 +222,31 @@ function createWorkload(
   dice: Dice,
   { history, boundaries, retention }: Pick<Run, 'history' | 'boundaries' | 'retention'>,
   nodes: () => readonly SimNode[],
-): Pick<Run, 'clients' | 'boundaryClients' | 'retentionClients' | 'subjectClients' | 'subscribers' | 'consumers' | 'group'> {
+): Pick<Run, 'clients' | 'allClients' | 'subscribers' | 'readers' | 'group'> {
   const { world, plan, trace, tally, onViolation } = environment
   const { workload } = plan
   const reading = { ...workload, appendShare: 0, localShare: 0.1, thinkMsMean: workload.readerThinkMsMean, sameNodeRate: 0.95 }
-  const clients = Array.from({ length: workload.clients + workload.readers }, (_, at) => {
-    const name = `c${at + 1}`
-    const plan = at < workload.clients ? workload : reading
-    return new Client({ name, number: at + 1, world, dice: dice.named(name), plan, nodes, history, trace, tally, onViolation })
-  })
-  const boundaryClients = Array.from({ length: workload.boundaryClients }, (_, at) => {
-    const name = `b${at + 1}`
-    const own = { world, dice: dice.named(name), plan: workload, nodes, trace, tally, onViolation }
-    return new BoundaryClient({ ...own, name, number: at + 1, history: boundaries })
-  })
-  const retentionClients = Array.from({ length: workload.retentionClients }, (_, at) => {
-    const name = `r${at + 1}`
-    const own = { world, dice: dice.named(name), plan: workload, nodes, trace, tally, onViolation }
-    return new RetentionClient({ ...own, name, history: retention })
-  })
-  const subjectClients = Array.from({ length: workload.subjectClients }, (_, at) => {
-    const name = `p${at + 1}`
-    return new SubjectClient({ name, world, dice: dice.named(name), plan: workload, nodes, history, trace, tally, onViolation })
-  })
-  const subscribers = Array.from({ length: workload.subscribers + workload.filteredSubscribers }, (_, at) => {
-    const name = `u${at + 1}`
-    const own = dice.named(name)
+  const optionsOf = (prefix: string, count: number): ClientOptions[] =>
+    Array.from({ length: count }, (_, at) => {
+      const name = `${prefix}${at + 1}`
+      return { name, number: at + 1, world, dice: dice.named(name), plan: workload, nodes, trace, tally, onViolation }
+    })
+  const clients = optionsOf('c', workload.clients + workload.readers).map(
+    (own, at) => new Client(at < workload.clients ? own : { ...own, plan: reading }, history),
+  )
+  const boundaryClients = optionsOf('b', workload.boundaryClients).map((own) => new BoundaryClient(own, boundaries))
+  const retentionClients = optionsOf('r', workload.retentionClients).map((own) => new RetentionClient(own, retention))
+  const subjectClients = optionsOf('p', workload.subjectClients).map((own) => new SubjectClient(own, history))
+  const subscribers = optionsOf('u', workload.subscribers + workload.filteredSubscribers).map((own, at) => {
     const isFiltered = at >= workload.subscribers
-    const filter = isFiltered ? drawFilter(own) : undefined
-    const stream = !isFiltered && own.chance(0.4) ? `s${own.whole(1, workload.streams)}` : undefined
-    return new Subscriber({ name, world, dice: own, stream, filter, slowMs: workload.slowSubscriberMs, nodes, tally, onViolation })
+    const filter = isFiltered ? drawFilter(own.dice) : undefined
+    const stream = !isFiltered && own.dice.chance(0.4) ? `s${own.dice.whole(1, workload.streams)}` : undefined
+    return new Subscriber({ ...own, stream, filter })
   })
   const group = workload.consumers > 0 ? drawGroup(dice.named('group')) : undefined
-  const consumers = Array.from({ length: group === undefined ? 0 : workload.consumers }, (_, at) => {
-    const name = `g${at + 1}`
-    return new GroupConsumer({ ...group!, name, world, dice: dice.named(name), nodes, tally, onViolation })
-  })
-  const readers = { subscribers, consumers, ...(group !== undefined && { group }) }
-  return { clients, boundaryClients, retentionClients, subjectClients, ...readers }
+  const consumers = optionsOf('g', workload.consumers).map((own) => new GroupConsumer({ ...own, ...group! }))
+  const allClients = [...clients, ...boundaryClients, ...retentionClients, ...subjectClients]
+  return { clients, allClients, subscribers, readers: [...subscribers, ...consumers], group }
 }
 
 /**
@@ -274,8 +262,8 @@ function earlyReader(
   dice: Dice,
   history: HistoryOperation[],
 ): (node: SimNode) => void {
-  const own = { world, dice, plan: plan.workload, nodes: () => [], history, trace, tally, onViolation }
-  const client = new Client({ ...own, name: 'c0', number: 0 })
+  const own = { world, dice, plan: plan.workload, nodes: () => [], trace, tally, onViolation }
+  const client = new Client({ ...own, name: 'c0', number: 0 }, history)
   // The client starts no operations of its own.
   client.end()
   return (node) => {

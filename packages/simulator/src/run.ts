@@ -1,12 +1,12 @@
 import type { Quorums } from '@synod/consensus'
 import type { HistoryOperation } from './checkers/history.ts'
 import type { Violation } from './checkers/violation.ts'
-import type { BoundaryClient, BoundaryHistory } from './workload/boundary-client.ts'
+import type { BoundaryHistory } from './workload/boundary-client.ts'
 import type { Client } from './workload/client.ts'
 import type { GroupConsumer, WatchedGroup } from './workload/group-consumer.ts'
-import type { RetentionClient, RetentionHistory } from './workload/retention-client.ts'
-import type { SubjectClient } from './workload/subject-client.ts'
+import type { RetentionHistory } from './workload/retention-client.ts'
 import type { Subscriber } from './workload/subscriber.ts'
+import type { WorkloadClient } from './workload/workload-client.ts'
 import type { Dice } from './world/dice.ts'
 import type { FaultInjector } from './world/fault-injector.ts'
 import type { Reconfigurer } from './world/reconfigurer.ts'
@@ -20,14 +20,15 @@ export interface Run extends NodeEnvironment {
   readonly nodes: readonly SimNode[]
   /** The nodes of another cluster on the same network. Empty in most seeds. */
   readonly foreignNodes: readonly SimNode[]
+  /** The clients that read, and append to one stream at a time. They also probe whether a node serves. */
   readonly clients: readonly Client[]
+  /** The clients of every kind, apart from the `readers`. */
+  readonly allClients: readonly WorkloadClient<unknown>[]
   readonly subscribers: readonly Subscriber[]
-  readonly consumers: readonly GroupConsumer[]
+  /** The subscribers and the consumers of the group. */
+  readonly readers: readonly (Subscriber | GroupConsumer)[]
   /** The consumer group. Undefined if the seed has none. */
-  readonly group?: WatchedGroup
-  readonly boundaryClients: readonly BoundaryClient[]
-  readonly retentionClients: readonly RetentionClient[]
-  readonly subjectClients: readonly SubjectClient[]
+  readonly group: WatchedGroup | undefined
   readonly history: HistoryOperation[]
   readonly boundaries: BoundaryHistory
   readonly retention: RetentionHistory

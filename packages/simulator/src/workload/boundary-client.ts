@@ -8,23 +8,17 @@ import type { QueryOptions } from '@synod/events'
 import type { BoundaryAppend } from '../checkers/boundary-appends.ts'
 import type { QueryOperation } from '../checkers/queries.ts'
 import type { Refusal } from '../checkers/refusals.ts'
-import type { Dice } from '../world/dice.ts'
-import type { SimNode } from '../world/sim-node.ts'
 import { drawCondition, drawExpected, drawFilter, drawLabels, drawWrites } from './boundaries.ts'
-import type { ClientOptions } from './client.ts'
-import { codeOf, isTemporary, request, type Reply } from './request.ts'
+import { codeOf, isTemporary, type Reply } from './request.ts'
 import { retainedStreams } from './retention-client.ts'
 import { contentOf, idOf, seen, simEvent, toWrite, type SimWrite } from './sim-event.ts'
 import { mayTryAgain } from './workload-plan.ts'
+import { WorkloadClient } from './workload-client.ts'
 
 export interface BoundaryHistory {
   readonly appends: BoundaryAppend[]
   readonly queries: QueryOperation[]
   readonly refusals: Refusal[]
-}
-
-export interface BoundaryClientOptions extends Omit<ClientOptions, 'history'> {
-  readonly history: BoundaryHistory
 }
 
 const refusals = [
@@ -36,39 +30,21 @@ const refusals = [
   'stream_tombstoned',
 ]
 
-export class BoundaryClient {
-  readonly #options: BoundaryClientOptions
+export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
   readonly #revisions = new Map<string, number>()
-  readonly #retained: Dice
+  readonly #retained = this.options.dice.named('retained')
   /** Events that the client has read. Some of the client's appends require these events to still be visible. */
   #read: readonly EventPlace[] = []
   #head = 0
   #count = 0
-  #isOver = false
-  readonly done: Promise<void>
 
-  constructor(options: BoundaryClientOptions) {
-    this.#options = options
-    this.#retained = options.dice.named('retained')
-    this.done = this.#live()
-  }
-
-  end(): void {
-    this.#isOver = true
-  }
-
-  async #live(): Promise<void> {
-    const { world, dice, plan } = this.#options
-    while (!this.#isOver) {
-      await world.sleep(dice.exponential(plan.thinkMsMean))
-      if (this.#isOver) return
-      if (dice.chance(plan.appendShare)) await this.#append()
-      else await this.#query()
-    }
+  protected operate(): Promise<void> {
+    const { dice, plan } = this.options
+    return dice.chance(plan.appendShare) ? this.#append() : this.#query()
   }
 
   async #append(): Promise<void> {
-    const { world, dice, plan, name, number, tally, trace, history } = this.#options
+    const { world, dice, plan, name, number, tally, trace, history } = this.options
     const identity = `${name}.${++this.#count}`
     const drawn = drawWrites(dice, plan.eventsMax, this.#revisions)
     const { checks } = drawn
@@ -97,9 +73,9 @@ export class BoundaryClient {
     let tries = 0
     let reply: Reply<Appended> = { kind: 'none' }
     let outcome: BoundaryAppend['outcome'] = { kind: 'unknown' }
-    while (outcome.kind === 'unknown' && tries < plan.triesMax && (tries === 0 || isRetried) && !(this.#isOver && tries > 0)) {
+    while (outcome.kind === 'unknown' && tries < plan.triesMax && (tries === 0 || isRetried) && !(this.isOver && tries > 0)) {
       if (tries++ > 0) await world.sleep(dice.exponential(100))
-      reply = await this.#call(dice.pick(this.#options.nodes()), (events, signal) =>
+      reply = await this.send(this.drawNode(), (events, signal) =>
         events.append({ writes: drawnWrites.map(toWrite), ...asked }, { signal }),
       )
       const isRepeated = reply.kind === 'answer' && isRetried && tries < plan.triesMax && dice.chance(plan.repeatRate)
@@ -150,12 +126,12 @@ export class BoundaryClient {
     if (reply.kind === 'none') return { kind: 'unknown' }
     const { error } = reply
     if (refusals.includes(codeOf(error))) return { kind: 'refused' }
-    if (!isTemporary(error)) this.#addViolation(`append ${identity} failed: ${String(error)}`)
+    if (!isTemporary(error)) this.addViolation('verdict', `append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }
   }
 
   async #query(): Promise<void> {
-    const { world, dice, plan, name, tally, trace, history } = this.#options
+    const { world, dice, plan, name, tally, trace, history } = this.options
     const direction = dice.chance(0.7) ? 'forward' : 'backward'
     const from = direction === 'forward' || dice.chance(0.5) ? dice.whole(1, Math.max(1, this.#head)) : undefined
     const asked: QueryOptions = {
@@ -167,11 +143,11 @@ export class BoundaryClient {
       ...(dice.chance(0.3) ? { atLeast: this.#head } : {}),
     }
     const call = world.stamp()
-    const reply = await this.#call(dice.pick(this.#options.nodes()), (events, signal) => events.query({ ...asked, signal }))
+    const reply = await this.send(this.drawNode(), (events, signal) => events.query({ ...asked, signal }))
     tally.add('queries')
     if (reply.kind === 'none') return
     if (reply.kind === 'error') {
-      if (!isTemporary(reply.error)) this.#addViolation(`a query failed: ${String(reply.error)}`)
+      if (!isTemporary(reply.error)) this.addViolation('verdict', `a query failed: ${String(reply.error)}`)
       return
     }
     tally.add('queries answered')
@@ -193,15 +169,5 @@ export class BoundaryClient {
       considered,
       isEnd,
     })
-  }
-
-  #call<T>(node: SimNode, work: Parameters<typeof request<T>>[1]): Promise<Reply<T>> {
-    const { world, dice, plan } = this.#options
-    const withinMs = dice.between(Math.min(100, plan.callMsMax), plan.callMsMax)
-    return request({ world, dice, node, withinMs, lossRate: this.#isOver ? 0 : plan.lossRate }, work)
-  }
-
-  #addViolation(message: string): void {
-    this.#options.onViolation({ kind: 'verdict', message: `${this.#options.name}: ${message}` })
   }
 }

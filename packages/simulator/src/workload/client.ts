@@ -1,37 +1,16 @@
 /**
- * A client that performs one operation after another, and records when each is called and when it returns. Appends have
- * event ids, an idempotency key, both, or neither. Those with neither are never retried.
+ * A client that reads, and appends to one stream at a time. Appends have event ids, an idempotency key, both, or
+ * neither. Those with neither are never retried.
  */
 import type { Appended, Expected } from '@synod/event-record'
 import { WrongExpectedRevisionError, type AppendRequest } from '@synod/events'
 import type { AppendOperation, HistoryOperation } from '../checkers/history.ts'
-import type { Violation } from '../checkers/violation.ts'
-import type { Dice } from '../world/dice.ts'
 import type { SimNode } from '../world/sim-node.ts'
-import type { Tally } from '../world/tally.ts'
-import type { Trace } from '../world/trace.ts'
-import type { World } from '../world/world.ts'
 import { drawRead, type DrawnRead } from './reads.ts'
-import { codeOf, isTemporary, request, temporaryCodes, type Reply } from './request.ts'
+import { codeOf, isTemporary, temporaryCodes, type Reply } from './request.ts'
 import { contentOf, idOf, simEvent, toWrite, type SimWrite } from './sim-event.ts'
-import { mayTryAgain, type WorkloadPlan } from './workload-plan.ts'
-
-export interface ClientOptions {
-  readonly name: string
-  readonly number: number
-  readonly world: World
-  readonly dice: Dice
-  readonly plan: WorkloadPlan
-  /**
-   * The nodes that the client can use now. In the liveness phase, these are the nodes that must serve requests. Before
-   * that phase, the client can use every node.
-   */
-  readonly nodes: () => readonly SimNode[]
-  readonly history: HistoryOperation[]
-  readonly trace: Trace
-  readonly tally: Tally
-  readonly onViolation: (violation: Violation) => void
-}
+import { mayTryAgain } from './workload-plan.ts'
+import { WorkloadClient } from './workload-client.ts'
 
 /** An append to one stream. */
 interface StreamAppend extends Pick<AppendRequest, 'principal' | 'idempotencyKey'> {
@@ -56,39 +35,23 @@ const misuseCodes = ['event_id_conflict', 'idempotency_key_reused']
 const probeTimeoutMs = 4_000
 const localReadCount = 4
 
-export class Client {
-  readonly #options: ClientOptions
+export class Client extends WorkloadClient<HistoryOperation[]> {
   #node: SimNode | undefined
   #count = 0
   #misuses = 0
-  #isOver = false
   /** The latest acknowledged append. Its ids and its key are already in use. */
   #acknowledged: StreamAppend | undefined
   readonly #revisions = new Map<string, number>()
-  readonly done: Promise<void>
-
-  constructor(options: ClientOptions) {
-    this.#options = options
-    this.done = this.#live()
-  }
-
-  /**
-   * Makes the client stop after the current operation, including its retries. After this call, no more messages are
-   * lost between the client and the nodes.
-   */
-  end(): void {
-    this.#isOver = true
-  }
 
   /** Makes one append in the liveness phase, and retries it until it is answered or the time is up. */
   async probe(node: SimNode, withinMs: number): Promise<boolean> {
-    const append = this.#drawAppend({ stream: 's1', expected: 'any', hasKey: this.#options.plan.forgets === 'ids', hasIds: true })
-    return this.#append(append, { untilMs: this.#options.world.now + withinMs, at: node, callMs: probeTimeoutMs })
+    const append = this.#drawAppend({ stream: 's1', expected: 'any', hasKey: this.options.plan.forgets === 'ids', hasIds: true })
+    return this.#append(append, { untilMs: this.options.world.now + withinMs, at: node, callMs: probeTimeoutMs })
   }
 
   /** Makes one linearizable read of the newest event, and retries it like `probe`. */
   async probeRead(node: SimNode, withinMs: number): Promise<boolean> {
-    const { world } = this.#options
+    const { world } = this.options
     const until = world.now + withinMs
     while (world.now < until) {
       if (await this.#read(this.#drawRead('tail'), node, probeTimeoutMs)) return true
@@ -102,26 +65,13 @@ export class Client {
     for (let left = localReadCount; left > 0; left--) void this.#read(this.#drawRead('local'), node, probeTimeoutMs)
   }
 
-  get #lossRate(): number {
-    return this.#isOver ? 0 : this.#options.plan.lossRate
-  }
-
-  get #mayHide(): boolean {
-    return this.#options.plan.retentionClients > 0
-  }
-
-  async #live(): Promise<void> {
-    const { world, dice, plan } = this.#options
-    while (!this.#isOver) {
-      await world.sleep(dice.exponential(plan.thinkMsMean))
-      if (this.#isOver) return
-      if (dice.chance(plan.appendShare)) await this.#operateAppend()
-      else await this.#operateRead()
-    }
+  protected operate(): Promise<void> {
+    const { dice, plan } = this.options
+    return dice.chance(plan.appendShare) ? this.#operateAppend() : this.#operateRead()
   }
 
   async #operateAppend(): Promise<void> {
-    const { dice, plan } = this.#options
+    const { dice, plan } = this.options
     if (this.#acknowledged !== undefined && dice.chance(plan.forgets === 'nothing' ? 0.02 : 0.2)) return this.#misuse(this.#acknowledged)
     const way = dice.pick(['ids', 'key', 'both', 'neither'])
     const stream = `s${dice.whole(1, plan.streams)}`
@@ -135,18 +85,18 @@ export class Client {
   }
 
   async #operateRead(): Promise<void> {
-    const { dice, plan } = this.#options
+    const { dice, plan } = this.options
     await this.#read(this.#drawRead(dice.chance(plan.localShare) ? 'local' : 'linearizable'), this.#choose(), plan.callMsMax)
   }
 
   #drawRead(kind: Parameters<typeof drawRead>[1]): DrawnRead {
-    const { dice, plan } = this.#options
+    const { dice, plan } = this.options
     const streams = Array.from({ length: plan.streams }, (_, at) => `s${at + 1}`)
-    return drawRead(dice, kind, streams, this.#mayHide)
+    return drawRead(dice, kind, streams, plan.retentionClients > 0)
   }
 
   #drawExpected(stream: string): Expected {
-    const { dice } = this.#options
+    const { dice } = this.options
     const known = this.#revisions.get(stream)
     switch (dice.whole(0, 5)) {
       case 0:
@@ -163,7 +113,7 @@ export class Client {
   }
 
   #drawAppend(of: { stream: string; expected: Expected; hasKey: boolean; hasIds: boolean }): Append {
-    const { dice, plan, name, number } = this.#options
+    const { dice, plan, name, number } = this.options
     const identity = `${name}.${++this.#count}`
     const { stream, expected, hasKey, hasIds } = of
     const isLarge = plan.largeRate > 0 && dice.chance(plan.largeRate)
@@ -176,7 +126,7 @@ export class Client {
 
   /** Returns true if the operation was answered. */
   async #append(append: Append, bounds: { triesMax?: number; untilMs?: number; at?: SimNode; callMs?: number }): Promise<boolean> {
-    const { world, dice, plan, name, trace, history } = this.#options
+    const { world, dice, plan, name, trace, history } = this.options
     const { triesMax = Infinity, untilMs = Infinity, at, callMs } = bounds
     const { identity, request: asked, isRetried, remembersRefusals } = append
     const { stream, expected, events } = asked.write
@@ -190,7 +140,7 @@ export class Client {
       const isHedged = isRetried && callMs === undefined && dice.chance(plan.hedgeRate)
       tries += isHedged ? 2 : 1
       const calls = [this.#call(at ?? this.#choose(), asked, callMs)]
-      if (isHedged) calls.push(this.#call(at ?? dice.pick(this.#options.nodes()), asked))
+      if (isHedged) calls.push(this.#call(at ?? this.drawNode(), asked))
       if (isHedged) void Promise.all(calls).then((replies) => this.#compare(replies, append))
       reply = await firstAnswer(calls)
       outcome = this.#outcomeOf(reply, append)
@@ -226,11 +176,11 @@ export class Client {
       .map((reply) => this.#outcomeOf(reply, append))
       .filter(({ kind }) => kind === 'appended' || (kind === 'rejected' && append.remembersRefusals))
       .map((outcome) => JSON.stringify(outcome))
-    if (one !== other) this.#addViolation(`append ${append.identity} was answered with both ${one} and ${other}`)
+    if (one !== other) this.addViolation('verdict', `append ${append.identity} was answered with both ${one} and ${other}`)
   }
 
   #onAppended(asked: StreamAppend, outcome: AppendOperation['outcome'], tries: number, text: string): void {
-    const { world, tally, trace, name } = this.#options
+    const { world, tally, trace, name } = this.options
     tally.add('appends')
     tally.add('retries', tries - 1)
     tally.add(`appends ${outcome.kind}`)
@@ -248,8 +198,8 @@ export class Client {
     if (error instanceof WrongExpectedRevisionError) return { kind: 'rejected', actual: error.actual === 'noStream' ? -1 : error.actual }
     // In some runs, the nodes forget event ids or idempotency keys, and this client cannot tell when they do. So in
     // those runs, it cannot check a refusal for a reused id or key, and accepts all such refusals.
-    const isTaken = this.#options.plan.forgets !== 'nothing' && misuseCodes.includes(codeOf(error))
-    if (!isTaken && !isTemporary(error)) this.#addViolation(`append ${identity} failed: ${String(error)}`)
+    const isTaken = this.options.plan.forgets !== 'nothing' && misuseCodes.includes(codeOf(error))
+    if (!isTaken && !isTemporary(error)) this.addViolation('verdict', `append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }
   }
 
@@ -260,7 +210,7 @@ export class Client {
    * the nodes have forgotten the id or the key, the append counts as a new one.
    */
   async #misuse(taken: StreamAppend): Promise<void> {
-    const { tally, name, plan } = this.#options
+    const { tally, name, plan } = this.options
     tally.add('misuses')
     const { idempotencyKey, write } = taken
     const id = write.events[0]?.id
@@ -283,13 +233,13 @@ export class Client {
     if (reply.kind === 'none') return
     const code = reply.kind === 'error' ? codeOf(reply.error) : 'appended'
     if (![...misuseCodes, ...temporaryCodes].includes(code))
-      this.#addViolation(`a taken ${isOfKey ? idempotencyKey : 'event id'} was answered with ${code}`)
+      this.addViolation('verdict', `a taken ${isOfKey ? idempotencyKey : 'event id'} was answered with ${code}`)
   }
 
   async #read(read: DrawnRead, node: SimNode, withinMs: number): Promise<boolean> {
-    const { world, dice, name, history, tally, trace } = this.#options
+    const { world, name, history, tally, trace } = this.options
     const call = world.stamp()
-    const reply = await request({ world, dice, node, withinMs, lossRate: this.#lossRate }, read.run)
+    const reply = await this.send(node, read.run, withinMs)
     tally.add('reads')
     if (reply.kind === 'none') {
       this.#node = undefined
@@ -298,13 +248,13 @@ export class Client {
     const code = reply.kind === 'error' ? codeOf(reply.error) : undefined
     const isOutOfBounds = code === 'unknown_position'
     if (reply.kind === 'error' && !isOutOfBounds && code !== 'stream_not_found') {
-      if (!isTemporary(reply.error)) this.#addViolation(`${read.text} failed: ${String(reply.error)}`)
+      if (!isTemporary(reply.error)) this.addViolation('verdict', `${read.text} failed: ${String(reply.error)}`)
       return false
     }
     tally.add('reads answered')
     const operation = isOutOfBounds ? read.refused : read.operation(reply.kind === 'answer' ? reply.value : undefined)
     if (typeof operation === 'string') {
-      this.#addViolation(`${read.text}: ${operation}`)
+      this.addViolation('verdict', `${read.text}: ${operation}`)
       return false
     }
     const returned = world.stamp()
@@ -314,23 +264,13 @@ export class Client {
   }
 
   #call(node: SimNode, { write, ...rest }: StreamAppend, withinMs?: number): Promise<Reply<Appended>> {
-    const { world, dice, plan } = this.#options
-    const ms = withinMs ?? dice.between(Math.min(100, plan.callMsMax), plan.callMsMax)
-    return request({ world, dice, node, withinMs: ms, lossRate: this.#lossRate }, (events, signal) =>
-      events.append({ writes: [toWrite(write)], ...rest }, { signal }),
-    )
+    return this.send(node, (events, signal) => events.append({ writes: [toWrite(write)], ...rest }, { signal }), withinMs)
   }
 
   #choose(): SimNode {
-    const { dice, plan, nodes } = this.#options
-    const choice = nodes()
-    const stays = this.#node !== undefined && choice.includes(this.#node) && dice.chance(plan.sameNodeRate)
-    if (!stays) this.#node = dice.pick(choice)
-    return this.#node ?? dice.pick(choice)
-  }
-
-  #addViolation(message: string): void {
-    this.#options.onViolation({ kind: 'verdict', message: `${this.#options.name}: ${message}` })
+    const { dice, plan, nodes } = this.options
+    if (this.#node === undefined || !nodes().includes(this.#node) || !dice.chance(plan.sameNodeRate)) this.#node = this.drawNode()
+    return this.#node
   }
 }
 

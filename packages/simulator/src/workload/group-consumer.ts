@@ -7,14 +7,11 @@ import type { GroupDefinition, Rejection } from '@synod/event-record'
 import type { GroupConsumer as Consumer } from '@synod/events'
 import type { GroupDelivery, GroupHistory } from '../checkers/groups.ts'
 import type { SeenEvent } from '../checkers/history.ts'
-import type { Violation } from '../checkers/violation.ts'
 import type { Dice } from '../world/dice.ts'
-import type { SimNode } from '../world/sim-node.ts'
-import type { Tally } from '../world/tally.ts'
-import type { World } from '../world/world.ts'
 import { temporaryCodes } from './request.ts'
 import { seen } from './sim-event.ts'
-import { connectReader, type ReaderConnection } from './connect-reader.ts'
+import { Reader, type ReaderConnection } from './reader.ts'
+import type { ClientOptions } from './workload-client.ts'
 
 /** A consumer group, and what its consumers saw. */
 export interface WatchedGroup {
@@ -23,15 +20,9 @@ export interface WatchedGroup {
   readonly history: GroupHistory
 }
 
-export interface GroupConsumerOptions extends WatchedGroup {
-  readonly name: string
-  readonly world: World
-  readonly dice: Dice
-  readonly nodes: () => readonly SimNode[]
-  readonly tally: Tally
-  readonly onViolation: (violation: Violation) => void
-}
+export type GroupConsumerOptions = ClientOptions & WatchedGroup
 
+const reconnectMsMean = 300
 const handleMsMean = 5
 /**
  * The mean time to handle an event once `speedUp` has been called. Some simulations append thousands of events with the
@@ -68,57 +59,29 @@ export function keyOf({ partitionBy = 'stream' }: GroupDefinition, { stream, tag
   return (partitionBy === 'stream' ? undefined : tags.find((tag) => tag.startsWith(partitionBy.tagPrefix))) ?? stream
 }
 
-export class GroupConsumer {
-  readonly #options: GroupConsumerOptions
-  #isDraining = false
-  #break: () => void = () => {}
+export class GroupConsumer extends Reader<GroupConsumerOptions> {
+  protected readonly expectedCodes = [...temporaryCodes, 'group_not_found']
+  protected readonly violationKind = 'group'
 
   constructor(options: GroupConsumerOptions) {
-    this.#options = options
-    void this.#live()
+    super(options, reconnectMsMean)
   }
 
-  /**
-   * From now on, the consumer handles events quickly and acknowledges each of them. It also disconnects from its
-   * current node, because that node may not have been healed.
-   */
-  speedUp(): void {
-    this.#isDraining = true
-    this.#break()
-  }
-
-  async #live(): Promise<void> {
-    const { world, dice, nodes } = this.#options
-    for (;;) {
-      await world.sleep(dice.exponential(this.#isDraining ? 50 : 300))
-      await this.#connect(dice.pick(nodes()))
-    }
-  }
-
-  async #connect(node: SimNode): Promise<void> {
-    const { world, name, group, definition, tally } = this.#options
-    const { serving } = node
-    if (serving?.events === undefined || !serving.simProcess.isAlive) return
-    const { simProcess, events } = serving
+  protected onConnected(opened: ReaderConnection): () => Promise<void> {
+    const { name, group, definition, tally } = this.options
+    const { events, signal, isOpen } = opened
     tally.add('group connections')
-    const expected = [...temporaryCodes, 'group_not_found']
-    const onOther = (error: unknown): void =>
-      this.#options.onViolation({ kind: 'group', message: `${name} at ${simProcess.name}: ${String(error)}` })
-    await connectReader({ world, simProcess, expected, onOther }, (opened) => {
-      const { signal, isOpen, leave } = opened
-      this.#break = leave
-      return async () => {
-        await events.groups.put(group, definition)
+    return async () => {
+      await events.groups.put(group, definition)
+      if (!isOpen()) return
+      const consumer = events.groups.consume(group, { consumer: name, signal })
+      for await (const message of consumer.messages()) {
         if (!isOpen()) return
-        const consumer = events.groups.consume(group, { consumer: name, signal })
-        for await (const message of consumer.messages()) {
-          if (!isOpen()) return
-          if (message.kind === 'events')
-            for (const event of message.events) this.#take(consumer, { ...event, generation: message.generation }, opened)
-          else if (message.kind === 'settled') this.#onSettled(message.generation, message.positions)
-        }
+        if (message.kind === 'events')
+          for (const event of message.events) this.#take(consumer, { ...event, generation: message.generation }, opened)
+        else if (message.kind === 'settled') this.#onSettled(message.generation, message.positions)
       }
-    })
+    }
   }
 
   #take(
@@ -126,16 +89,16 @@ export class GroupConsumer {
     event: Parameters<typeof seen>[0] & { readonly partition: number; readonly attempt: number; readonly generation: number },
     { isOpen, leave }: ReaderConnection,
   ): void {
-    const { world, dice, name, history, tally } = this.#options
+    const { world, dice, name, history, tally } = this.options
     const { generation, partition, attempt, position } = event
     const delivery: GroupDelivery = { consumer: name, event: seen(event), generation, partition, attempt, at: world.stamp() }
     history.deliveries.push(delivery)
     history.unanswered.add(position)
     tally.add('group deliveries')
-    const fate = this.#isDraining
-      ? 'acknowledge'
-      : dice.pick(['acknowledge', 'acknowledge', 'acknowledge', 'acknowledge', 'retry', 'park', 'skip', 'nothing', 'break'])
-    const milliseconds = dice.exponential(this.#isDraining ? fastHandleMsMean : handleMsMean)
+    const fate = this.isSlow
+      ? dice.pick(['acknowledge', 'acknowledge', 'acknowledge', 'acknowledge', 'retry', 'park', 'skip', 'nothing', 'break'])
+      : 'acknowledge'
+    const milliseconds = dice.exponential(this.isSlow ? handleMsMean : fastHandleMsMean)
     world.after(milliseconds / 2, () => {
       if (!isOpen()) return
       history.begun.add(position)
@@ -158,7 +121,7 @@ export class GroupConsumer {
   }
 
   #onSettled(generation: number, positions: readonly number[]): void {
-    const { history, world } = this.#options
+    const { history, world } = this.options
     for (const position of positions) history.settled.push({ position, generation, at: world.stamp() })
   }
 }

@@ -15,6 +15,9 @@ export type Reply<T> =
   /** There is no answer: the node was down, the connection broke, or time ran out. */
   | { readonly kind: 'none' }
 
+/** The part of a request that runs in the node's process. */
+export type Work<T> = (events: EventStore, signal: AbortSignal) => Promise<T>
+
 export interface RequestOptions {
   readonly world: World
   readonly dice: Dice
@@ -44,7 +47,7 @@ export function isTemporary(error: unknown): boolean {
   return temporaryCodes.includes(codeOf(error))
 }
 
-export function request<T>(options: RequestOptions, work: (events: EventStore, signal: AbortSignal) => Promise<T>): Promise<Reply<T>> {
+export function request<T>(options: RequestOptions, work: Work<T>): Promise<Reply<T>> {
   const { world, dice, node, withinMs, lossRate } = options
   const isLost = dice.chance(lossRate)
   const isAnswerLost = dice.chance(lossRate)

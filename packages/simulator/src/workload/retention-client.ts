@@ -10,19 +10,15 @@ import type { Refusal } from '../checkers/refusals.ts'
 import type { RetentionOperation } from '../checkers/retention.ts'
 import type { Dice } from '../world/dice.ts'
 import { drawLabels } from './boundaries.ts'
-import type { ClientOptions } from './client.ts'
-import { codeOf, isTemporary, request, type Reply } from './request.ts'
+import { codeOf, isTemporary, type Reply, type Work } from './request.ts'
 import { contentOf, seen, simEvent, toWrite } from './sim-event.ts'
+import { WorkloadClient } from './workload-client.ts'
 
 export interface RetentionHistory {
   readonly changes: RetentionOperation[]
   /** The appends and reads of this client. */
   readonly operations: HistoryOperation[]
   readonly refusals: Refusal[]
-}
-
-export interface RetentionClientOptions extends Omit<ClientOptions, 'history' | 'number'> {
-  readonly history: RetentionHistory
 }
 
 /**
@@ -33,45 +29,29 @@ export const retainedStreams: readonly string[] = ['gone-1', 'gone-2', 'gone-3',
 
 const refusals = ['wrong_expected_revision', 'stream_not_found', 'stream_tombstoned', 'unknown_position']
 
-export class RetentionClient {
-  readonly #options: RetentionClientOptions
+export class RetentionClient extends WorkloadClient<RetentionHistory> {
   readonly #revisions = new Map<string, number>()
   #count = 0
-  #isOver = false
-  readonly done: Promise<void>
 
-  constructor(options: RetentionClientOptions) {
-    this.#options = options
-    this.done = this.#live()
-  }
-
-  end(): void {
-    this.#isOver = true
-  }
-
-  async #live(): Promise<void> {
-    const { world, dice, plan } = this.#options
-    while (!this.#isOver) {
-      await world.sleep(dice.exponential(plan.thinkMsMean))
-      if (this.#isOver) return
-      const stream = dice.pick(retainedStreams)
-      const what = dice.unit()
-      if (what < 0.2) await this.#setMetadata(stream)
-      else if (what < 0.28) await this.#delete(stream, what < 0.21)
-      else if (what < 0.33) await this.#metadata(stream)
-      else if (what < 0.65) await this.#append(stream)
-      else await this.#look(stream)
-    }
+  protected operate(): Promise<void> {
+    const { dice } = this.options
+    const stream = dice.pick(retainedStreams)
+    const what = dice.unit()
+    if (what < 0.2) return this.#setMetadata(stream)
+    if (what < 0.28) return this.#delete(stream, what < 0.21)
+    if (what < 0.33) return this.#metadata(stream)
+    if (what < 0.65) return this.#append(stream)
+    return this.#look(stream)
   }
 
   async #setMetadata(stream: string): Promise<void> {
-    const metadata = drawMetadata(this.#options.dice)
+    const metadata = drawMetadata(this.options.dice)
     const of = { op: 'setMetadata', stream } as const
     await this.#change(of, 'any', metadata, (store, signal) => store.retention.setMetadata(stream, metadata, { signal }))
   }
 
   async #delete(stream: string, isHard: boolean): Promise<void> {
-    const { dice } = this.#options
+    const { dice } = this.options
     const known = this.#revisions.get(stream)
     const expected: Expected = known === undefined || dice.chance(0.6) ? 'any' : known
     const of = { op: isHard ? 'tombstone' : 'delete', stream } as const
@@ -82,11 +62,11 @@ export class RetentionClient {
     of: Pick<RetentionOperation, 'op' | 'stream'>,
     expected: Expected,
     metadata: object,
-    work: Parameters<typeof request<StreamMetadataState>>[1],
+    work: Work<StreamMetadataState>,
   ): Promise<void> {
-    const { world, history, tally, trace, name } = this.#options
+    const { world, history, tally, trace, name } = this.options
     const call = world.stamp()
-    const reply = await this.#call(work)
+    const reply = await this.sendToAnyNode(work)
     tally.add('changes of retention')
     const answer = this.#answerOf(reply, { what: `${of.op} of ${of.stream}`, call, streams: [{ stream: of.stream, expected }] })
     trace.add(world.now, name, 'retain', `${of.op} ${of.stream} ${JSON.stringify(metadata)} ${answer?.version ?? ''}`)
@@ -96,10 +76,10 @@ export class RetentionClient {
   }
 
   async #metadata(stream: string): Promise<void> {
-    const { world, dice, plan, history, name } = this.#options
+    const { world, dice, plan, history, name } = this.options
     const consistency = dice.chance(plan.localShare) ? 'local' : 'linearizable'
     const call = world.stamp()
-    const reply = await this.#call((store, signal) => store.retention.metadata(stream, { consistency, signal }))
+    const reply = await this.sendToAnyNode((store, signal) => store.retention.metadata(stream, { consistency, signal }))
     const answer = this.#answerOf(reply, { what: `the metadata of ${stream}`, call, streams: [] })
     if (answer === undefined) return
     const { metadata, version, state } = answer
@@ -108,14 +88,14 @@ export class RetentionClient {
 
   /** Appends one event without retries. */
   async #append(stream: string): Promise<void> {
-    const { world, dice, history, tally, trace, name } = this.#options
+    const { world, dice, history, tally, trace, name } = this.options
     const identity = `${name}.${++this.#count}`
     const expected: Expected = dice.chance(0.7) ? 'any' : dice.pick(['noStream', 'streamExists'] as const)
     const events = [simEvent(identity, 0, dice.whole(0, 100), undefined, drawLabels(dice))]
     const asked = { writes: [toWrite({ stream, expected, events })], principal: name }
     const call = world.stamp()
     trace.add(world.now, name, 'append', `${identity} ${stream} ${expected}`)
-    const reply = await this.#call((store, signal) => store.append(asked, { signal }))
+    const reply = await this.sendToAnyNode((store, signal) => store.append(asked, { signal }))
     const answer = this.#answerOf(reply, { what: `append ${identity}`, call, streams: [{ stream, expected }] })
     const isRefused = reply.kind === 'error' && !isTemporary(reply.error)
     trace.add(
@@ -138,7 +118,7 @@ export class RetentionClient {
   }
 
   async #look(stream: string): Promise<void> {
-    const { world, dice, plan, history, tally, trace, name } = this.#options
+    const { world, dice, plan, history, tally, trace, name } = this.options
     const isForward = dice.chance(0.7)
     const page: PageArguments = {
       consistency: dice.chance(plan.localShare) ? 'local' : 'linearizable',
@@ -147,7 +127,7 @@ export class RetentionClient {
       ...(dice.chance(0.3) ? { from: dice.whole(0, 20) } : {}),
     }
     const call = world.stamp()
-    const reply = await this.#call((store, signal) => store.readStream(stream, { ...page, signal }))
+    const reply = await this.sendToAnyNode((store, signal) => store.readStream(stream, { ...page, signal }))
     const isMissing = reply.kind === 'error' && reply.error instanceof EventStoreError && reply.error.code === 'stream_not_found'
     const found = isMissing
       ? []
@@ -175,17 +155,11 @@ export class RetentionClient {
   #answerOf<T>(reply: Reply<T>, asked: Omit<Refusal, 'code' | 'returned'>): T | undefined {
     if (reply.kind === 'answer') return reply.value
     if (reply.kind === 'none') return undefined
-    const { name, world, history, onViolation } = this.#options
+    const { world, history } = this.options
     const code = codeOf(reply.error)
     if (refusals.includes(code)) history.refusals.push({ ...asked, code, returned: world.stamp() })
-    else if (!isTemporary(reply.error)) onViolation({ kind: 'retention', message: `${name}: ${asked.what} failed: ${String(reply.error)}` })
+    else if (!isTemporary(reply.error)) this.addViolation('retention', `${asked.what} failed: ${String(reply.error)}`)
     return undefined
-  }
-
-  #call<T>(work: Parameters<typeof request<T>>[1]): Promise<Reply<T>> {
-    const { world, dice, plan, nodes } = this.#options
-    const withinMs = dice.between(Math.min(100, plan.callMsMax), plan.callMsMax)
-    return request({ world, dice, node: dice.pick(nodes()), withinMs, lossRate: this.#isOver ? 0 : plan.lossRate }, work)
   }
 }
 

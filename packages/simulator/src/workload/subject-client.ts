@@ -3,10 +3,10 @@
  * reads: an event must show all of its data until the person is forgotten, and none of it afterwards. The final checks
  * do the same on every node (`checkers/personal-data.ts`).
  */
-import type { AppendOperation } from '../checkers/history.ts'
-import type { ClientOptions } from './client.ts'
-import { codeOf, isTemporary, request, type Reply } from './request.ts'
+import type { AppendOperation, HistoryOperation } from '../checkers/history.ts'
+import { codeOf, isTemporary, type Reply, type Work } from './request.ts'
 import { contentOf, personalDataOf, personalEvent, seen, toWrite } from './sim-event.ts'
+import { WorkloadClient, type ClientOptions } from './workload-client.ts'
 
 const people = ['ada', 'bob', 'eve']
 const stream = 'people'
@@ -16,8 +16,7 @@ const stream = 'people'
  */
 const thinkMsMax = 200
 
-export class SubjectClient {
-  readonly #options: Omit<ClientOptions, 'number'>
+export class SubjectClient extends WorkloadClient<HistoryOperation[]> {
   /** For each person, the position up to which their data has been forgotten. */
   readonly #forgotten = new Map<string, number>()
   /** The people whom the cluster may forget at any time, because a request to forget them got no answer. */
@@ -25,32 +24,21 @@ export class SubjectClient {
   /** The position of the last acknowledged append. */
   #position = 0
   #count = 0
-  #isOver = false
-  readonly done: Promise<void>
 
-  constructor(options: Omit<ClientOptions, 'number'>) {
-    this.#options = options
-    this.done = this.#live()
+  constructor({ plan, ...options }: ClientOptions, history: HistoryOperation[]) {
+    super({ ...options, plan: { ...plan, thinkMsMean: Math.min(plan.thinkMsMean, thinkMsMax) } }, history)
   }
 
-  end(): void {
-    this.#isOver = true
-  }
-
-  async #live(): Promise<void> {
-    const { world, dice, plan } = this.#options
-    while (!this.#isOver) {
-      await world.sleep(dice.exponential(Math.min(plan.thinkMsMean, thinkMsMax)))
-      if (this.#isOver) return
-      const what = dice.unit()
-      if (what < 0.45) await this.#append(dice.pick(people))
-      else if (what < 0.6) await this.#forget(dice.pick(people))
-      else await this.#look()
-    }
+  protected operate(): Promise<void> {
+    const { dice } = this.options
+    const what = dice.unit()
+    if (what < 0.45) return this.#append(dice.pick(people))
+    if (what < 0.6) return this.#forget(dice.pick(people))
+    return this.#look()
   }
 
   async #append(subject: string): Promise<void> {
-    const { world, history, tally, trace, name } = this.#options
+    const { world, history, tally, trace, name } = this.options
     const identity = `${name}.${++this.#count}`
     const events = [personalEvent(identity, subject)]
     const asked = { writes: [toWrite({ stream, expected: 'any', events })], principal: name }
@@ -72,7 +60,7 @@ export class SubjectClient {
   }
 
   async #forget(subject: string): Promise<void> {
-    const { world, tally, trace, name } = this.#options
+    const { world, tally, trace, name } = this.options
     trace.add(world.now, name, 'forget', subject)
     const reply = await this.#call((store, signal) => store.subjects.forget(subject, { signal }))
     if (reply.kind !== 'answer') return void this.#maybeForgotten.add(subject)
@@ -83,7 +71,7 @@ export class SubjectClient {
   }
 
   async #look(): Promise<void> {
-    const { tally, name, onViolation } = this.#options
+    const { tally, name, onViolation } = this.options
     const page = { direction: 'backward', limit: 20, consistency: 'linearizable' } as const
     const reply = await this.#call((store, signal) => store.readStream(stream, { ...page, signal }))
     if (reply.kind !== 'answer') return
@@ -101,12 +89,10 @@ export class SubjectClient {
   }
 
   /** Sends a request to a random node. Reports a violation if the reply is an error that no node should return. */
-  async #call<T>(work: Parameters<typeof request<T>>[1]): Promise<Reply<T>> {
-    const { world, dice, plan, nodes, name, onViolation } = this.#options
-    const withinMs = dice.between(Math.min(100, plan.callMsMax), plan.callMsMax)
-    const reply = await request({ world, dice, node: dice.pick(nodes()), withinMs, lossRate: this.#isOver ? 0 : plan.lossRate }, work)
+  async #call<T>(work: Work<T>): Promise<Reply<T>> {
+    const reply = await this.sendToAnyNode(work)
     if (reply.kind === 'error' && !isTemporary(reply.error) && codeOf(reply.error) !== 'stream_not_found')
-      onViolation({ kind: 'personal data', message: `${name}: a request to ${reply.session} failed: ${String(reply.error)}` })
+      this.addViolation('personal data', `a request to ${reply.session} failed: ${String(reply.error)}`)
     return reply
   }
 }

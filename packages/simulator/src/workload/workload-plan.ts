@@ -26,6 +26,7 @@ export interface WorkloadPlan {
   /** The share of operations that a client sends to the same node as its previous operation. */
   readonly sameNodeRate: number
   readonly subscribers: number
+  /** How long a subscriber waits after each message, on average. */
   readonly slowSubscriberMs: number
   /**
    * The number of clients that only read. They read so often that a node has several reads in progress at the same
