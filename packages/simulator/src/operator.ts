@@ -5,11 +5,10 @@
  */
 import { keyFetchTimeoutMs } from '@synod/events'
 import type { Change } from '@synod/log'
-import { cores } from './cores/index.ts'
 import { requireServing, isMember, hasLostKeys, healNodes } from './liveness.ts'
 import { logReadMs, type Run } from './run.ts'
 import type { Dice } from './world/dice.ts'
-import { changeText } from './world/reconfigurer.ts'
+import { changeText, drawSwitch } from './world/reconfigurer.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 const changeMsMax = 20_000
@@ -50,8 +49,7 @@ function drawChange(run: Run, dice: Dice): Change {
     return admit(run, dice, victim)
   }
   if (dice.chance(0.4) && voters.length > 1 && isQuorumWithoutVictim(voters.length - 1)) return { kind: 'remove', node: victim.id }
-  const core = dice.pick(cores)
-  return { kind: 'switch', protocol: core.package, protocolOptions: JSON.stringify(core.drawOptions(dice)) }
+  return drawSwitch(dice)
 }
 
 /** Starts the node with its current disk, and returns a change that gives the node a vote. */

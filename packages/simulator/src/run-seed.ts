@@ -193,11 +193,11 @@ function begin(options: SeedOptions): Run {
   }
   const nodes = members.map((id) => new SimNode(id, members, environment, dice.named(id)))
   const foreignNodes = plan.hasForeignCluster ? startForeignCluster(environment, dice.named('strangers')) : []
-  for (const node of nodes) node.writeGenesis(genesisOf(node.id, configuration))
+  for (const node of nodes) node.disk.writeGenesis(genesisOf(node.id, configuration))
   world.onCrash = (simProcess, error) => {
     const node = [...nodes, ...foreignNodes].find((candidate) => candidate.simProcess === simProcess)
     if (simProcess === undefined || node === undefined) throw error
-    node.onCrash(simProcess, error)
+    node.onFailure(simProcess, error)
   }
   const injector = new FaultInjector({ world, dice: dice.named('faults'), plan, nodes, network, tally, trace })
   const reconfigurer = new Reconfigurer({ ...environment, dice: dice.named('changing'), nodes })

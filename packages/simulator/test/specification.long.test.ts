@@ -3,11 +3,10 @@ import { protocol } from '@synod/consensus-paxos'
 import { LogletCluster } from '@synod/log/loglet-conformance'
 import { eventText, modelStates, PaxosModel, replay, TraceRecorder, type SpecificationEvent } from '@synod/simulator/specification'
 import { describe, expect, it } from 'vitest'
-import { countOf } from '../src/specification/paxos-model.ts'
 
 /** Returns a model in which any majority of the acceptors is a quorum in both phases. */
 function majorityModel(acceptors: number, ballots: number, values: number): PaxosModel {
-  const isQuorum = (set: number): boolean => countOf(set) * 2 > acceptors
+  const isQuorum = (set: number): boolean => set.toString(2).replaceAll('0', '').length * 2 > acceptors
   return new PaxosModel({ acceptors, ballots, values, isPhase1Quorum: isQuorum, isPhase2Quorum: isQuorum })
 }
 

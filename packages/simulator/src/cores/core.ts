@@ -42,4 +42,9 @@ export interface CoreEnvironment {
  * Returns the core's `protocol`, or a loglet. If the core has `isReplayed` set, the factory wraps the protocol with
  * `environment.recorder`. The explorer calls the factory without `environment`.
  */
-type CoreFactory = (options: unknown, environment?: CoreEnvironment) => ProtocolDefinition<unknown> | LogletFactory
+export type CoreFactory = (options: unknown, environment?: CoreEnvironment) => ProtocolDefinition<unknown> | LogletFactory
+
+/** Draws the heartbeat interval and the election timeout. Most seeds keep the defaults. */
+export function drawElectionOptions(dice: Dice): Record<string, number> {
+  return dice.chance(0.3) ? { heartbeatMs: dice.whole(40, 200), electionTimeoutMs: dice.whole(600, 1_500) } : {}
+}

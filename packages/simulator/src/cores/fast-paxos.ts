@@ -1,7 +1,7 @@
 import type { FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import { neverMs, roundText, withoutTimes, type ExploredCore } from '../explorer/explored-core.ts'
 import type { Dice } from '../world/dice.ts'
-import type { Core, CoreOptions } from './core.ts'
+import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
 /** These bounds allow two classic rounds. The fast round is always explored, and does not count towards that limit. */
 const explored: ExploredCore<FastPaxosMessage> = {
@@ -44,11 +44,7 @@ export const fastPaxos: Core<'fast'> = {
 }
 
 function drawOptions(dice: Dice): CoreOptions {
-  const options: Record<string, number> = {}
-  if (dice.chance(0.3)) {
-    options['heartbeatMs'] = dice.whole(40, 200)
-    options['electionTimeoutMs'] = dice.whole(600, 1_500)
-  }
+  const options = drawElectionOptions(dice)
   if (dice.chance(0.3)) options['fastTimeoutMs'] = dice.whole(10, 400)
   if (dice.chance(0.3)) options['windowMax'] = options['heldMax'] = dice.whole(2, 64)
   if (dice.chance(0.2)) options['repairsMax'] = dice.whole(1, 4)

@@ -1,7 +1,7 @@
 /** This module loads all cores when it is imported, because a simulated run cannot wait for a real import. */
 import { hostProtocol, majority, type Quorums } from '@synod/consensus'
 import type { Configuration, LogletFactory } from '@synod/log'
-import type { CoreEnvironment } from './core.ts'
+import type { CoreEnvironment, CoreFactory } from './core.ts'
 import { cores } from './index.ts'
 
 const factories = new Map(await Promise.all(cores.map(async (core) => [core.package, await core.load()] as const)))
@@ -18,11 +18,7 @@ export function quorumsOf({ protocol, protocolOptions, voters }: Configuration, 
   return 'quorums' in made ? made.quorums(members) : majority(members)
 }
 
-function make(
-  name: string,
-  options: string,
-  environment: CoreEnvironment,
-): ReturnType<Awaited<ReturnType<(typeof cores)[number]['load']>>> {
+function make(name: string, options: string, environment: CoreEnvironment): ReturnType<CoreFactory> {
   const factory = factories.get(name)
   if (factory === undefined) throw new RangeError(`the simulator has no core for ${name}`)
   return factory(JSON.parse(options), environment)

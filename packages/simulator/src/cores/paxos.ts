@@ -2,7 +2,7 @@
 import type { PaxosMessage } from '@synod/consensus-paxos'
 import { neverMs, roundText, withoutTimes, type ExploredCore, type SpecifiedSteps } from '../explorer/explored-core.ts'
 import type { Dice } from '../world/dice.ts'
-import type { Core, CoreOptions } from './core.ts'
+import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
 const noTimeouts = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeoutMs: neverMs }
 
@@ -101,11 +101,7 @@ function paxos<Mode extends 'basic' | 'multi'>(mode: Mode): Core<Mode> {
 }
 
 function drawOptions(dice: Dice): CoreOptions {
-  const options: Record<string, number> = {}
-  if (dice.chance(0.3)) {
-    options['heartbeatMs'] = dice.whole(40, 200)
-    options['electionTimeoutMs'] = dice.whole(600, 1_500)
-  }
+  const options = drawElectionOptions(dice)
   if (dice.chance(0.3)) options['windowMax'] = options['heldMax'] = dice.whole(2, 64)
   if (dice.chance(0.2)) options['farBehindMax'] = dice.whole(1, 50)
   if (dice.chance(0.2)) options['messageBytesMax'] = dice.whole(500, 5_000)

@@ -1,7 +1,7 @@
 import type { RaftMessage } from '@synod/consensus-raft'
 import { neverMs, withoutTimes, type ExploredCore } from '../explorer/explored-core.ts'
 import type { Dice } from '../world/dice.ts'
-import type { Core, CoreOptions } from './core.ts'
+import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
 /**
  * How the explorer runs Raft. It offers no values to the nodes, because it explores only one slot, and a leader fills
@@ -47,11 +47,7 @@ export const raft: Core<'raft'> = {
 }
 
 function drawOptions(dice: Dice): CoreOptions {
-  const options: Record<string, number> = {}
-  if (dice.chance(0.3)) {
-    options['heartbeatMs'] = dice.whole(40, 200)
-    options['electionTimeoutMs'] = dice.whole(600, 1_500)
-  }
+  const options = drawElectionOptions(dice)
   if (dice.chance(0.3)) options['windowMax'] = dice.whole(2, 64)
   if (dice.chance(0.2)) options['messageBytesMax'] = dice.whole(500, 5_000)
   if (dice.chance(0.2)) options['offerTimeoutMs'] = dice.whole(300, 5_000)

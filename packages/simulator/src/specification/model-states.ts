@@ -7,11 +7,13 @@ export interface ModelStates {
   readonly depth: number
 }
 
+const statesMax = 2_000_000
+
 /**
  * Enumerates all reachable states, breadth-first. Throws an error if there are more than `statesMax` states, or if two
  * values are chosen. Two values can be chosen only if some quorums have no node in common.
  */
-export function modelStates(model: PaxosModel, statesMax = 2_000_000): ModelStates {
+export function modelStates(model: PaxosModel): ModelStates {
   const initial = model.initial()
   const keys = new Set([model.key(initial)])
   let depth = 0

@@ -16,7 +16,7 @@
  */
 
 /** A set of acceptors. Each acceptor is one bit. */
-export type AcceptorSet = number
+type AcceptorSet = number
 
 export interface ModelSize {
   readonly acceptors: number
@@ -237,10 +237,4 @@ export class PaxosModel {
   #pair(offset: number, acceptor: number, ballot: number): number {
     return offset + acceptor * this.size.ballots + ballot - 1
   }
-}
-
-export function countOf(set: AcceptorSet): number {
-  let count = 0
-  for (let rest = set; rest !== 0; rest &= rest - 1) count++
-  return count
 }

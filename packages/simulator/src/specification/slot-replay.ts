@@ -83,9 +83,9 @@ export class SlotReplay {
    * Checks a promise that was sent. The promise must be durable, and must report the acceptor's vote. If the slot is
    * decided, the promise may report the decision instead.
    */
-  comparePromise(acceptor: number, ballot: Ballot, { decidedThrough, decided, votes }: Report): string | undefined {
+  comparePromise(acceptor: number, ballot: Ballot, report: Report): string | undefined {
     if (this.#model.promised(this.#state, acceptor) !== this.#rank(ballot)) return `its promise is not durable for slot ${this.index}`
-    return this.compareReport(acceptor, { decidedThrough, decided, votes })
+    return this.compareReport(acceptor, report)
   }
 
   compareReport(acceptor: number, { decidedThrough, decided, votes }: Report): string | undefined {

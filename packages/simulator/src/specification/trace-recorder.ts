@@ -5,7 +5,7 @@
  * that reached the disk are recorded.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
-import type { Effect, Input, Protocol, ProtocolDefinition, ProtocolOptions, Token } from '@synod/consensus'
+import type { Effect, Protocol, ProtocolDefinition, ProtocolOptions, Token } from '@synod/consensus'
 import type { PaxosMessage } from '@synod/consensus-paxos'
 import type { Index, RecoveredEpoch, StoreOperation } from '@synod/log'
 import {
@@ -46,14 +46,22 @@ export class TraceRecorder {
     this.#prefixes.set(self, 0)
     this.trace.push(eventOfRestart(self, recovered, members))
     const core = definition.open(options)
-    return new WatchedProtocol(core, {
-      before: (input) => {
-        if (this.#lives.get(self) === simProcess && input.kind === 'durable') this.#onDurable(self, input.token)
+    return {
+      step: (input) => {
+        const isCurrent = this.#lives.get(self) === simProcess
+        if (isCurrent && input.kind === 'durable') this.#onDurable(self, input.token)
+        const effects = core.step(input)
+        if (isCurrent) for (const effect of effects) this.#onEffect(self, effect, members)
+        return effects
       },
-      after: (effects) => {
-        if (this.#lives.get(self) === simProcess) for (const effect of effects) this.#onEffect(self, effect, members)
+      // The steps of a copy are not recorded, because they are not part of the run.
+      fork: () => core.fork(),
+      digest: (rename) => core.digest(rename),
+      get decidedHigh() {
+        return core.decidedHigh
       },
-    })
+      codec: core.codec,
+    }
   }
 
   /** Records that the node's state machine has applied this slot. */
@@ -121,43 +129,4 @@ function isHeld(operation: StoreOperation, recovered: RecoveredEpoch): boolean {
   const slot = recovered.window.find(({ index }) => index === operation.index)
   if (slot === undefined) return operation.index <= recovered.decidedThrough
   return isSame(slot.header, operation.header) && isSame(slot.entry, operation.entry)
-}
-
-interface Watch {
-  before(input: Input<PaxosMessage>): void
-  after(effects: readonly Effect<PaxosMessage>[]): void
-}
-
-class WatchedProtocol implements Protocol<PaxosMessage> {
-  readonly #core: Protocol<PaxosMessage>
-  readonly #watch: Watch
-
-  constructor(core: Protocol<PaxosMessage>, watch: Watch) {
-    this.#core = core
-    this.#watch = watch
-  }
-
-  step(input: Input<PaxosMessage>): readonly Effect<PaxosMessage>[] {
-    this.#watch.before(input)
-    const effects = this.#core.step(input)
-    this.#watch.after(effects)
-    return effects
-  }
-
-  /** Returns a copy of the core. The copy's steps are not recorded, because they are not part of the run. */
-  fork(): Protocol<PaxosMessage> {
-    return this.#core.fork()
-  }
-
-  digest(rename?: (node: NodeId) => NodeId): string {
-    return this.#core.digest(rename)
-  }
-
-  get decidedHigh(): number {
-    return this.#core.decidedHigh
-  }
-
-  get codec(): Protocol<PaxosMessage>['codec'] {
-    return this.#core.codec
-  }
 }

@@ -3,21 +3,13 @@
  * restarts nodes that are down.
  */
 import type { Dice } from './dice.ts'
-import type { FaultRates, SeedPlan } from './seed-plan.ts'
-import type { Network } from './network.ts'
+import type { FaultRates } from './seed-plan.ts'
+import type { NodeEnvironment } from './node-environment.ts'
 import type { SimNode } from './sim-node.ts'
-import type { Tally } from './tally.ts'
-import type { Trace } from './trace.ts'
-import type { World } from './world.ts'
 
-export interface FaultInjectorOptions {
-  readonly world: World
+export interface FaultInjectorOptions extends Pick<NodeEnvironment, 'world' | 'plan' | 'network' | 'tally' | 'trace'> {
   readonly dice: Dice
-  readonly plan: SeedPlan
   readonly nodes: readonly SimNode[]
-  readonly network: Network
-  readonly tally: Tally
-  readonly trace: Trace
 }
 
 export class FaultInjector {
@@ -62,20 +54,17 @@ export class FaultInjector {
 
   /** Called when a node goes down. Restarts it later, as a supervisor would. */
   onDown(node: SimNode): void {
-    const { world, dice, plan } = this.#options
+    const { dice, plan } = this.#options
     if (this.#isOver) return
-    world.after(dice.exponential(plan.downMsMean), () => {
-      if (!this.#isOver) node.start()
-    })
+    this.#after(dice.exponential(plan.downMsMean), () => node.start())
   }
 
   #scheduleAtRate(name: keyof FaultRates, run: () => void): void {
-    const { world, dice, plan, tally } = this.#options
+    const { dice, plan, tally } = this.#options
     const rate = plan.faults[name]
     if (rate === 0) return
     const next = (): void => {
-      world.after(dice.exponential(1000 / rate), () => {
-        if (this.#isOver) return
+      this.#after(dice.exponential(1000 / rate), () => {
         tally.add(name)
         run()
         next()
@@ -100,11 +89,11 @@ export class FaultInjector {
   }
 
   #pause(node: SimNode): void {
-    const { world, dice, plan } = this.#options
+    const { dice, plan } = this.#options
     const { simProcess } = node
     node.pause()
-    world.after(dice.exponential(plan.pauseMsMean), () => {
-      if (!this.#isOver && node.simProcess === simProcess) node.resume()
+    this.#after(dice.exponential(plan.pauseMsMean), () => {
+      if (node.simProcess === simProcess) node.resume()
     })
   }
 
@@ -122,11 +111,11 @@ export class FaultInjector {
    * know that.
    */
   #setBack(node: SimNode): void {
-    const { world, dice, plan } = this.#options
+    const { dice, plan } = this.#options
     if (node.disk.incarnation === undefined) return
     const copy = node.disk.copy()
-    world.after(dice.chance(0.3) ? 0 : dice.exponential(plan.partitionMsMean), () => {
-      if (!this.#isOver && this.#mayLoseVote()) node.setBack(copy, 'the simulator took an older copy')
+    this.#after(dice.chance(0.3) ? 0 : dice.exponential(plan.partitionMsMean), () => {
+      if (this.#mayLoseVote()) node.setBack(copy, 'the simulator took an older copy')
     })
   }
 
@@ -152,10 +141,7 @@ export class FaultInjector {
     this.#trace(how, `${from.id} ${isBothWays ? 'and' : 'to'} ${to.id}`)
     network[how](from.id, to.id)
     if (isBothWays) network[how](to.id, from.id)
-    this.#later(() => {
-      network.reconnect(from.id, to.id)
-      network.reconnect(to.id, from.id)
-    })
+    this.#later(() => this.#split([from], [to], 'reconnect'))
   }
 
   /**
@@ -163,19 +149,15 @@ export class FaultInjector {
    * delayed messages. As a result, a deposed leader may get old answers before it learns that it was replaced.
    */
   #swizzle(): void {
-    const { world, dice, network, nodes } = this.#options
+    const { dice, network, nodes } = this.#options
     const [victim, ...others] = dice.shuffled(nodes)
     if (victim === undefined) return
     this.#trace('swizzle', victim.id)
     const forMs = 300 + dice.exponential(1_500)
     const links = others.flatMap(({ id }) => [[victim.id, id] as const, [id, victim.id] as const])
     for (const [from, to] of links) {
-      world.after(dice.exponential(50), () => {
-        if (!this.#isOver) network.clog(from, to)
-      })
-      world.after(forMs + dice.exponential(100), () => {
-        if (!this.#isOver) network.reconnect(from, to)
-      })
+      this.#after(dice.exponential(50), () => network.clog(from, to))
+      this.#after(forMs + dice.exponential(100), () => network.reconnect(from, to))
     }
   }
 
@@ -194,12 +176,7 @@ export class FaultInjector {
       network.lag(id, victim.id, ms)
       if (isBothWays) network.lag(victim.id, id, ms)
     }
-    this.#later(() => {
-      for (const { id } of others) {
-        network.reconnect(id, victim.id)
-        network.reconnect(victim.id, id)
-      }
-    })
+    this.#later(() => this.#split(others, [victim], 'reconnect'))
   }
 
   /**
@@ -260,20 +237,15 @@ export class FaultInjector {
         if (this.#isOver) return
         victim.crash('struck')
         // Wait for the victim's last messages to arrive before changing the links.
-        world.after(plan.network.delayMsMin + 3 * plan.network.delayMsMean, () => {
-          if (this.#isOver) return
+        this.#after(plan.network.delayMsMin + 3 * plan.network.delayMsMean, () => {
           this.#split(absent, others, 'reconnect')
           this.#split(witnesses, [victim, ...absent], 'cut')
           victim.start()
         })
-        world.after(1_000 + dice.exponential(plan.partitionMsMean), () => {
-          if (!this.#isOver) this.#split(witnesses, [victim, ...absent], 'reconnect')
-        })
+        this.#after(1_000 + dice.exponential(plan.partitionMsMean), () => this.#split(witnesses, [victim, ...absent], 'reconnect'))
       })
     })
-    world.after(600 + dice.exponential(plan.partitionMsMean), () => {
-      if (!this.#isOver) this.#split(absent, others, 'reconnect')
-    })
+    this.#after(600 + dice.exponential(plan.partitionMsMean), () => this.#split(absent, others, 'reconnect'))
   }
 
   #split(left: readonly SimNode[], right: readonly SimNode[], how: 'cut' | 'reconnect'): void {
@@ -287,11 +259,17 @@ export class FaultInjector {
   }
 
   #later(reconnect: () => void): void {
-    const { world, dice, plan } = this.#options
-    world.after(dice.exponential(plan.partitionMsMean), () => {
-      if (this.#isOver) return
+    const { dice, plan } = this.#options
+    this.#after(dice.exponential(plan.partitionMsMean), () => {
       this.#trace('mend', '')
       reconnect()
+    })
+  }
+
+  /** Runs the task after this time, unless the safety phase has ended by then. */
+  #after(ms: number, run: () => void): void {
+    this.#options.world.after(ms, () => {
+      if (!this.#isOver) run()
     })
   }
 

@@ -47,7 +47,7 @@ export function startForeignCluster(environment: NodeEnvironment, dice: Dice): r
   }
   for (const { node, incarnation } of voters) {
     const made = new SimNode(node, members, foreignEnvironment, dice.named(node))
-    made.writeGenesis({ node, incarnation, configuration })
+    made.disk.writeGenesis({ node, incarnation, configuration })
     made.start()
     nodes.push(made)
   }

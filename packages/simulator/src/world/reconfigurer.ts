@@ -17,6 +17,12 @@ export function changeText(change: Change): string {
   return change.kind === 'raiseFormats' ? change.kind : `${change.kind} ${change.node}`
 }
 
+/** Draws a switch to a random protocol with random options. */
+export function drawSwitch(dice: Dice): Change {
+  const core = dice.pick(cores)
+  return { kind: 'switch', protocol: core.package, protocolOptions: JSON.stringify(core.drawOptions(dice)) }
+}
+
 export interface ReconfigurerOptions extends Pick<NodeEnvironment, 'world' | 'network' | 'plan' | 'trace' | 'tally' | 'onViolation'> {
   readonly dice: Dice
   readonly nodes: readonly SimNode[]
@@ -95,10 +101,7 @@ export class Reconfigurer {
   #draw(): Change {
     const { dice, nodes } = this.#options
     const [wiped] = dice.shuffled(nodes.filter(({ isWiped }) => isWiped))
-    if (wiped === undefined || dice.chance(0.3)) {
-      const core = dice.pick(cores)
-      return { kind: 'switch', protocol: core.package, protocolOptions: JSON.stringify(core.drawOptions(dice)) }
-    }
+    if (wiped === undefined || dice.chance(0.3)) return drawSwitch(dice)
     if (dice.chance(0.3)) return { kind: 'remove', node: wiped.id }
     return dice.chance(0.5) ? { kind: 'replace', node: wiped.id } : this.addition(wiped.id)
   }

@@ -4,7 +4,7 @@
  * as a failed store or a broken invariant, also ends the simulated one.
  */
 import { createEventMachine, openEventStore, type EventMachine, type EventStore, type ReadSideError, type Verdict } from '@synod/events'
-import { openVirtualLog, type Genesis, type LogError, type OrderedLog, type StateMachine, type StoreError } from '@synod/log'
+import { openVirtualLog, type LogError, type OrderedLog, type StateMachine, type StoreError } from '@synod/log'
 import { messageOf, type NodeId } from '@synod/codec'
 import { verdictText } from '../checkers/log-model.ts'
 import { loadLoglet } from '../cores/load-loglet.ts'
@@ -97,10 +97,6 @@ export class SimNode {
     return voters.some(({ node, incarnation }) => node === this.id && incarnation === this.disk.incarnation)
   }
 
-  writeGenesis(genesis: Genesis): void {
-    this.disk.writeGenesis(genesis)
-  }
-
   start(): void {
     if (this.#simProcess !== undefined) return
     const { world } = this.#environment
@@ -111,7 +107,7 @@ export class SimNode {
     this.#isRestarting = false
     this.#tell('start', simProcess.name)
     world.defer(() => {
-      this.#open(simProcess).catch((error: unknown) => this.#onFailure(simProcess, error))
+      this.#open(simProcess).catch((error: unknown) => this.onFailure(simProcess, error))
     }, simProcess)
   }
 
@@ -176,7 +172,7 @@ export class SimNode {
     this.#environment.world.defer(() => {
       close().then(
         () => this.#end(simProcess),
-        (error: unknown) => this.#onFailure(simProcess, error),
+        (error: unknown) => this.onFailure(simProcess, error),
       )
     }, simProcess)
     this.#requireExit(simProcess, stopMsMax, `did not close within ${stopMsMax} ms`)
@@ -197,11 +193,6 @@ export class SimNode {
     }
   }
 
-  /** Called for an uncaught exception, which would end a real process. */
-  onCrash(simProcess: SimProcess, error: unknown): void {
-    this.#onFailure(simProcess, error)
-  }
-
   #requireExit(simProcess: SimProcess, forMs: number, otherwise: string): void {
     this.#environment.world.after(forMs, () => {
       if (!simProcess.isAlive) return
@@ -213,7 +204,7 @@ export class SimNode {
   async #open(simProcess: SimProcess): Promise<void> {
     const { plan, network, world } = this.#environment
     const { readDisk } = this
-    const onFailure = (error: Error): void => this.#onFailure(simProcess, error)
+    const onFailure = (error: Error): void => this.onFailure(simProcess, error)
     const machine = createEventMachine({
       readSide: readDisk.open(simProcess),
       limits: plan.machineLimits,
@@ -306,7 +297,8 @@ export class SimNode {
     }
   }
 
-  #onFailure(simProcess: SimProcess, error: unknown): void {
+  /** Ends the process after an error. Reports a violation unless the error was to be expected. */
+  onFailure(simProcess: SimProcess, error: unknown): void {
     if (!simProcess.isAlive) return
     const message = messageOf(error)
     if ((error as LogError).code === 'restart') this.#isRestarting = true

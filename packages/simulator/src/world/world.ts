@@ -8,13 +8,10 @@
  * its tasks are queued in order.
  */
 import { asError } from '@synod/codec'
-import { TimerHeap } from '@synod/scheduler/virtual'
+import { TimerHeap, type Timed } from '@synod/scheduler/virtual'
 import type { SimProcess } from './sim-process.ts'
 
-interface Timer {
-  readonly time: number
-  /** Orders timers that are due at the same time. */
-  readonly order: number
+interface Timer extends Timed {
   readonly simProcess: SimProcess | undefined
   run: (() => void) | undefined
 }
