@@ -22,21 +22,22 @@ const command = new Command('simulate')
   .option('--folder <path>', 'folder for traces and the saved progress', '.synod-simulate')
 
 command.parse()
-const given = command.opts<Partial<SimulateOptions> & { protocol?: Mode; short?: boolean; fault?: string[] }>()
-const checkPlanted = plant(given.fault ?? [])
+const {
+  protocol,
+  short = false,
+  fault = [],
+  ...given
+} = command.opts<Partial<SimulateOptions> & { folder: string; protocol?: Mode; short?: boolean; fault?: string[] }>()
+const checkPlanted = plant(fault)
 // This module must be loaded after the faults are planted.
 const { simulate } = await import('./simulate.ts')
 checkPlanted()
 const options: SimulateOptions = {
-  modes: given.protocol === undefined ? modes : [given.protocol],
-  threads: given.threads ?? availableParallelism(),
-  isShort: given.short ?? false,
-  folder: given.folder ?? '.synod-simulate',
-  faultsPlanted: given.fault ?? [],
-  ...(given.seeds === undefined ? {} : { seeds: given.seeds }),
-  ...(given.seed === undefined ? {} : { seed: given.seed }),
-  ...(given.minutes === undefined ? {} : { minutes: given.minutes }),
-  ...(given.from === undefined ? {} : { from: given.from }),
+  threads: availableParallelism(),
+  ...given,
+  modes: protocol === undefined ? modes : [protocol],
+  isShort: short,
+  faultsPlanted: fault,
 }
 try {
   process.exitCode = await simulate(options)

@@ -6,29 +6,20 @@ import type { Mode } from '../cores/index.ts'
 export interface SeedTask {
   readonly mode: Mode
   readonly seed: number
-  /** True to run the seed twice and compare the traces. */
-  readonly runsTwice: boolean
+  /** True to run the seed twice and compare the traces. Default: false. */
+  readonly runsTwice?: boolean
   /** See SeedOptions. Default: false. */
   readonly isShort?: boolean
 }
 
-export interface SeedReport {
-  readonly mode: Mode
-  readonly seed: number
+export interface SeedReport extends Omit<SeedResult, 'turns' | 'replayed' | 'trace' | 'plan'> {
   readonly isShort: boolean
-  readonly violations: readonly Violation[]
-  readonly simulatedMs: number
   /** The processor time of the thread. It does not depend on the load of the machine. */
   readonly processorMs: number
-  readonly convergedMs?: number
-  readonly slots: number
-  readonly operations: number
-  readonly counts: Readonly<Record<string, number>>
   readonly runs: number
-  readonly traceHash: string
 }
 
-export async function runTask({ mode, seed, runsTwice, isShort = false }: SeedTask): Promise<SeedReport> {
+export async function runTask({ mode, seed, runsTwice = false, isShort = false }: SeedTask): Promise<SeedReport> {
   const before = process.threadCpuUsage()
   const options = { mode, seed, isShort }
   const first = await runSeed(options)

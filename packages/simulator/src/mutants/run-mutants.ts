@@ -4,12 +4,13 @@
  * unchanged product, that is a false alarm. Each killer runs in its own thread or process, and `lanes` of them run at
  * the same time.
  */
+import type { SeedTask } from '../command/seed-task.ts'
 import { boundsText, type Bounds } from '../explorer/bounds.ts'
 import { canaries, faultNamed } from './all-faults.ts'
 import type { Killer, PlantedFault } from './planted-fault.ts'
 import { TrialError, type Trial } from './trial.ts'
 import { tryExplorer } from './try-explorer.ts'
-import { seedsUpTo, trySeeds, type SeedToTry } from './try-seeds.ts'
+import { seedsUpTo, trySeeds } from './try-seeds.ts'
 import { tryTests } from './try-tests.ts'
 
 export interface RunMutantsOptions {
@@ -96,7 +97,7 @@ function attempt(killer: Killer, faultsPlanted: readonly string[]): Promise<Tria
  * must pass.
  */
 function unchangedSeeds(tried: readonly KillerResult[]): Job[] {
-  const seeds = new Map<string, SeedToTry>()
+  const seeds = new Map<string, SeedTask>()
   for (const { trial } of tried) if (trial?.seed !== undefined) seeds.set(`${trial.seed.mode} ${trial.seed.seed}`, trial.seed)
   const all = [...seeds.values()]
   return Array.from({ length: Math.ceil(all.length / seedsAtATime) }, (_, at) => {
@@ -117,18 +118,12 @@ function unchangedBounds(killers: readonly Killer[]): Job[] {
 
 /** Returns the jobs that run the killers' tests on the unchanged product, with one job for each test file. */
 function unchangedTests(killers: readonly Killer[]): Job[] {
-  const files = new Map<string, { readonly folder: string; readonly file: string; readonly titles: Set<string> }>()
-  for (const killer of killers) {
-    if (killer.by !== 'test') continue
-    const { folder, file, test } = killer
-    const key = `${folder}/${file}`
-    const of = files.get(key) ?? { folder, file, titles: new Set<string>() }
-    files.set(key, { ...of, titles: of.titles.add(test) })
-  }
-  return [...files.values()].map(({ folder, file, titles }) => ({
-    killer: `${folder.replace('packages/', '')}/test/${file}`,
-    run: () => tryTests(folder, file, [...titles], []),
-  }))
+  const tests = killers.filter((killer) => killer.by === 'test')
+  return [...Map.groupBy(tests, ({ folder, file }) => `${folder}/test/${file}`)].map(([path, ofFile]) => {
+    const { folder, file } = ofFile[0]!
+    const titles = [...new Set(ofFile.map(({ test }) => test))]
+    return { killer: path.replace('packages/', ''), run: () => tryTests(folder, file, titles, []) }
+  })
 }
 
 /** Runs the jobs, and returns the results in the same order. */

@@ -3,7 +3,7 @@
  */
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { createVitest, type TestCase } from 'vitest/node'
+import { createVitest } from 'vitest/node'
 import { FaultPlanter } from './fault-planter.ts'
 import { firstLine } from './trial.ts'
 
@@ -80,16 +80,12 @@ async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<T
     faults.push(...suite.errors().map(({ message }) => firstLine(message)))
   const failed = tests
     .filter((test) => test.result().state === 'failed')
-    .map((test) => ({ title: test.fullName, message: messageOf(test) }))
+    .map((test) => ({ title: test.fullName, message: messageIn(test.result().errors?.[0] ?? '') }))
   const missing = planter.missingSwitches.join(', ')
   if (faults.length === 0 && missing !== '') faults.push(`it loads no module with the switch ${missing}`)
   const passed = tests.filter((test) => test.result().state === 'passed').map((test) => test.fullName)
   await vitest.close()
   return { passed, failed, outside: unhandledErrors.map(messageIn), faults }
-}
-
-function messageOf(test: TestCase): string {
-  return messageIn(test.result().errors?.[0] ?? '')
 }
 
 /**

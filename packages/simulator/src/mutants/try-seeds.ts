@@ -3,16 +3,11 @@ import type { SeedReport, SeedTask } from '../command/seed-task.ts'
 import type { Mode } from '../cores/index.ts'
 import { firstLine, requireSoundFault, TrialError, type Trial } from './trial.ts'
 
-export interface SeedToTry {
-  readonly mode: Mode
-  readonly seed: number
-}
-
 /**
  * Runs the seeds one after another until one ends with a violation. They run in a separate thread, in which the faults
  * in `faultsPlanted` are planted.
  */
-export async function trySeeds(seeds: Iterable<SeedToTry>, faultsPlanted: readonly string[]): Promise<Trial> {
+export async function trySeeds(seeds: readonly SeedTask[], faultsPlanted: readonly string[]): Promise<Trial> {
   let count = 0
   let found: SeedReport | undefined
   const onReport = (report: SeedReport): void => {
@@ -20,7 +15,7 @@ export async function trySeeds(seeds: Iterable<SeedToTry>, faultsPlanted: readon
     if (report.violations.length > 0) found = report
   }
   try {
-    await runPool(tasks(seeds), { threads: 1, faultsPlanted, onReport, isOver: () => found !== undefined })
+    await runPool(seeds.values(), { threads: 1, faultsPlanted, onReport, isOver: () => found !== undefined })
   } catch (error) {
     throw new TrialError(String(error), { cause: error })
   }
@@ -31,12 +26,6 @@ export async function trySeeds(seeds: Iterable<SeedToTry>, faultsPlanted: readon
   return { isKilled: true, count, unit: 'seeds', what: `${violation.kind}: ${firstLine(violation.message)}`, seed: { mode, seed } }
 }
 
-export function* seedsUpTo(mode: Mode, seedsMax: number): Generator<SeedToTry, undefined> {
-  for (let seed = 1; seed <= seedsMax; seed++) yield { mode, seed }
-  return undefined
-}
-
-function* tasks(seeds: Iterable<SeedToTry>): Generator<SeedTask, undefined> {
-  for (const { mode, seed } of seeds) yield { mode, seed, runsTwice: false }
-  return undefined
+export function seedsUpTo(mode: Mode, seedsMax: number): SeedTask[] {
+  return Array.from({ length: seedsMax }, (_, at) => ({ mode, seed: at + 1 }))
 }
