@@ -3,12 +3,9 @@ import { Lab, type Packet } from '@synod/consensus/lab'
 import { protocol, type FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import { Oracle } from './oracle.ts'
 
-/** The header of a decided slot without a promise or a vote. */
-const header = new Uint8Array([1, 1, ...Array<number>(16).fill(0)])
-
 export class FastLab extends Lab<FastPaxosMessage, Oracle> {
   constructor(members: readonly string[] = ['n1', 'n2', 'n3'], options: unknown = {}) {
-    super({ definition: protocol(options), oracle: new Oracle(members), members, prefix: { through: 0, header } })
+    super({ definition: protocol(options), oracle: new Oracle(members), members })
     // Let each node hear from all others, because fast rounds require that.
     this.flow()
   }

@@ -42,10 +42,7 @@ test('bug 8: a node that forgot its proposal uses another ballot for the next on
   lab.flow((packet) => !toTwo(packet))
   // n2 has voted for a, and n1 and n3 for b. So b is not chosen yet, because the vote for a does not count for b.
   expect(lab.oracle.chosen.size).toBe(0)
-  for (let turn = 0; turn < 40; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 40, ms: 25 })
   expect(lab.node('n1').offers.get(offer)).toBe('offered')
 })
 
@@ -74,15 +71,9 @@ test('bug 25: an offer that lost a fast round moves on only when its slot is kno
   lab.pool = []
   // n3 finishes the slot, and hears only of n1's value. It is free to propose any value, and proposes n1's.
   lab.node('n3').barrier()
-  for (let turn = 0; turn < 40; turn++) {
-    lab.tick(25, ['n3'])
-    lab.flow(({ from, to }) => from !== 'n2' && to !== 'n2')
-  }
+  lab.run({ turns: 40, ms: 25, ids: ['n3'], passes: ({ from, to }) => from !== 'n2' && to !== 'n2' })
   expect(lab.decided(1)).toBe('a')
-  for (let turn = 0; turn < 60; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 60, ms: 25 })
   expect(decided(lab).filter((entry) => entry !== name(noop))).toEqual(['a', 'b'])
   expect([lab.node('n1').offers.get(offers[0]!), lab.node('n2').offers.get(offers[1]!)]).toEqual(['offered', 'offered'])
 })
@@ -96,10 +87,7 @@ test('without a fast quorum, only the first offer waits for a timeout; fast roun
     return lab.node('n1').offers.get(id)
   }
   expect(offer()).toBe('open')
-  for (let turn = 0; turn < 5; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 5, ms: 25 })
   expect(lab.oracle.decided.size).toBe(1)
   for (let turn = 0; turn < 100; turn++) {
     expect(offer()).toBe('offered')
@@ -145,10 +133,7 @@ test('an untouched slot is closed with a no-op, and the slot of a dead node with
   lab.flow(({ from, to }) => from !== 'n2' && to !== 'n2')
   lab.node('n3').crash()
   lab.pool = []
-  for (let turn = 0; turn < 60; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 60, ms: 25 })
   expect(lab.node('n1').delivered).toBe(2)
   expect(decided(lab)).toEqual(['a', name(noop)])
 })
@@ -161,19 +146,13 @@ test('old messages have no effect if they arrive again hours later', () => {
     lab.flow((packet) => sent.add(packet).has(packet))
     lab.tick(25)
   }
-  for (let turn = 0; turn < 40; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 40, ms: 25 })
   const before = decided(lab)
   expect(before.filter((entry) => entry !== name(noop)).length).toBe(90)
   lab.tick(7_200_000)
   lab.flow()
   for (const packet of sent) lab.deliver(packet)
-  for (let turn = 0; turn < 40; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 40, ms: 25 })
   expect(decided(lab).filter((entry) => entry !== name(noop))).toEqual(before.filter((entry) => entry !== name(noop)))
 })
 
@@ -214,10 +193,7 @@ test('an unused slot is closed if it holds up an entry that is too large for any
   lab.inject('n3', 'n1', { kind: 'ask', boot: 1, sequence: 1, count: 1 })
   lab.node('n3').crash()
   const offer = lab.node('n1').offer(new Uint8Array(101))
-  for (let turn = 0; turn < 100; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 100, ms: 25 })
   expect(lab.node('n1').offers.get(offer)).toBe('offered')
 })
 

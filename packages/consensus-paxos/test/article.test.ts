@@ -1,21 +1,12 @@
 import { expect, test } from 'vitest'
-import { Lab, name, noop, value } from './lab.ts'
+import { among, Lab, name, noop, value } from './lab.ts'
 
 /** Three nodes that have decided the slots 1 to 100. */
 const article = (): Lab => new Lab({ mode: 'basic' }, ['n1', 'n2', 'n3'], 100)
 
-/** Selects the packets between these nodes. */
-const among =
-  (...ids: string[]) =>
-  ({ from, to }: { from: string; to: string }): boolean =>
-    ids.includes(from) && ids.includes(to)
-
 function repair(lab: Lab): void {
   lab.node('n1').barrier()
-  for (let turn = 0; turn < 20; turn++) {
-    lab.tick(25)
-    lab.flow(among('n1', 'n2'))
-  }
+  lab.run({ turns: 20, ms: 25, passes: among('n1', 'n2') })
 }
 
 test('N1 repairs 101, N2 accepted v101 but learned nothing, and N3 decided v101 and is down: the round between N1 and N2 decides v101', () => {
@@ -131,10 +122,7 @@ test('a read repairs up to the highest index that a quorum has seen accepted', (
   lab.node('n3').crash()
   lab.pool = []
   const read = lab.node('n1').barrier()
-  for (let turn = 0; turn < 20; turn++) {
-    lab.tick(25)
-    lab.flow(among('n1', 'n2'))
-  }
+  lab.run({ turns: 20, ms: 25, passes: among('n1', 'n2') })
   expect(lab.node('n1').reads.get(read)?.index).toBe(101)
   expect(lab.node('n1').delivered).toBe(101)
   expect(lab.decided(101)).toBe('v101')
@@ -147,10 +135,7 @@ test('an entry that was accepted but not decided is decided in the end, even if 
   lab.flow((packet) => among('n2', 'n3')(packet) && packet.message.kind !== 'chosen')
   lab.node('n3').crash()
   lab.pool = []
-  for (let turn = 0; turn < 80; turn++) {
-    lab.tick(25)
-    lab.flow(among('n1', 'n2'))
-  }
+  lab.run({ turns: 80, ms: 25, passes: among('n1', 'n2') })
   expect([lab.node('n1').delivered, lab.node('n2').delivered]).toEqual([101, 101])
   expect(lab.decided(101)).toBe('v101')
 })

@@ -13,7 +13,7 @@ afterEach(async () => {
 
 async function filled(options?: ConstructorParameters<typeof LogCluster>[0]): Promise<number> {
   cluster = await LogCluster.open(options)
-  for (let sequence = 1; sequence <= 40; sequence++) await cluster.propose('n1', `${sequence}`)
+  await cluster.proposeNumbers('n1', 1, 40)
   await cluster.converge()
   return cluster.node('n1').log.status().applied
 }

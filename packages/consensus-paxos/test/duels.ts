@@ -4,6 +4,7 @@ import { decodeSlotHeader, type Ballot, type PaxosMessage } from '@synod/consens
 import fc from 'fast-check'
 import { expect } from 'vitest'
 import { Lab, name, value } from './lab.ts'
+import { isBelow } from './oracle.ts'
 import { RecordedCore } from './transcripts/recorded-core.ts'
 
 export interface Proposal {
@@ -56,11 +57,6 @@ export class Observed {
       (one) => this.accepted.filter((other) => other.index === one.index && isSame(other.number, one.number)).length >= 2,
     )
   }
-}
-
-export function isBelow(left: Ballot, right: Ballot): boolean {
-  if (left.round !== right.round) return left.round < right.round
-  return left.node === right.node ? left.boot < right.boot : left.node < right.node
 }
 
 function isSame(left: Ballot, right: Ballot): boolean {

@@ -4,7 +4,7 @@
  */
 import type { Change, LogError } from '@synod/log'
 import { afterEach, describe, expect, test } from 'vitest'
-import { command, to, LogCluster } from './log-cluster.ts'
+import { command, to, LogCluster, numbers } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -86,7 +86,7 @@ test('a node that was down while all members in its config were replaced gets a 
   await cluster.crash('n1')
   for (const node of ['n1', 'n2', 'n3']) await cluster.change('n4', { kind: 'remove', node })
   for (const node of ['n2', 'n3']) await cluster.crash(node)
-  for (let sequence = 1; sequence <= 30; sequence++) await cluster.propose('n4', `${sequence}`)
+  await cluster.proposeNumbers('n4', 1, 30)
   await cluster.converge()
   for (const id of ['n4', 'n5']) expect(await cluster.reclaim(id, Infinity)).toBeGreaterThan(10)
   await cluster.start('n1', ['n1', 'n2', 'n3'])
@@ -190,7 +190,7 @@ test('a node that has applied abandoned entries reports this, and does not get i
 
 test('if the last survivor was restarted, it ends the epoch after everything that it has, including what it had applied', async () => {
   cluster = await LogCluster.open()
-  const bodies = Array.from({ length: 9 }, (_, at) => `${at + 1}`)
+  const bodies = numbers(9)
   for (const body of bodies) await cluster.propose('n2', body)
   await cluster.converge()
   expect(cluster.node('n1').list).toEqual(bodies)

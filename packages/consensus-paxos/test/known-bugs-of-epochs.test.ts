@@ -4,14 +4,9 @@
  */
 import type { Change } from '@synod/log'
 import { afterEach, describe, expect, test } from 'vitest'
-import { command, to, LogCluster, type LogClusterOptions } from './log-cluster.ts'
+import { command, to, LogCluster, numbers } from './log-cluster.ts'
 
 let cluster: LogCluster
-
-async function open(options?: LogClusterOptions): Promise<LogCluster> {
-  cluster = await LogCluster.open(options)
-  return cluster
-}
 
 afterEach(async () => {
   await cluster.close()
@@ -19,14 +14,13 @@ afterEach(async () => {
 
 const modes = ['multi', 'basic'] as const
 const add = (node: string): Extract<Change, { kind: 'add' }> => ({ kind: 'add', node, address: node, url: `http://${node}` })
-const numbered = (count: number): string[] => Array.from({ length: count }, (_, at) => `${at + 1}`)
 
 /** Pieces are small, so that a new piece begins every few slots. */
 const pieceBytes = 300
 
 describe('bug 16: a command that is offered again is executed once, in whichever epoch it is decided', () => {
   test.each([0, 1, 2, 3, 5, 8])('bug 16: the protocol is switched %i ms after the command was proposed', async (ms) => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.propose('n1', 'before')
     const proposed = cluster.members.map((id) => cluster.node(id).log.propose(command(id)))
     await cluster.scheduler.run(ms)
@@ -42,8 +36,8 @@ describe('bug 16: a command that is offered again is executed once, in whichever
   })
 
   test('bug 16: a node that started from a snapshot knows which entries were executed, and continues', async () => {
-    await open({ pieceBytes })
-    for (const body of numbered(30)) await cluster.propose('n1', body)
+    cluster = await LogCluster.open({ pieceBytes })
+    for (const body of numbers(30)) await cluster.propose('n1', body)
     await cluster.converge()
     for (const id of ['n1', 'n2']) expect(await cluster.reclaim(id, Infinity)).toBeGreaterThan(10)
     await cluster.wipe('n3')
@@ -51,11 +45,11 @@ describe('bug 16: a command that is offered again is executed once, in whichever
     await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
     for (const id of cluster.members) expect(await cluster.propose(id, id)).toMatchObject({ fate: 'answered' })
     await cluster.converge()
-    for (const id of cluster.members) expect(cluster.node(id).list).toEqual([...numbered(30), 'n1', 'n2', 'n3'])
+    for (const id of cluster.members) expect(cluster.node(id).list).toEqual([...numbers(30), 'n1', 'n2', 'n3'])
   })
 
   test('bug 16: a node with a new store can propose again, although its boots are counted from the beginning', async () => {
-    await open()
+    cluster = await LogCluster.open()
     for (const body of ['1', '2', '3', '4']) {
       await cluster.crash('n3')
       await cluster.start('n3')
@@ -71,8 +65,8 @@ describe('bug 16: a command that is offered again is executed once, in whichever
 test.each(modes)('bug 18: a snapshot and the log fit together, wherever around the boundary a node was left behind (%s)', async (mode) => {
   const distances = new Set<number>()
   for (let first = 8; first < 20; first++) {
-    await open({ mode, pieceBytes })
-    const bodies = numbered(first + 14)
+    cluster = await LogCluster.open({ mode, pieceBytes })
+    const bodies = numbers(first + 14)
     for (const body of bodies.slice(0, first)) await cluster.propose('n1', body)
     await cluster.converge()
     const { applied } = cluster.node('n3').log.status()
@@ -99,11 +93,11 @@ test.each(modes)('bug 18: a snapshot and the log fit together, wherever around t
 test.each(modes)(
   'bug 19: a node that proposes at a slot that others have reclaimed learns that the slot is decided, not that it is empty (%s)',
   async (mode) => {
-    await open({ mode, pieceBytes })
+    cluster = await LogCluster.open({ mode, pieceBytes })
     await cluster.propose('n1', '1')
     await cluster.converge()
     await cluster.crash('n3')
-    for (const body of numbered(30).slice(1)) await cluster.propose('n1', body)
+    for (const body of numbers(30).slice(1)) await cluster.propose('n1', body)
     await cluster.converge()
     for (const id of ['n1', 'n2']) expect(await cluster.reclaim(id, Infinity)).toBeGreaterThan(10)
     // The nodes crash, so that they also lose the entries that they have in memory. After that, n2 is the only node that
@@ -119,7 +113,7 @@ test.each(modes)(
     expect(await cluster.propose('n3', '31')).toMatchObject({ fate: 'answered' })
     await cluster.start('n1')
     await cluster.converge()
-    for (const id of cluster.members) expect(cluster.node(id).list.filter((body) => body !== 'early')).toEqual(numbered(31))
+    for (const id of cluster.members) expect(cluster.node(id).list.filter((body) => body !== 'early')).toEqual(numbers(31))
   },
 )
 
@@ -127,7 +121,7 @@ describe('bug 20: changes to the members', () => {
   test.each([0, 1, 2, 3, 5, 8, 13])(
     'bug 20: two at once, the second %i ms later, while the leader crashes, both take effect',
     async (ms) => {
-      await open()
+      cluster = await LogCluster.open()
       await cluster.propose('n1', '1')
       await cluster.startEmpty('n4')
       await cluster.startEmpty('n5')
@@ -167,7 +161,7 @@ describe('bug 20: changes to the members', () => {
   test.each(modes.flatMap((mode) => [0, 1, 2, 3, 5].map((ms) => ({ mode, ms }))))(
     'bug 20: two that are asked for $ms ms apart: the one that comes second keeps what the first one made ($mode)',
     async ({ mode, ms }) => {
-      await open({ mode })
+      cluster = await LogCluster.open({ mode })
       const changed = cluster.change('n1', { ...add('n2'), url: 'http://elsewhere/2' })
       await cluster.scheduler.run(ms)
       await Promise.all([changed, cluster.change('n2', { ...add('n3'), url: 'http://elsewhere/3' })])
@@ -181,7 +175,7 @@ describe('bug 20: changes to the members', () => {
   )
 
   test('bug 20: a removed member does not form a quorum with one that stayed', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.change('n1', { kind: 'remove', node: 'n3' })
     await cluster.crash('n2')
     const lost = cluster.node('n1').log.propose(command('alone'))
@@ -192,7 +186,7 @@ describe('bug 20: changes to the members', () => {
   })
 
   test('bug 7: a wiped node that is learning has no vote before it is admitted', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.propose('n1', '1')
     await cluster.converge()
     await cluster.wipe('n3')

@@ -3,14 +3,9 @@
  * known-bugs.test.ts.
  */
 import { afterEach, describe, expect, test } from 'vitest'
-import { command, LogCluster, type LogClusterOptions } from './log-cluster.ts'
+import { command, LogCluster } from './log-cluster.ts'
 
 let cluster: LogCluster
-
-async function open(options?: LogClusterOptions): Promise<LogCluster> {
-  cluster = await LogCluster.open(options)
-  return cluster
-}
 
 afterEach(async () => {
   await cluster.close()
@@ -19,7 +14,7 @@ afterEach(async () => {
 test.each(['disk_full', 'unavailable'] as const)(
   'bug 6: a leader whose disk fails (%s) stops and never acknowledges again, even if the disk recovers, and the others continue',
   async (code) => {
-    await open()
+    cluster = await LogCluster.open()
     const broken = cluster.node('n1').log.status().leader!
     const [other] = cluster.members.filter((id) => id !== broken)
     cluster.disks(broken).log.fail(code)
@@ -40,7 +35,7 @@ test.each(['disk_full', 'unavailable'] as const)(
 
 describe.each(['multi', 'basic'] as const)('bug 7: a wiped node does not vote (%s)', (mode) => {
   test('bug 7: with one node down, a wiped node does not complete the quorum, and nothing acknowledged is lost', async () => {
-    await open({ mode })
+    cluster = await LogCluster.open({ mode })
     // n2 and n3 acknowledge this entry while n1 is down, so n1 does not have it.
     await cluster.crash('n1')
     expect(await cluster.propose('n2', 'acknowledged')).toMatchObject({ fate: 'answered', output: 1 })
@@ -62,7 +57,7 @@ describe.each(['multi', 'basic'] as const)('bug 7: a wiped node does not vote (%
   })
 
   test('bug 7: a wiped node that is founded again has a different incarnation, and the others ignore it', async () => {
-    await open({ mode })
+    cluster = await LogCluster.open({ mode })
     await cluster.crash('n2')
     await cluster.wipe('n3', 'ef'.repeat(16))
     await cluster.scheduler.run(20_000)
@@ -73,7 +68,7 @@ describe.each(['multi', 'basic'] as const)('bug 7: a wiped node does not vote (%
   })
 
   test('bug 7: two wiped nodes do not form a new cluster', async () => {
-    await open({ mode })
+    cluster = await LogCluster.open({ mode })
     for (const id of ['n1', 'n2']) await cluster.wipe(id)
     await cluster.scheduler.run(20_000)
     for (const id of ['n1', 'n2']) {
@@ -93,7 +88,7 @@ describe('bug 16: a command is executed at most once', () => {
   const cases = moments.flatMap((ms) => (['multi', 'basic'] as const).map((mode) => ({ mode, ms })))
 
   test.each(cases)('bug 16: $mode, offered again because the leader crashed $ms ms later', async ({ mode, ms }) => {
-    await open({ mode })
+    cluster = await LogCluster.open({ mode })
     await cluster.propose('n1', 'before')
     const leader = cluster.node('n1').log.status().leader ?? 'n1'
     const [proposer] = cluster.members.filter((id) => id !== leader)
@@ -107,7 +102,7 @@ describe('bug 16: a command is executed at most once', () => {
   })
 
   test.each(cases)('bug 16: $mode, its own node crashed $ms ms later, and continues with other commands', async ({ mode, ms }) => {
-    await open({ mode })
+    cluster = await LogCluster.open({ mode })
     const proposer = cluster.node('n1').log.status().leader ?? 'n1'
     for (const body of ['1', '2', '3']) await cluster.propose(proposer, body)
     const lost = cluster.node(proposer).log.propose(command('unsure'))
@@ -129,7 +124,7 @@ describe('bug 17: the log determines what was executed before, not a clock', () 
   const clocks = { n1: { rate: 1, offsetMs: 0 }, n2: { rate: 1.1, offsetMs: 86_400_000 }, n3: { rate: 0.9, offsetMs: 0 } }
 
   test('bug 17: replicas with different clocks, one of them restarted, execute the same commands after a long pause', async () => {
-    await open({ clocks })
+    cluster = await LogCluster.open({ clocks })
     for (const id of cluster.members) await cluster.propose(id, `early ${id}`)
     await cluster.scheduler.run(300_000)
     await cluster.crash('n3')

@@ -238,10 +238,7 @@ test('bug 14: an answer to an earlier boot does not confirm a read of this one, 
   lab.elect('n1')
   lab.node('n2').crash()
   lab.node('n2').open()
-  for (let turn = 0; turn < 8; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 8, ms: 25 })
   const id = lab.node('n2').barrier()
   expect(lab.packets('read')).toMatchObject([{ from: 'n2', to: 'n1', message: { id, boot: 2 } }])
   lab.inject('n1', 'n2', { kind: 'readReply', boot: 1, id, index: 0 })
@@ -263,10 +260,7 @@ test('bug 14: a new leader confirms no read until everything that phase 1 report
   lab.pool = []
   lab.elect('n3', ({ message }) => message.kind !== 'accept')
   const read = lab.node('n3').barrier()
-  for (let turn = 0; turn < 10; turn++) {
-    lab.tick(25, ['n2', 'n3'])
-    lab.flow(({ message }) => message.kind !== 'accept')
-  }
+  lab.run({ turns: 10, ms: 25, ids: ['n2', 'n3'], passes: ({ message }) => message.kind !== 'accept' })
   expect(lab.node('n3').reads.get(read)).toEqual({ deliveredBefore: 1 })
   lab.flow()
   expect(lab.node('n3').reads.get(read)?.index).toBe(1)

@@ -3,7 +3,7 @@ import { Lab as AnyLab, type LabNode as AnyNode, type Packet as AnyPacket } from
 import { protocol, type PaxosMessage } from '@synod/consensus-paxos'
 import { Oracle } from './oracle.ts'
 
-export { name, noop, value } from '@synod/consensus/lab'
+export { among, name, noop, value } from '@synod/consensus/lab'
 export type LabNode = AnyNode<PaxosMessage>
 export type Packet = AnyPacket<PaxosMessage>
 

@@ -58,6 +58,9 @@ export interface LogClusterOptions {
 /** Returns a change to Paxos with these options. */
 export const to = (protocolOptions: string): Change => ({ kind: 'switch', protocol: 'paxos', protocolOptions })
 
+/** Returns the list that a node has after the numbers from 1 to `last` were proposed. */
+export const numbers = (last: number): string[] => Array.from({ length: last }, (_, at) => `${at + 1}`)
+
 export class LogCluster {
   readonly members: string[] = ['n1', 'n2', 'n3']
   readonly scheduler = new VirtualScheduler()
@@ -291,6 +294,11 @@ export class LogCluster {
       if (outcome.fate !== 'never') return outcome
       await this.scheduler.run(50)
     }
+  }
+
+  /** Proposes the numbers from `first` to `last`, one after another. */
+  async proposeNumbers(id: string, first: number, last: number): Promise<void> {
+    for (let number = first; number <= last; number++) await this.propose(id, `${number}`)
   }
 
   /** Repeats the request until the change is done, as an operator would. */

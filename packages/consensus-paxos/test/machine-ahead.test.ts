@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest'
 import { ByteWriter } from '@synod/codec'
 import type { StoreOperation } from '@synod/log'
 import type { MemoryDiskCopy } from '@synod/log/memory'
-import { command, LogCluster } from './log-cluster.ts'
+import { command, LogCluster, numbers } from './log-cluster.ts'
 
 /** Records that the store has begun a new incarnation, as a node does when it finds that its store was set back. */
 const newIncarnation: StoreOperation = {
@@ -26,20 +26,16 @@ async function open(pieceBytes?: number): Promise<void> {
   cluster = await LogCluster.open(pieceBytes === undefined ? {} : { pieceBytes })
 }
 
-async function append(at: string, from: number, to: number): Promise<void> {
-  for (let sequence = from; sequence <= to; sequence++) await cluster.propose(at, `${sequence}`)
-}
-
 async function expectAll(last: number): Promise<void> {
   await cluster.until(() => cluster.node('n2').log.status().state === 'serving')
   await cluster.converge()
-  expect(cluster.node('n2').list).toEqual(Array.from({ length: last }, (_, at) => `${at + 1}`))
+  expect(cluster.node('n2').list).toEqual(numbers(last))
 }
 
 test('a node whose machine is ahead of its log catches up, and has every slot', async () => {
   await open()
   const copy = cluster.disks('n2').log.copy()
-  await append('n1', 1, 40)
+  await cluster.proposeNumbers('n1', 1, 40)
   await cluster.converge()
   await cluster.crash('n2')
   expect(cluster.disks('n2').machine.slot).toBeGreaterThan(20)
@@ -54,11 +50,11 @@ test('a node whose machine is ahead of its log catches up, and has every slot', 
 /** n2's state machine has applied the end of epoch 1 and the values 12 to `last`, but n2's log is an older copy. */
 async function setBackBehindTheEnd(last: number): Promise<void> {
   await open()
-  await append('n1', 1, 11)
+  await cluster.proposeNumbers('n1', 1, 11)
   await cluster.converge()
   const copy = cluster.disks('n2').log.copy()
   await cluster.change('n1', { kind: 'switch', protocol: 'paxos', protocolOptions: 'basic' })
-  await append('n1', 12, last)
+  await cluster.proposeNumbers('n1', 12, last)
   await cluster.converge()
   await cluster.crash('n2')
   expect(cluster.disks('n2').machine.slot).toBe(cluster.node('n1').log.status().applied)
@@ -96,17 +92,17 @@ test.each([
 
 test('the machine has applied slots that a forced end has discarded, so the node starts again from a snapshot', async () => {
   await open()
-  await append('n1', 1, 5)
+  await cluster.proposeNumbers('n1', 1, 5)
   await cluster.converge()
   const copy = cluster.disks('n2').log.copy()
   await cluster.crash('n3')
-  await append('n1', 101, 110)
+  await cluster.proposeNumbers('n1', 101, 110)
   await cluster.converge()
   for (const id of ['n1', 'n2']) await cluster.crash(id)
   cluster.disks('n2').log.setBack(copy, 'a copy was restored')
   await cluster.wait(cluster.start('n3'))
   await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
-  await append('n3', 6, 20)
+  await cluster.proposeNumbers('n3', 6, 20)
   await cluster.wait(cluster.start('n2'))
   await cluster.change('n3', { kind: 'add', node: 'n2', address: 'n2', url: 'http://n2' })
   await expectAll(20)
@@ -115,10 +111,10 @@ test('the machine has applied slots that a forced end has discarded, so the node
 /** n2 has applied slot 6 and saved its state there. n3 has ended the epoch by force without that slot. */
 async function discardSavedSlot(isSetBack: boolean): Promise<void> {
   await open()
-  await append('n1', 1, 5)
+  await cluster.proposeNumbers('n1', 1, 5)
   await cluster.converge()
   await cluster.crash('n3')
-  await append('n1', 101, 101)
+  await cluster.proposeNumbers('n1', 101, 101)
   await cluster.converge()
   await cluster.wait(cluster.node('n2').log.close())
   for (const id of ['n1', 'n2']) await cluster.crash(id)
@@ -126,7 +122,7 @@ async function discardSavedSlot(isSetBack: boolean): Promise<void> {
   if (isSetBack) cluster.disks('n2').log.setBack(cluster.disks('n2').log.copy(), 'its journal is gone')
   await cluster.wait(cluster.start('n3'))
   await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
-  await append('n3', 6, 10)
+  await cluster.proposeNumbers('n3', 6, 10)
   await cluster.wait(cluster.start('n2'))
   void cluster
     .node('n3')
@@ -148,7 +144,7 @@ test.each([true, false])('a node with slots that a forced end has discarded is n
 /** A forced end at `survivor` has kept a different entry in a slot that `node` has applied. `node` is still down. */
 async function keepAnotherEntry(): Promise<{ readonly survivor: string; readonly node: string }> {
   await open()
-  await append('n1', 1, 5)
+  await cluster.proposeNumbers('n1', 1, 5)
   await cluster.converge()
   const survivor = cluster.node('n1').log.status().leader!
   const [other, node] = cluster.members.filter((id) => id !== survivor) as [string, string]
@@ -156,7 +152,7 @@ async function keepAnotherEntry(): Promise<{ readonly survivor: string; readonly
   void cluster.node(survivor).log.propose(command('6'))
   await cluster.scheduler.run(20)
   await cluster.crash(survivor)
-  await append(other, 101, 101)
+  await cluster.proposeNumbers(other, 101, 101)
   await cluster.converge()
   await cluster.wait(cluster.node(node).log.close())
   for (const id of [other, node]) await cluster.crash(id)
@@ -164,7 +160,7 @@ async function keepAnotherEntry(): Promise<{ readonly survivor: string; readonly
   cluster.disks(node).log.setBack(cluster.disks(node).log.copy(), 'its journal is gone')
   await cluster.wait(cluster.start(survivor))
   await cluster.change(survivor, { kind: 'force', without: [other, node] })
-  await append(survivor, 7, 7)
+  await cluster.proposeNumbers(survivor, 7, 7)
   return { survivor, node }
 }
 
@@ -205,7 +201,7 @@ test('after a forced end, a node is not added while the questions about its hist
 test('a slot may be reclaimed only if the store durably marks a later slot as decided', async () => {
   await open()
   for (let sequence = 1; sequence <= 12; sequence++) {
-    await append('n1', sequence, sequence)
+    await cluster.proposeNumbers('n1', sequence, sequence)
     await cluster.scheduler.run(100)
     for (const id of cluster.members)
       expect(cluster.node(id).log.space.reclaimableThrough()).toBeLessThan(
@@ -221,10 +217,10 @@ test.each([
   ['has fewer slots than the machine has applied, and many more than the log', 190, 75],
 ])('the cluster %s, so the node starts again from a snapshot', async (_, lost, last) => {
   await open()
-  await append('n1', 1, 5)
+  await cluster.proposeNumbers('n1', 1, 5)
   await cluster.converge()
   const copies = cluster.members.map((id) => ({ id, log: cluster.disks(id).log.copy(), machine: { ...cluster.disks(id).machine } }))
-  await append('n1', 101, lost)
+  await cluster.proposeNumbers('n1', 101, lost)
   await cluster.converge()
   for (const { id } of copies) await cluster.crash(id)
   for (const { id, log, machine } of copies) {
@@ -233,7 +229,7 @@ test.each([
     Object.assign(cluster.disks(id).machine, machine)
     await cluster.wait(cluster.start(id, cluster.members, true))
   }
-  await append('n1', 6, last)
+  await cluster.proposeNumbers('n1', 6, last)
   await cluster.wait(cluster.start('n2'))
   await expectAll(last)
 })
@@ -248,13 +244,13 @@ async function expectRefusedSnapshot(): Promise<void> {
 
 test('a snapshot does not hide that the log of a node differs too', async () => {
   await open(200)
-  await append('n1', 1, 5)
+  await cluster.proposeNumbers('n1', 1, 5)
   await cluster.converge()
   const copies = ['n1', 'n3'].map((id) => ({ id, log: cluster.disks(id).log.copy(), machine: { ...cluster.disks(id).machine } }))
-  await append('n1', 101, 104)
+  await cluster.proposeNumbers('n1', 101, 104)
   await cluster.converge()
   const later = cluster.disks('n2').log.copy()
-  await append('n1', 105, 120)
+  await cluster.proposeNumbers('n1', 105, 120)
   await cluster.converge()
   for (const id of cluster.members) await cluster.crash(id)
   cluster.disks('n2').log.setBack(later, 'a copy was restored')
@@ -263,24 +259,24 @@ test('a snapshot does not hide that the log of a node differs too', async () => 
     Object.assign(cluster.disks(id).machine, machine)
     await cluster.wait(cluster.start(id, cluster.members, true))
   }
-  await append('n1', 6, 40)
+  await cluster.proposeNumbers('n1', 6, 40)
   await cluster.wait(cluster.start('n2'))
   await expectRefusedSnapshot()
 })
 
 test('a snapshot is not added to slots that a forced end has discarded', async () => {
   await open(200)
-  await append('n1', 1, 25)
+  await cluster.proposeNumbers('n1', 1, 25)
   await cluster.converge()
   await cluster.crash('n3')
-  await append('n1', 101, 103)
+  await cluster.proposeNumbers('n1', 101, 103)
   await cluster.converge()
   for (const id of ['n1', 'n2']) await cluster.crash(id)
   cluster.disks('n2').log.setBack(cluster.disks('n2').log.copy(), 'its journal is gone')
   Object.assign(cluster.disks('n2').machine, { slot: 0, list: [] })
   await cluster.wait(cluster.start('n3'))
   await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
-  await append('n3', 26, 40)
+  await cluster.proposeNumbers('n3', 26, 40)
   await cluster.reclaim('n3', Infinity)
   await cluster.wait(cluster.start('n2'))
   void cluster
@@ -292,12 +288,12 @@ test('a snapshot is not added to slots that a forced end has discarded', async (
 
 test('a voter stops if the state of its machine was built from another log', async () => {
   await open()
-  await append('n1', 101, 106)
+  await cluster.proposeNumbers('n1', 101, 106)
   await cluster.converge()
   const foreign = { ...cluster.disks('n2').machine }
   await cluster.close()
   await open()
-  await append('n1', 1, 10)
+  await cluster.proposeNumbers('n1', 1, 10)
   await cluster.converge()
   await cluster.crash('n2')
   Object.assign(cluster.disks('n2').machine, foreign)
@@ -312,7 +308,7 @@ test.each([
 ])('a machine that is ahead shows that the log was set back, even if %s', async (_, why, message) => {
   await open()
   const copy = cluster.disks('n2').log.copy()
-  await append('n1', 1, 10)
+  await cluster.proposeNumbers('n1', 1, 10)
   await cluster.converge()
   await cluster.crash('n2')
   cluster.disks('n2').log.setBack(copy, why)
@@ -325,7 +321,7 @@ test.each(['only a promise', 'a vote for another entry'])(
   'a machine that is ahead shows that the log was set back, even if the log has %s in its last slot',
   async (held) => {
     await open()
-    await append('n1', 1, 10)
+    await cluster.proposeNumbers('n1', 1, 10)
     await cluster.converge()
     await cluster.crash('n2')
     const { log, machine } = cluster.disks('n2')
@@ -345,7 +341,7 @@ test.each(['only a promise', 'a vote for another entry'])(
 test('the log is closed while the node waits for the slots', async () => {
   await open()
   const copy = cluster.disks('n2').log.copy()
-  await append('n1', 1, 20)
+  await cluster.proposeNumbers('n1', 1, 20)
   await cluster.converge()
   for (const id of cluster.members) await cluster.crash(id)
   cluster.disks('n2').log.setBack(copy, 'a copy was restored')
@@ -359,10 +355,10 @@ test('the log is closed while the node waits for the slots', async () => {
 /** Appends 20 values, and crashes all nodes. Returns a copy of n2's log from after the eighth value. */
 async function crashAllAfterCopy(): Promise<MemoryDiskCopy> {
   await open()
-  await append('n1', 1, 8)
+  await cluster.proposeNumbers('n1', 1, 8)
   await cluster.converge()
   const copy = cluster.disks('n2').log.copy()
-  await append('n1', 9, 20)
+  await cluster.proposeNumbers('n1', 9, 20)
   await cluster.converge()
   for (const id of cluster.members) await cluster.crash(id)
   return copy
@@ -405,7 +401,7 @@ test.each(['next', 'later'])(
     await open(200)
     const copies = [cluster.disks('n2').log.copy()]
     for (let sequence = 1; sequence <= 60; sequence++) {
-      await append('n1', sequence, sequence)
+      await cluster.proposeNumbers('n1', sequence, sequence)
       copies.push(cluster.disks('n2').log.copy())
     }
     await cluster.converge()
@@ -423,10 +419,10 @@ test.each(['next', 'later'])(
 
 test('a node that has diverged says so, although it cannot fetch the slots of its machine', async () => {
   await open()
-  await append('n1', 1, 8)
+  await cluster.proposeNumbers('n1', 1, 8)
   await cluster.converge()
   const copy = cluster.disks('n2').log.copy()
-  await append('n1', 9, 20)
+  await cluster.proposeNumbers('n1', 9, 20)
   await cluster.converge()
   await cluster.crash('n2')
   const { log } = cluster.disks('n2')

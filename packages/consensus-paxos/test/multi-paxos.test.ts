@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { protocol } from '@synod/consensus-paxos'
-import { Lab, name, value } from './lab.ts'
+import { among, Lab, name, value } from './lab.ts'
 import { ballot } from './requests.ts'
 import { PaxosWorld } from './paxos-world.ts'
 
@@ -246,10 +246,7 @@ test('the decided prefix is written together with other writes, and separately i
   lab.flow()
   expect(lab.node('n2').delivered).toBe(1)
   expect(lab.node('n2').decidedThrough).toBe(0)
-  for (let turn = 0; turn < 12; turn++) {
-    lab.tick(100)
-    lab.flow()
-  }
+  lab.run({ turns: 12, ms: 100 })
   expect(lab.node('n2').decidedThrough).toBe(1)
 })
 
@@ -347,24 +344,16 @@ test('the store of another build is refused', () => {
   expect(() => lab.node('n1').open()).toThrow(/version 9/)
 })
 
-const between =
-  (...ids: string[]) =>
-  ({ from, to }: { from: string; to: string }): boolean =>
-    ids.includes(from) && ids.includes(to)
-
 test('a leader that learns decisions above its own proposals was deposed, and steps down', () => {
   const lab = new Lab({})
   lab.elect('n1')
   lab.flow()
   lab.pool = []
-  for (let turn = 0; turn < 60; turn++) {
-    lab.tick(20, ['n2', 'n3'])
-    lab.flow(between('n2', 'n3'))
-  }
+  lab.run({ turns: 60, ms: 20, ids: ['n2', 'n3'], passes: among('n2', 'n3') })
   const next = ['n2', 'n3'].find((id) => lab.node(id).role?.role === 'leader')!
   for (const entry of ['a', 'b', 'c']) {
     lab.node(next).offer(value(entry))
-    lab.flow(between('n2', 'n3'))
+    lab.flow(among('n2', 'n3'))
   }
   lab.pool = []
   expect(lab.node('n1').role?.role).toBe('leader')
@@ -380,7 +369,7 @@ test('a delivered slot is never overwritten, even if its node forgot that it was
   const leads = (leader: string, ...ids: string[]): void => {
     lab.tick(3_000, ids)
     for (let turn = 0; turn < 200 && lab.node(leader).role?.role !== 'leader'; turn++) {
-      lab.flow((packet) => between(...ids)(packet) && (!['preVote', 'prepare'].includes(packet.message.kind) || packet.from === leader))
+      lab.flow((packet) => among(...ids)(packet) && (!['preVote', 'prepare'].includes(packet.message.kind) || packet.from === leader))
       lab.pool = []
       lab.tick(20, ids)
     }
@@ -394,7 +383,7 @@ test('a delivered slot is never overwritten, even if its node forgot that it was
   lab.pool = []
   lab.node('n1').crash()
   leads('n2', 'n2', 'n3', 'n4')
-  lab.flow(between('n2', 'n3', 'n4'))
+  lab.flow(among('n2', 'n3', 'n4'))
   lab.pool = []
   lab.node('n2').offer(value('other'))
   const late = lab.pool.filter(({ message, to }) => message.kind === 'accept' && to === 'n5')
@@ -403,7 +392,7 @@ test('a delivered slot is never overwritten, even if its node forgot that it was
   lab.node('n2').crash(0)
   lab.node('n1').open()
   leads('n3', 'n1', 'n3', 'n4')
-  lab.flow(between('n1', 'n3', 'n4'))
+  lab.flow(among('n1', 'n3', 'n4'))
   expect(name(lab.node('n3').slots.get(1)!.entry)).toBe('v')
   for (const slot of lab.node('n3').serve(1, 1)) lab.node('n5').step({ kind: 'learn', ...slot })
   lab.sync()

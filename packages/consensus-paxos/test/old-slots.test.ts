@@ -1,6 +1,6 @@
 /** Tests the option `keptSlotsMin`, which frees old slots automatically. Nodes that were away must still catch up. */
 import { afterEach, expect, test } from 'vitest'
-import { LogCluster } from './log-cluster.ts'
+import { LogCluster, numbers } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -10,10 +10,6 @@ afterEach(async () => {
 
 const keptSlotsMin = 20
 
-async function append(from: number, to: number): Promise<void> {
-  for (let sequence = from; sequence <= to; sequence++) await cluster.propose('n1', `${sequence}`)
-}
-
 async function countFrom(slot: number): Promise<number> {
   let count = 0
   for await (const _ of cluster.node('n1').log.entries(slot)) count++
@@ -22,10 +18,10 @@ async function countFrom(slot: number): Promise<number> {
 
 test('old slots are reclaimed, the newest ones are kept, and a node that needs older ones starts from a snapshot', async () => {
   cluster = await LogCluster.open({ pieceBytes: 200, keptSlotsMin })
-  await append(1, 30)
+  await cluster.proposeNumbers('n1', 1, 30)
   await cluster.converge()
   await cluster.crash('n2')
-  await append(31, 120)
+  await cluster.proposeNumbers('n1', 31, 120)
   await cluster.scheduler.run(15_000)
   const { log } = cluster.node('n1')
   await expect(countFrom(1)).rejects.toMatchObject({ code: 'reclaimed' })
@@ -38,6 +34,6 @@ test('old slots are reclaimed, the newest ones are kept, and a node that needs o
   await cluster.wait(cluster.start('n2'))
   await cluster.until(() => cluster.node('n2').log.status().state === 'serving')
   await cluster.converge()
-  expect(cluster.node('n2').list).toEqual(Array.from({ length: 120 }, (_, at) => `${at + 1}`))
+  expect(cluster.node('n2').list).toEqual(numbers(120))
   expect(['n1', 'n3'].some((id) => (cluster.node(id).log.counters()['snapshots_taken'] ?? 0) > 0)).toBe(true)
 })

@@ -12,7 +12,7 @@ export function text(ballot: Ballot): string {
   return `${ballot.round}.${ballot.node}.${ballot.boot}`
 }
 
-function isBelow(left: Ballot, right: Ballot): boolean {
+export function isBelow(left: Ballot, right: Ballot): boolean {
   if (left.round !== right.round) return left.round < right.round
   if (left.node !== right.node) return left.node < right.node
   return left.boot < right.boot

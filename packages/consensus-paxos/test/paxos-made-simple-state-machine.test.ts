@@ -76,10 +76,7 @@ describe('3 the state machine', () => {
     lab.flow()
     expect([1, 2, 3, 4].map((index) => lab.decided(index))).toEqual([undefined, 'b', 'c', 'd'])
     expect(lab.node('n1').delivered).toBe(0)
-    for (let turn = 0; turn < 10; turn++) {
-      lab.tick(100)
-      lab.flow()
-    }
+    lab.run({ turns: 10, ms: 100 })
     expect([...lab.nodes.values()].map(({ delivered }) => delivered)).toEqual([4, 4, 4])
     expect(lab.decided(1)).toBe('a')
   })
@@ -106,10 +103,7 @@ describe('3 the state machine', () => {
     lab.elect('n1')
     lab.flow()
     const parts = (packet: { from: string; to: string }): boolean => among('n2', 'n3')(packet)
-    for (let turn = 0; turn < 60; turn++) {
-      lab.tick(20, ['n2', 'n3'])
-      lab.flow(parts)
-    }
+    lab.run({ turns: 60, ms: 20, ids: ['n2', 'n3'], passes: parts })
     const [next] = ['n2', 'n3'].filter((id) => lab.node(id).role?.role === 'leader')
     expect([lab.node('n1').role?.role, next]).toEqual(['leader', expect.any(String)])
     lab.node('n1').offer(value('old'))

@@ -5,9 +5,10 @@
  */
 import type { Ballot, PaxosMessage } from '@synod/consensus-paxos'
 import { describe, expect, test } from 'vitest'
-import { inEveryDuel, isBelow, type Accepted } from './duels.ts'
+import { inEveryDuel, type Accepted } from './duels.ts'
 import { Lab, name, value } from './lab.ts'
 import { accept, answer, ballot, modes, prepare } from './requests.ts'
+import { isBelow } from './oracle.ts'
 
 describe('2.2 choosing a value', () => {
   test.each(modes)('P1, $mode: an acceptor accepts the first proposal that it receives, whatever its number', ({ mode }) => {
@@ -221,10 +222,7 @@ describe('2.3 learning a chosen value', () => {
     lab.node('n3').crash()
     lab.pool = []
     lab.node('n1').barrier()
-    for (let turn = 0; turn < 20; turn++) {
-      lab.tick(25)
-      lab.flow()
-    }
+    lab.run({ turns: 20, ms: 25 })
     expect(lab.decided(1)).toBe('x')
     expect([lab.node('n1').delivered, lab.node('n2').delivered]).toEqual([1, 1])
   })

@@ -3,14 +3,9 @@
  */
 import type { Change, Configuration } from '@synod/log'
 import { afterEach, describe, expect, test } from 'vitest'
-import { command, to, LogCluster, type LogClusterOptions } from './log-cluster.ts'
+import { command, to, LogCluster } from './log-cluster.ts'
 
 let cluster: LogCluster
-
-async function open(options?: LogClusterOptions): Promise<LogCluster> {
-  cluster = await LogCluster.open(options)
-  return cluster
-}
 
 afterEach(async () => {
   await cluster.close()
@@ -19,7 +14,7 @@ afterEach(async () => {
 const change = (at: string, wanted: Change): Promise<Configuration> => cluster.change(at, wanted)
 
 test('clusters that were founded with the same id exchange nothing, and both report this', async () => {
-  await open()
+  cluster = await LogCluster.open()
   await cluster.propose('n1', 'ours')
   // The new genesis record of n3 names another incarnation of n3, as if a second cluster had been founded from the same
   // config files.
@@ -35,7 +30,7 @@ describe('a node that has not heard of the previous change yet', () => {
   const addition: Change = { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' }
 
   async function changeAfter(previous: Change, wanted: Change): Promise<Configuration> {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.startEmpty('n4')
     const leader = cluster.node('n1').log.status().leader!
     const slow = cluster.members.find((id) => id !== leader)!
@@ -63,7 +58,7 @@ describe('a node that has not heard of the previous change yet', () => {
 
 describe('switching the protocol', () => {
   test('while commands are proposed, each is executed once and in order, and slots continue', async () => {
-    await open()
+    cluster = await LogCluster.open()
     const proposed: Promise<unknown>[] = []
     let sequence = 0
     const propose = (): void => {
@@ -96,13 +91,13 @@ describe('switching the protocol', () => {
   })
 
   test('to the one that already runs changes nothing', async () => {
-    await open()
+    cluster = await LogCluster.open()
     expect(await change('n1', { kind: 'switch', protocol: 'paxos' })).toMatchObject({ epoch: 1 })
     expect(await change('n1', to('multi'))).toMatchObject({ epoch: 1 })
   })
 
   test('is not confirmed by a member that has lost its store, because that member could not vote', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.wipe('n2')
     await cluster.scheduler.run(5000)
     cluster.loadMs.set('n3', 60_000)
@@ -110,7 +105,7 @@ describe('switching the protocol', () => {
   })
 
   test('to a package that does not exist is refused, and changes nothing', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await expect(cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'switch', protocol: 'raft' }))).rejects.toMatchObject({
       code: 'refused',
       message: expect.stringMatching(/no package raft/) as string,
@@ -119,9 +114,9 @@ describe('switching the protocol', () => {
   })
 
   test('twice while a node is down: the node learns how its epoch ended, and votes again', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.crash('n3')
-    for (let sequence = 1; sequence <= 20; sequence++) await cluster.propose('n1', `${sequence}`)
+    await cluster.proposeNumbers('n1', 1, 20)
     await change('n1', to('basic'))
     await cluster.propose('n1', '21')
     await change('n1', to('multi'))
@@ -137,7 +132,7 @@ describe('switching the protocol', () => {
   })
 
   test('while all nodes crash, at any moment, leaves one log that continues', async () => {
-    await open()
+    cluster = await LogCluster.open()
     let sequence = 0
     for (let at = 0; at < 40; at++) {
       const mode = at % 2 === 0 ? 'basic' : 'multi'
@@ -156,7 +151,7 @@ describe('switching the protocol', () => {
   })
 
   test('during a linearizable read: the read sees what the next epoch has acknowledged', async () => {
-    await open({ mode: 'basic' })
+    cluster = await LogCluster.open({ mode: 'basic' })
     for (let round = 1; round <= 10; round++) {
       const changed = change('n1', to(round % 2 === 0 ? 'basic' : 'multi'))
       for (let step = 0; step < 10; step++) {
@@ -178,8 +173,8 @@ describe('switching the protocol', () => {
 
 describe('changing the members', () => {
   test('a wiped node learns with a new incarnation, and gets its vote back', async () => {
-    await open()
-    for (let sequence = 1; sequence <= 30; sequence++) await cluster.propose('n1', `${sequence}`)
+    cluster = await LogCluster.open()
+    await cluster.proposeNumbers('n1', 1, 30)
     await cluster.wipe('n3')
     const changed = await change('n1', { kind: 'replace', node: 'n3' })
     expect(changed.voters.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3'])
@@ -192,7 +187,7 @@ describe('changing the members', () => {
   })
 
   test('a wiped node whose disk fails when it is asked to learn can be asked again', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.wipe('n3')
     const replace = (): Promise<Configuration> => cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'replace', node: 'n3' }))
     cluster.disks('n3').log.fail('unavailable')
@@ -203,7 +198,7 @@ describe('changing the members', () => {
   })
 
   test('a node that cannot load the consensus package is not added', async () => {
-    await open()
+    cluster = await LogCluster.open()
     for (const node of ['n2', 'n3']) await change('n1', { kind: 'remove', node })
     cluster.withoutPackages.add('n4')
     await cluster.startEmpty('n4')
@@ -217,8 +212,8 @@ describe('changing the members', () => {
   })
 
   test.each([0, 3])('a new node gets no vote before it has restarted, even if the log has only %i commands', async (commands) => {
-    await open()
-    for (let sequence = 1; sequence <= commands; sequence++) await cluster.propose('n1', `${sequence}`)
+    cluster = await LogCluster.open()
+    await cluster.proposeNumbers('n1', 1, commands)
     await cluster.startEmpty('n4')
     const added = cluster.node('n1').log.reconfigure({ kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
     // The node has answered the request to join, and dies before it restarts.
@@ -233,7 +228,7 @@ describe('changing the members', () => {
   })
 
   test('all three members are replaced by others, one after another', async () => {
-    await open()
+    cluster = await LogCluster.open()
     let sequence = 0
     for (const [at, node] of ['n4', 'n5', 'n6'].entries()) {
       await cluster.startEmpty(node)
@@ -260,7 +255,7 @@ describe('changing the members', () => {
   })
 
   test.each(['n1', 'n3'])('adding a member again changes its address, and it remains one member, asked at %s', async (at) => {
-    await open()
+    cluster = await LogCluster.open()
     const moved: Change = { kind: 'add', node: 'n3', address: 'n3', url: 'http://elsewhere' }
     const { epoch, voters } = await change(at, moved)
     expect({ epoch, moved: voters.map(({ node, url }) => `${node} ${url}`) }).toEqual({
@@ -271,7 +266,7 @@ describe('changing the members', () => {
   })
 
   test('a member that was added with a wrong address is still found at its real one', async () => {
-    await open()
+    cluster = await LogCluster.open()
     const leader = cluster.node('n1').log.status().leader!
     const [one, other] = cluster.members.filter((id) => id !== leader)
     const stop = new AbortController()
@@ -286,7 +281,7 @@ describe('changing the members', () => {
   })
 
   test('a node that never answered is no longer a peer after the last request to add it has ended', async () => {
-    await open()
+    cluster = await LogCluster.open()
     const send = (): void => cluster.node('n1').transport.send('n44', new Uint8Array(1))
     const mistyped: Change = { kind: 'add', node: 'n44', address: 'n4', url: 'http://n4' }
     const requests = [new AbortController(), new AbortController()].map((stop) => ({
@@ -308,7 +303,7 @@ describe('changing the members', () => {
   })
 
   test('a member does not record an invalid address for itself', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.startEmpty('n4')
     await change('n1', { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
     await cluster.until(() => cluster.node('n4').log.status().state === 'serving')
@@ -321,7 +316,7 @@ describe('changing the members', () => {
   })
 
   test('a member does not record an address for itself at which it does not listen', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.startEmpty('n4')
     await change('n1', { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
     for (const node of ['n2', 'n3']) await change('n1', { kind: 'remove', node })
@@ -334,7 +329,7 @@ describe('changing the members', () => {
   })
 
   test('an address in the log that the transport refuses stops no node', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.startEmpty('n4')
     await change('n1', { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
     await cluster.converge()
@@ -349,7 +344,7 @@ describe('changing the members', () => {
   })
 
   test('a node that is removed while it prepares a change gives up on that change', async () => {
-    await open()
+    cluster = await LogCluster.open()
     cluster.loadMs.set('n3', 500)
     const changed = cluster.node('n3').log.reconfigure({ kind: 'remove', node: 'n2' })
     changed.catch(() => undefined)
@@ -361,7 +356,7 @@ describe('changing the members', () => {
   })
 
   test('a node that is removed while it handles a request to add itself does not ask itself to join', async () => {
-    await open()
+    cluster = await LogCluster.open()
     cluster.loadMs.set('n3', 500)
     const added = cluster.node('n3').log.reconfigure({ kind: 'add', node: 'n3', address: 'n3', url: 'http://n3' })
     added.catch(() => undefined)
@@ -373,7 +368,7 @@ describe('changing the members', () => {
   })
 
   test('a removed node does not count towards a quorum, and reports that it was removed', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await change('n1', { kind: 'remove', node: 'n3' })
     await cluster.until(() => cluster.node('n3').log.status().state === 'unavailable')
     expect(cluster.node('n3').log.status()).toMatchObject({ role: 'learner', why: expect.stringMatching(/not a member/) as string })
@@ -387,7 +382,7 @@ describe('changing the members', () => {
   })
 
   test.each(['crash', 'wipe'] as const)('a member is not removed if the others would have no quorum: %s', async (fault) => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster[fault]('n3')
     await cluster.propose('n1', 'before')
     const refusal = await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'remove', node: 'n2' })).catch((error: unknown) => error)
@@ -398,7 +393,7 @@ describe('changing the members', () => {
   })
 
   test('a removal needs no quorum of the remaining members if the protocol needs none', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await change('n1', { kind: 'switch', protocol: 'external', protocolOptions: 'multi', acceptDurability: 'external' })
     await cluster.crash('n3')
     void cluster
@@ -418,7 +413,7 @@ describe('changing the members', () => {
   })
 
   test('the last member cannot be removed, and a stranger cannot be replaced', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await expect(cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'replace', node: 'n9' }))).rejects.toMatchObject({
       code: 'refused',
     })
@@ -430,7 +425,7 @@ describe('changing the members', () => {
   })
 
   test('a removal can be repeated, but a misspelt name is refused', async () => {
-    await open()
+    cluster = await LogCluster.open()
     const remove = (node: string) => cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'remove', node }))
     const force = (...without: string[]) => cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without }))
     await change('n1', { kind: 'remove', node: 'n3' })
@@ -441,7 +436,7 @@ describe('changing the members', () => {
   })
 
   test('a forced end is refused if the cluster has a quorum, unless the requested result is in place', async () => {
-    await open()
+    cluster = await LogCluster.open()
     const force = (wanted: Omit<Extract<Change, { kind: 'force' }>, 'kind'>) =>
       cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', ...wanted }))
     const notForced = (why: string) => ({ code: 'refused', message: expect.stringContaining(`nothing was forced, and ${why}`) as string })
@@ -460,8 +455,8 @@ describe('changing the members', () => {
   })
 
   test('a majority that lost its stores is given up: the remaining node continues, and the others learn from it', async () => {
-    await open()
-    for (let sequence = 1; sequence <= 5; sequence++) await cluster.propose('n1', `${sequence}`)
+    cluster = await LogCluster.open()
+    await cluster.proposeNumbers('n1', 1, 5)
     await cluster.converge()
     const force = (at: string, without?: readonly string[]): Promise<Configuration> =>
       cluster.wait(cluster.node(at).log.reconfigure({ kind: 'force', ...(without && { without }) }))
@@ -481,7 +476,7 @@ describe('changing the members', () => {
   })
 
   test('an end forced with the current protocol keeps its options', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.wipe('n2')
     await cluster.wipe('n3')
     await cluster.until(() => cluster.node('n1').log.status().state === 'unavailable')
@@ -490,7 +485,7 @@ describe('changing the members', () => {
   })
 
   test('no epoch is ended by force while a member that is not given up does not answer', async () => {
-    await open()
+    cluster = await LogCluster.open()
     await cluster.crash('n3')
     await cluster.propose('n1', 'late')
     await cluster.converge()

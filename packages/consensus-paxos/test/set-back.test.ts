@@ -3,7 +3,7 @@
  * its vote back under a new incarnation, which has promised nothing.
  */
 import { afterEach, expect, test, vi } from 'vitest'
-import { command, epochOf, LogCluster, to } from './log-cluster.ts'
+import { command, epochOf, LogCluster, to, numbers } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -11,21 +11,15 @@ afterEach(async () => {
   await cluster.close()
 })
 
-async function append(at: string, from: number, to: number): Promise<void> {
-  for (let sequence = from; sequence <= to; sequence++) await cluster.propose(at, `${sequence}`)
-}
-
-const numbers = (last: number): string[] => Array.from({ length: last }, (_, at) => `${at + 1}`)
-
 for (const mode of ['multi', 'basic'] as const) {
   test(`${mode}: it does not vote on what it has forgotten, catches up, and gets its vote back automatically`, async () => {
     cluster = await LogCluster.open({ mode })
-    await append('n1', 1, 10)
+    await cluster.proposeNumbers('n1', 1, 10)
     const copy = cluster.disks('n2').log.copy()
     // n3 does not receive these entries. If n2 forgot them and still had its vote, n2 and n3 would decide other entries
     // in their place.
     await cluster.crash('n3')
-    await append('n1', 11, 30)
+    await cluster.proposeNumbers('n1', 11, 30)
     await cluster.crash('n2')
     await cluster.crash('n1')
     cluster.disks('n2').log.setBack(copy, 'a copy was restored')
@@ -41,7 +35,7 @@ for (const mode of ['multi', 'basic'] as const) {
     for (const id of cluster.members) expect(cluster.node(id).list).toEqual(numbers(30))
     // Check that n2 has its vote back: without n3, there is no quorum unless n2 votes.
     await cluster.crash('n3')
-    await append('n2', 31, 32)
+    await cluster.proposeNumbers('n2', 31, 32)
     await cluster.converge()
     expect(cluster.node('n1').list).toEqual(numbers(32))
   })
@@ -49,10 +43,10 @@ for (const mode of ['multi', 'basic'] as const) {
 
 test('all stores were restored from the same moment, and continue when an operator vouches for them', async () => {
   cluster = await LogCluster.open()
-  await append('n1', 1, 10)
+  await cluster.proposeNumbers('n1', 1, 10)
   await cluster.converge()
   const copies = cluster.members.map((id) => ({ log: cluster.disks(id).log.copy(), machine: structuredClone(cluster.disks(id).machine) }))
-  await append('n1', 11, 20)
+  await cluster.proposeNumbers('n1', 11, 20)
   for (const id of cluster.members) await cluster.crash(id)
   for (const [at, id] of cluster.members.entries()) {
     cluster.disks(id).log.setBack(copies[at]!.log, 'a copy was restored')
@@ -66,14 +60,14 @@ test('all stores were restored from the same moment, and continue when an operat
     await cluster.wait(cluster.start(id, cluster.members, true))
   }
   await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))
-  await append('n1', 11, 12)
+  await cluster.proposeNumbers('n1', 11, 12)
   await cluster.converge()
   expect(cluster.node('n3').list).toEqual(numbers(12))
 })
 
 test('an operator can vouch for a store that has already regained its vote once', async () => {
   cluster = await LogCluster.open()
-  await append('n1', 1, 2)
+  await cluster.proposeNumbers('n1', 1, 2)
   const setBack = async (id: string): Promise<void> => {
     await cluster.crash(id)
     cluster.disks(id).log.setBack(cluster.disks(id).log.copy(), 'its journal is gone')
@@ -89,13 +83,13 @@ test('an operator can vouch for a store that has already regained its vote once'
     await cluster.wait(cluster.start('n2', cluster.members, keepsHistory))
   }
   await cluster.until(() => cluster.node('n2').log.status().state === 'serving')
-  await append('n2', 3, 3)
+  await cluster.proposeNumbers('n2', 3, 3)
   expect(cluster.node('n2').list).toEqual(numbers(3))
 })
 
 test('an operator who vouches for a new store does not give it the vote of the store that it is to replace', async () => {
   cluster = await LogCluster.open()
-  await append('n1', 1, 1)
+  await cluster.proposeNumbers('n1', 1, 1)
   await cluster.converge()
   await cluster.crash('n2')
   await cluster.wipe('n3')
@@ -117,13 +111,13 @@ test('an operator who vouches for a new store does not give it the vote of the s
 
 test('if nothing on the node reveals it, the members know of later starts', async () => {
   cluster = await LogCluster.open()
-  await append('n1', 1, 10)
+  await cluster.proposeNumbers('n1', 1, 10)
   const copy = cluster.disks('n2').log.copy()
   const machine = structuredClone(cluster.disks('n2').machine)
   await cluster.crash('n2')
   await cluster.start('n2')
   await cluster.scheduler.run(2_000)
-  await append('n1', 11, 30)
+  await cluster.proposeNumbers('n1', 11, 30)
   await cluster.crash('n2')
   cluster.disks('n2').log.setBack(copy)
   Object.assign(cluster.disks('n2').machine, machine)
@@ -135,11 +129,11 @@ test('if nothing on the node reveals it, the members know of later starts', asyn
 
 test('if nothing reveals it, the different histories are found, and that of the majority continues', async () => {
   cluster = await LogCluster.open()
-  await append('n1', 1, 10)
+  await cluster.proposeNumbers('n1', 1, 10)
   const copy = cluster.disks('n2').log.copy()
   const machine = structuredClone(cluster.disks('n2').machine)
   await cluster.crash('n3')
-  await append('n1', 11, 30)
+  await cluster.proposeNumbers('n1', 11, 30)
   await cluster.crash('n2')
   await cluster.crash('n1')
   cluster.disks('n2').log.setBack(copy)
@@ -166,10 +160,10 @@ test('if nothing reveals it, the different histories are found, and that of the 
  */
 async function openWithCopies({ shared, other, seals = false }: { shared: number; other: number; seals?: boolean }): Promise<LogCluster> {
   cluster = await LogCluster.open()
-  await append('n1', 1, shared)
+  await cluster.proposeNumbers('n1', 1, shared)
   await cluster.converge()
   const disks = cluster.members.map((id) => ({ log: cluster.disks(id).log.copy(), machine: structuredClone(cluster.disks(id).machine) }))
-  await append('n1', shared + 1, shared + 2)
+  await cluster.proposeNumbers('n1', shared + 1, shared + 2)
   await cluster.converge()
   const copies = await LogCluster.of(disks)
   for (let sequence = 1; sequence <= other; sequence++) await copies.propose('n1', `other ${sequence}`)
@@ -204,7 +198,7 @@ test('a member of a copy that has continued separately gives none of its history
   await cluster.start('n1')
   await cluster.until(() => cluster.node('n3').log.status().state === 'diverged')
   await cluster.until(() => cluster.warnings.join().includes('A majority shares the history of n2: stop n3'))
-  await append('n1', 13, 14)
+  await cluster.proposeNumbers('n1', 13, 14)
   await cluster.until(() => cluster.node('n2').list.length === 14)
   for (const id of ['n1', 'n2']) expect(cluster.node(id).list).toEqual(numbers(14))
 })
@@ -263,11 +257,11 @@ test('after a member with a different history gets its own disk back, the histor
 
 test('a member counts for a history only if it has confirmed the slots that differ', async () => {
   cluster = await LogCluster.open()
-  await append('n1', 1, 2)
+  await cluster.proposeNumbers('n1', 1, 2)
   await cluster.converge()
   const disks = cluster.members.map((id) => ({ log: cluster.disks(id).log.copy(), machine: structuredClone(cluster.disks(id).machine) }))
   await cluster.crash('n1')
-  await append('n2', 3, 6)
+  await cluster.proposeNumbers('n2', 3, 6)
   // n1 and n3 continue with another history. n2 keeps running. It last compared its history with n1's before the
   // histories diverged.
   const others = await LogCluster.of(disks)

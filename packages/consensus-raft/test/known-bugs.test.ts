@@ -41,10 +41,7 @@ test('bug 11: an entry of an older term is not decided by counting (figure 8)', 
   const isOld = ({ message }: Packet): boolean => message.kind !== 'append' || message.entries.every(({ term }) => term === 1)
   const reaches = (packet: Packet): boolean => among('n1', 'n2', 'n3', 'n4')(packet) && isOld(packet)
   lab.elect('n1', reaches)
-  for (let turn = 0; turn < 30; turn++) {
-    lab.tick(20, ['n1', 'n2', 'n3', 'n4'])
-    lab.flow(reaches)
-  }
+  lab.run({ turns: 30, ms: 20, ids: ['n1', 'n2', 'n3', 'n4'], passes: reaches })
   for (const id of ['n1', 'n2', 'n3', 'n4']) expect(name(lab.node(id).slots.get(2)!.entry)).toBe('old')
   expect(lab.decided(2)).toBeUndefined()
   // d: n5 returns and wins the election.
@@ -177,10 +174,7 @@ test('bug 13: a commit index does not cover entries that may differ from those o
   }
   expect(name(lab.node('n1').slots.get(2)!.entry)).toBe('mine')
   expect(lab.node('n1').delivered).toBe(1)
-  for (let turn = 0; turn < 30; turn++) {
-    lab.tick(25)
-    lab.flow()
-  }
+  lab.run({ turns: 30, ms: 25 })
   expect(name(lab.node('n1').slots.get(2)!.entry)).toBe(name(noop))
   expect(lab.node('n1').delivered).toBe(2)
 })
@@ -201,10 +195,7 @@ describe('bug 14: reads', () => {
     const withoutLog = (packet: Packet): boolean => among('n2', 'n3')(packet) && packet.message.kind !== 'append'
     lab.elect('n2', withoutLog)
     const read = lab.node('n2').barrier()
-    for (let turn = 0; turn < 10; turn++) {
-      lab.tick(25, ['n2', 'n3'])
-      lab.flow(withoutLog)
-    }
+    lab.run({ turns: 10, ms: 25, ids: ['n2', 'n3'], passes: withoutLog })
     expect(lab.node('n2').reads.get(read)).toEqual({ deliveredBefore: 2 })
     lab.flow(among('n2', 'n3'))
     expect(lab.node('n2').reads.get(read)?.index).toBe(3)
@@ -215,10 +206,7 @@ describe('bug 14: reads', () => {
     lab.elect('n1')
     lab.node('n2').crash()
     lab.node('n2').open()
-    for (let turn = 0; turn < 8; turn++) {
-      lab.tick(25)
-      lab.flow()
-    }
+    lab.run({ turns: 8, ms: 25 })
     const id = lab.node('n2').barrier()
     expect(lab.packets('request')).toMatchObject([{ from: 'n2', to: 'n1', message: { id, boot: 2 } }])
     lab.inject('n1', 'n2', { kind: 'answer', term: 1, boot: 1, id, index: 0 })

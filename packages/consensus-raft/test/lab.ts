@@ -3,7 +3,7 @@ import { Lab as AnyLab, World, type Packet as AnyPacket } from '@synod/consensus
 import { protocol, type RaftMessage } from '@synod/consensus-raft'
 import { Oracle } from './oracle.ts'
 
-export { name, noop, value } from '@synod/consensus/lab'
+export { among, name, noop, value } from '@synod/consensus/lab'
 export type Packet = AnyPacket<RaftMessage>
 
 export class Lab extends AnyLab<RaftMessage, Oracle> {
@@ -18,9 +18,4 @@ export class RaftWorld extends World<RaftMessage> {
     const members = Array.from({ length: count }, (_, at) => `n${at + 1}`)
     super({ definition: protocol({}), members, seed, oracle: (quorums) => new Oracle(quorums) })
   }
-}
-
-/** Selects packets between these nodes. */
-export function among(...ids: readonly string[]): (packet: Packet) => boolean {
-  return ({ from, to }) => ids.includes(from) && ids.includes(to)
 }

@@ -157,10 +157,7 @@ test('a follower that does not answer takes up at most one window, and only gets
   const entries = (): number => lab.packets('append').reduce((sum, { to, message }) => sum + (to === 'n3' ? message.entries.length : 0), 0)
   expect(entries()).toBe(8)
   lab.pool = []
-  for (let turn = 0; turn < 100; turn++) {
-    lab.tick(20, ['n1', 'n2'])
-    lab.flow(among('n1', 'n2'))
-  }
+  lab.run({ turns: 100, ms: 20, ids: ['n1', 'n2'], passes: among('n1', 'n2') })
   expect(lab.packets('append').length).toBeGreaterThan(3)
   expect(lab.packets('append').length).toBeLessThan(7)
   expect(entries()).toBe(0)

@@ -1,4 +1,5 @@
 /** A cluster for tests that describe a scenario packet by packet. Nothing happens unless the test says so. */
+import { hexToBytes } from '@synod/codec'
 import type { ProtocolDefinition } from '../protocol.ts'
 import { LabNode, type Packet } from './lab-node.ts'
 import type { Oracle } from './oracle.ts'
@@ -8,6 +9,11 @@ const decoder = new TextDecoder()
 
 export const value = (name: string): Uint8Array => encoder.encode(name)
 export const name = (entry: Uint8Array): string => decoder.decode(entry)
+
+/** Selects the packets between these nodes. */
+export function among(...ids: readonly string[]): (packet: Packet<unknown>) => boolean {
+  return ({ from, to }) => ids.includes(from) && ids.includes(to)
+}
 
 export interface LabOptions<M, O> {
   readonly definition: ProtocolDefinition<M>
@@ -68,6 +74,14 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
     }
   }
 
+  /** Lets time pass in several turns. Each turn is a `tick(ms, ids)` followed by a `flow(passes)`. */
+  run({ turns, ms, ids, passes }: { turns: number; ms: number; ids?: readonly string[]; passes?: (packet: Packet<M>) => boolean }): void {
+    for (let turn = 0; turn < turns; turn++) {
+      this.tick(ms, ids)
+      this.flow(passes)
+    }
+  }
+
   /**
    * Answers each fetch with entries from the peer that was asked, or from the first other node if the fetch names no
    * peer.
@@ -105,7 +119,7 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
 
   decided(index: number): string | undefined {
     const hex = this.oracle.decided.get(index)
-    return hex === undefined ? undefined : name(Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16)))
+    return hex === undefined ? undefined : name(hexToBytes(hex))
   }
 }
 

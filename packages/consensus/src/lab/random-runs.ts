@@ -1,4 +1,4 @@
-import { drawRandom, type NodeId, type RandomState } from '@synod/codec'
+import { drawRandom, hexToBytes, type NodeId, type RandomState } from '@synod/codec'
 import type { ProtocolDefinition } from '../protocol.ts'
 import type { Quorums } from '../quorums.ts'
 import type { Oracle } from './oracle.ts'
@@ -99,9 +99,7 @@ function randomRun<M>(seed: number, { definition, tiny, oracle }: RandomRunsOpti
   }
   checkProgress(world, seed)
   for (const look of watched) look()
-  const values = [...world.oracle.decided.values()].map((hex) =>
-    decoder.decode(Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16))),
-  )
+  const values = [...world.oracle.decided.values()].map((hex) => decoder.decode(hexToBytes(hex)))
   for (const name of offered) if (!values.includes(name)) throw new Error(`seed ${seed}: ${name} was offered and is not decided`)
   const reads = [...world.nodes.values()].reduce(
     (sum, node) => sum + [...node.reads.values()].filter(({ index }) => index !== undefined).length,
