@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { open, type FileHandle } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { syncBuiltinESMExports } from 'node:module'
 import type { AddressInfo } from 'node:net'
@@ -126,6 +127,16 @@ test.for([
     await expect(backupsIn(name, compress(damaged))).rejects.toMatchObject({ code: 'invalid_input' })
   if (!name.endsWith('.br'))
     await expect(backupsIn(name, Buffer.concat([compress(first), compress(second)]))).rejects.toMatchObject({ code: 'invalid_input' })
+})
+
+test.for([
+  { how: 'writes too little', write: () => Promise.resolve({ bytesWritten: 0, buffer: '' }) },
+  { how: 'refuses to write', write: () => Promise.reject(Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' })) },
+])('if a full temporary folder $how, the error blames that folder and not the archive', async ({ write }) => {
+  const archive = await archiveOf(Buffer.from('intact'))
+  await using anyFile = await open(import.meta.filename)
+  using _ = vi.spyOn(Object.getPrototypeOf(anyFile) as FileHandle, 'write').mockImplementation(write)
+  await expect(backupsIn('a.tar', archive)).rejects.toThrow(/no room.*TMPDIR/)
 })
 
 test('the file of one backup is not mistaken for a damaged archive', async () => {

@@ -85,18 +85,7 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
   for (const name of stopSignals) process.once(name, onSignal)
   const cwd = mkdtempSync(join(tmpdir(), 'synod-backup-'))
   try {
-    await extract({
-      input: openInput(path).chunks,
-      // `file` is passed only because tar recognises Brotli compression by the file name.
-      file: path,
-      codecs: [...zlibCodecs(), uncompressed].map(withEndChecked),
-      // By default, tar refuses a compression ratio above 1000 to 1. Large, similar events can reach that.
-      maxDecompressionRatio: Infinity,
-      cwd,
-      strict: true,
-      preserveOwner: false,
-      noMtime: true,
-    })
+    await unpack(path, cwd)
     const folder = new BackupFolder(cwd)
     if ((await folder.backups()).length === 0) throw new InputError('there is no complete backup in the file: was it cut off?')
     return await use(folder)
@@ -104,6 +93,28 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
     await rm(cwd, { recursive: true, force: true })
     for (const name of stopSignals) process.off(name, onSignal)
   }
+}
+
+async function unpack(path: string, cwd: string): Promise<void> {
+  const noRoom = `there is no room to unpack the archive in ${tmpdir()}: free some space, or set TMPDIR to another folder`
+  const sizes = new Map<string, number>()
+  await extract({
+    input: openInput(path).chunks,
+    // `file` is passed only because tar recognises Brotli compression by the file name.
+    file: path,
+    codecs: [...zlibCodecs(), uncompressed].map(withEndChecked),
+    // By default, tar refuses a compression ratio above 1000 to 1. Large, similar events can reach that.
+    maxDecompressionRatio: Infinity,
+    cwd,
+    strict: true,
+    preserveOwner: false,
+    noMtime: true,
+    onEntry: (entry) => entry.type === 'File' && sizes.set(join(cwd, entry.path), entry.size),
+  }).catch((error: NodeJS.ErrnoException) => {
+    throw error.code === 'ENOSPC' ? new InputError(noRoom) : error
+  })
+  // If the disk fills up during a write, tar does not notice that the file is too short. The backup would look damaged.
+  for (const [file, size] of sizes) if ((await stat(file)).size < size) throw new InputError(noRoom)
 }
 
 const blockBytes = 512
