@@ -231,8 +231,14 @@ export function wrongArgument(name: string, wanted: string, given: unknown): Inv
 
 /** Describes a wrong value in an error message. Unlike JSON.stringify, this never throws. */
 function show(value: unknown): string {
-  // Leave out the text before an `@`, because a connection string has its password there.
-  if (typeof value === 'string') return JSON.stringify(value.replace(/^.+@/s, '…@').slice(0, 64))
+  // Leave out the places where a connection string has its secret: after `password=` or `token=`, and before an `@`.
+  if (typeof value === 'string')
+    return JSON.stringify(
+      value
+        .replace(/([?& ]\w*(password|token)=).+/is, '$1…')
+        .replace(/^.+@/s, '…@')
+        .slice(0, 64),
+    )
   if (typeof value === 'bigint') return `${value}n`
   if (typeof value === 'function') return 'a function'
   if (typeof value !== 'object' || value === null) return String(value).slice(0, 64)

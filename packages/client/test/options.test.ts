@@ -71,7 +71,12 @@ describe('the client refuses', () => {
 
 it('connect does not repeat a connection string, which may contain a password', () => {
   expect(() => connect('esdb://admin:secret@host' as never)).toThrow(/^(?!.*secret).*nodes/)
-  for (const node of ['esdb://admin:secret@host', 'esdb://admin:secret@a:2113,b:2113', 'admin:secret@host'])
+  for (const node of [
+    'esdb://admin:secret@host',
+    'esdb://admin:secret@a:2113,b:2113',
+    'admin:secret@host',
+    'postgres://db?password=secret@secret',
+  ])
     expect(() => connect({ nodes: [node] })).toThrow(/^(?!.*secret).*http or https URL/)
 })
 

@@ -69,6 +69,7 @@ export function nodeUrl(value: string): string {
 export function nodeUrls(value: string): readonly string[] {
   // Check this before splitting the list, because a password may contain a comma.
   if (value.includes('@')) throw new InvalidArgumentError('A URL must have no user name or password: use SYNOD_TOKEN or --token-file.')
+  if (/[?#]/.test(value)) throw new InvalidArgumentError('A URL must have no query or fragment.')
   const urls = value.split(/[\s,]+/).filter((url) => url !== '')
   if (urls.length === 0 || urls.length > 64) throw new InvalidArgumentError('It must be 1 to 64 URLs, separated by commas.')
   for (const text of urls) {

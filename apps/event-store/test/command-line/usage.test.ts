@@ -64,6 +64,10 @@ describe('usage errors', () => {
     [['status', "ada:hunter2' hunter2 @n1"], 'got 1: …@n1'],
     [['ada:hunter2 hunter2@n1'], "unknown command '…@n1'"],
     [['status', '--ada:hunter2 hunter2@n1'], "unknown option '…@n1'"],
+    [['verify', 'postgres://db/synod?user=ada&password=hunter2@hunter2'], "&password=…' is invalid"],
+    [['status', "host=db password='hunter2 hunter2'"], 'got 1: host=db password=…'],
+    [['status', '--nodes', 'http://127.0.0.1:1/?access_token=hunter2'], "?access_token=…' is invalid. A URL must have no query"],
+    [['limits', 'set', 'postgres://ada:hunter2=hunter2@db'], 'write each limit as name=value'],
     [['status', '@synod/consensus-raft'], 'got 1: @synod/consensus-raft'],
   ])('the error for %j shows no password', async (given, message) => {
     const { code, err } = await runSynodHere(given, nowhere)

@@ -41,6 +41,8 @@ function toLimits(given: readonly string[]): Partial<ClusterLimits> {
   const names = Object.keys(limitsShape.shape)
   const entries = given.map((text) => {
     const [name = '', value = '', ...more] = text.split('=')
+    // Do not repeat text that cannot be a name, because it may be a URL with a password.
+    if (/[^\w.-]/.test(name)) throw new UsageError('write each limit as name=value, such as tagsMax=32')
     if (!names.includes(name)) throw new UsageError(`there is no limit ${JSON.stringify(name)}: ${hintOf(name, names, 'use')}`)
     if (given.some((other) => other !== text && other.startsWith(`${name}=`)))
       throw new UsageError(`${name} takes only one value: give it once`)
