@@ -1,5 +1,5 @@
 /** Makes changes to files survive a power failure. */
-import { lstatSync } from 'node:fs'
+import { lstatSync, readSync } from 'node:fs'
 import { mkdir, open, realpath, rename, rm, stat, type FileHandle } from 'node:fs/promises'
 import { dirname } from 'node:path'
 
@@ -46,6 +46,18 @@ export async function makeFolder(folder: string, mode?: number): Promise<void> {
  */
 export function isMissing(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false }) === undefined
+}
+
+/**
+ * Fills `bytes` from an open file, beginning at the position `at`. If the file ends first, the remaining bytes stay as
+ * they are. A single `readSync` is not enough, because it may return fewer bytes than the file has.
+ */
+export function readFully(file: number, bytes: Uint8Array, at: number): void {
+  for (let done = 0; done < bytes.length;) {
+    const count = readSync(file, bytes, done, bytes.length - done, at + done)
+    if (count === 0) return
+    done += count
+  }
 }
 
 export interface WriteOptions {

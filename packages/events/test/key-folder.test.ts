@@ -186,3 +186,17 @@ test.for([' copy', ' (1)', '.old'])(
     await expect(after.open(tree)).rejects.toThrow('move it out of the folder')
   },
 )
+
+test('a read that returns only a part of its bytes is not mistaken for damage', async () => {
+  const saved = await keyFolder(await temporaryFolder()).save('a', Buffer.from('secret'))
+  const { readSync } = fs
+  const readFew = (file: number, bytes: Buffer, offset: number, length: number, at: number): number =>
+    readSync(file, bytes, offset, Math.ceil(length / 2), at)
+  const spy = vi.spyOn(fs, 'readSync').mockImplementation(readFew as typeof readSync)
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    spy.mockRestore()
+    syncBuiltinESMExports()
+  })
+  expect(Buffer.from(saved.subarray()).toString()).toBe('secret')
+})

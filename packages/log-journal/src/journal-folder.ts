@@ -6,11 +6,11 @@
  * finds every write that was ever acknowledged.
  */
 import { randomBytes } from 'node:crypto'
-import { closeSync, constants, fsyncSync, openSync, readdirSync, readSync, renameSync, rmSync, statSync, writeSync } from 'node:fs'
+import { closeSync, constants, fsyncSync, openSync, readdirSync, renameSync, rmSync, statSync, writeSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { syncFolder } from '@synod/durable-files'
+import { readFully, syncFolder } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
 import { endBytes } from './journal-record.ts'
 import { hasRecords, readSegmentHeader, type FoundSegment } from './recover-journal.ts'
@@ -76,7 +76,7 @@ export class JournalFolder {
 
   /** True as long as no other process has taken over the folder. */
   get isOurs(): boolean {
-    readSync(this.#owner, this.#found, 0, ownerBytes, 0)
+    readFully(this.#owner, this.#found, 0)
     return this.#found.equals(this.#mark)
   }
 

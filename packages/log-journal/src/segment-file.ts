@@ -8,10 +8,11 @@
  * void if its sequence number is above `startsAfter`. `bytes` is the size of the file when it was created, so a shorter
  * file has been truncated. The header is padded with zeros to 64 bytes.
  */
-import { closeSync, constants, fdatasync, openSync, readSync, write } from 'node:fs'
+import { closeSync, constants, fdatasync, openSync, write } from 'node:fs'
 import { promisify } from 'node:util'
 import { crc32 } from 'node:zlib'
 import { ByteReader, ByteWriter, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
+import { readFully } from '@synod/durable-files'
 
 export interface SegmentHeader {
   /** The name of the journal: 32 hexadecimal digits. */
@@ -60,7 +61,7 @@ export function readAt(path: string, at: number, length: number): Buffer {
   const bytes = Buffer.alloc(length)
   const file = openSync(path, 'r')
   try {
-    readSync(file, bytes, 0, length, at)
+    readFully(file, bytes, at)
   } finally {
     closeSync(file)
   }

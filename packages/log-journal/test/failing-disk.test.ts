@@ -263,3 +263,17 @@ it.each(['the mark', 'a segment'])('a journal leaves no file open if it cannot w
   await stores[0]!.close()
   expect(() => fs.fstatSync(sync.mock.calls[0]![0] as number)).toThrow('EBADF')
 })
+
+it('a read that returns only a part of its bytes is not mistaken for a lost journal, or for another owner', async () => {
+  const former = await open(undefined)
+  for (const index of [1, 2]) await former.write([slot(index)])
+  await former.close()
+  const { readSync } = fs
+  const readFew = (file: number, bytes: Buffer, offset: number, length: number, at: number): number =>
+    readSync(file, bytes, offset, Math.ceil(length / 2), at)
+  spyOnFiles('readSync').mockImplementation(readFew as typeof readSync)
+  const store = journaledLogStore(database.store(), { folder, segmentBytes: 64 * 1024 })
+  stores.push(store)
+  expect.soft((await store.open('n1')).setBack).toBeUndefined()
+  for (const index of [3, 4]) await store.write([slot(index)])
+})

@@ -1,11 +1,11 @@
 /** Where a node keeps the keys of subjects on disk: small files, separate from the log and its database. */
 import { hash } from 'node:crypto'
-import { closeSync, openSync, readSync } from 'node:fs'
+import { closeSync, openSync } from 'node:fs'
 import { open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Bytes } from '@synod/codec'
-import { makeFolder, syncFolder } from '@synod/durable-files'
+import { makeFolder, readFully, syncFolder } from '@synod/durable-files'
 import { StoreError } from '@synod/log'
 
 /**
@@ -123,7 +123,7 @@ function readRange(path: string, offset: number, length: number): Bytes {
   let file: number | undefined
   try {
     file = openSync(path, 'r')
-    readSync(file, bytes, 0, length, offset)
+    readFully(file, bytes, offset)
     return bytes
   } catch (error) {
     throw isUnreadable(error) ? damaged(path, error.message) : error
