@@ -200,6 +200,9 @@ export class SlotReader {
     if (slots === undefined && kept === undefined) return group.map(() => undefined)
     const slices = group.map(({ slice }) => slice)
     const rows = await this.#blocks(piece, slices)
+    // If a slot is too short for a slice, damage may have shortened it. Only the checksum of the whole slot can tell.
+    const unread = slots === undefined ? undefined : slices.find((_, place) => !rows[place]![0])
+    if (unread !== undefined) for (const row of await this.#rows(piece, `= ${unread.index}`)) this.#checked(epoch, row)
     const unchecked: Place[] = []
     const parts = slices.map((slice, place) => {
       const [blocks, checksums, start] = rows[place]!

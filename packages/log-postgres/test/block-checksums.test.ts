@@ -85,3 +85,9 @@ it('an intact slot stays readable if its block checksums are wrong', async () =>
   await sql(`update slots_1 set ${flip('block_checksums', 0)}`)
   expect(await read(store, 1, 8, 3)).toBe('1:1')
 })
+
+it('a reclaim reports a shortened slot as damaged, so that the slot is repaired', async () => {
+  const { store, sql } = await filled()
+  await sql('update slots_1 set entry = substring(entry for 2048)')
+  await expect(keepFrom(store, 100)).rejects.toMatchObject(damaged)
+})
