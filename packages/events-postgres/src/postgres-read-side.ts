@@ -283,6 +283,7 @@ class PostgresReadSide implements ReadSide {
       `select sequence, principal, key, digest, answer from "${this.#settings.schema}".keys where sequence > $1::bigint order by sequence limit $2::bigint`,
       [above, limit],
     )
+    if (rows.some(([sequence], at) => Number(sequence) <= Number(rows[at - 1]?.[0] ?? above))) throw wrongRow('keys')
     return rows.map(([sequence, principal, key, digest, answer]) => ({
       sequence: Number(sequence),
       principal: text(principal),

@@ -194,3 +194,11 @@ test('a range of slots does not contain the slot that has taken the place of a l
   await side.flush(flush(4))
   await expect(side.slots(1, 3, 10)).rejects.toMatchObject(damageIn('slots'))
 })
+
+test('a list of idempotency keys does not contain the key that has taken the place of a lost one', async () => {
+  const { open, zero } = await filled()
+  await zero('keys')
+  const side = await open(0)
+  await side.flush({ ...flush(4), keys: [4, 5, 6].flatMap((n) => keyedFlush(n).keys), keysDropped: 1 })
+  await expect(side.keys(0, 10)).rejects.toMatchObject(damageIn('keys'))
+})
