@@ -32,7 +32,17 @@ export interface BackupResult extends MeasuredBackup {
  * Adds a backup to a folder, and deletes old ones. Rejects with a ServerError `data_folder_in_use` if another process is
  * backing up to the same folder. Other errors are the same as for `takeBackup`.
  */
-export async function backUp({ path, keep, ...options }: BackUpOptions): Promise<BackupResult> {
+export function backUp(options: BackUpOptions): Promise<BackupResult> {
+  return addToFolder(options).catch((error: unknown) => {
+    const { code, syscall, message } = error as NodeJS.ErrnoException
+    if (code !== 'ENOSPC' && code !== 'EDQUOT') throw error
+    const advice = 'free some space. Old backups are deleted only after a new one is complete'
+    const full = new Error(`there is no space left for the backup in ${options.path}: ${advice} (${message})`, { cause: error })
+    throw Object.assign(full, { code, syscall })
+  })
+}
+
+async function addToFolder({ path, keep, ...options }: BackUpOptions): Promise<BackupResult> {
   // The folder is private, because a backup contains all events and the keys for personal data. Its parent folders
   // get the usual permissions, because other users may share them.
   mkdirSync(dirname(path), { recursive: true })

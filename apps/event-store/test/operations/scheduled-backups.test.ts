@@ -1,7 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import fs, { mkdtempSync, rmSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { backUp } from '../../src/node/back-up.ts'
 import { ScheduledBackups } from '../../src/node/scheduled-backups.ts'
 
 /** Starts the backups of a node that never answers, as if its disk hung. Resolves when the node has been asked. */
@@ -29,4 +31,19 @@ test('a scheduled backup that waits for an answer does not delay a shutdown', { 
   const backups = await backUpHangingNode()
   await backups.stop()
   expect(backups.status.failure).toBeUndefined()
+})
+
+test.for(['ENOSPC', 'EDQUOT'])('a backup that fails with %s names the folder that is full', async (code) => {
+  const path = mkdtempSync(join(tmpdir(), 'synod-backup-'))
+  const write = vi.spyOn(fs, 'writeFileSync').mockImplementationOnce(() => {
+    throw Object.assign(new Error(`${code}: write`), { code, syscall: 'write' })
+  })
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    write.mockRestore()
+    syncBuiltinESMExports()
+    rmSync(path, { recursive: true })
+  })
+  const message = expect.stringContaining(`no space left for the backup in ${path}:`) as string
+  await expect(backUp({ path, node: 'n1', ask: vi.fn() })).rejects.toMatchObject({ code, syscall: 'write', message })
 })
