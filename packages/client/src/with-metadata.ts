@@ -15,12 +15,18 @@ interface CallStorage {
   run<T>(metadata: AddedMetadata, run: () => T): T
 }
 
-interface Platform {
-  readonly process?: { getBuiltinModule?(name: string): { readonly AsyncLocalStorage: new () => CallStorage } | undefined }
+interface AsyncHooks {
+  readonly AsyncLocalStorage?: new () => CallStorage
 }
 
-const hooks = (globalThis as Platform).process?.getBuiltinModule?.('node:async_hooks')
-const storage = hooks && new hooks.AsyncLocalStorage()
+interface Platform extends AsyncHooks {
+  readonly process?: { getBuiltinModule?(name: string): AsyncHooks | undefined }
+}
+
+const platform = globalThis as Platform
+// In the Edge runtime of Next.js, the class is a global, and `getBuiltinModule` throws.
+const AsyncLocalStorage = platform.AsyncLocalStorage ?? platform.process?.getBuiltinModule?.('node:async_hooks')?.AsyncLocalStorage
+const storage = AsyncLocalStorage && new AsyncLocalStorage()
 
 /**
  * Adds metadata to all events that are appended while `run` runs, even after an `await`. If an event's metadata already
