@@ -128,6 +128,8 @@ function liveDriver(publisher: Client<Measured>, subscriber: Client<Measured>, n
       const ended = following.catch((error: unknown) => {
         if (!ending.signal.aborted) throw error
       })
+      // `close` reports the error. An unhandled rejection would end the process before it has stopped the stores.
+      ended.catch(() => {})
       return {
         async close() {
           ending.abort()

@@ -130,6 +130,23 @@ it('measures a node that catches up while appends go on', { timeout: 240_000 }, 
   expect(catchUpReport(figures)).toMatch(/^goal .*it applied [\d,]+ events in \d+\.\d s: [\d,]+ events\/s \(≥ 25,000/m)
 })
 
+it('stops the stores if it is interrupted while a subscriber is waiting', { timeout: 240_000 }, async () => {
+  const ending = new AbortController()
+  const running = bench({
+    plan: { ...plan, rounds: 100, liveMilliseconds: 600 },
+    stores: ['synod'],
+    works: ['live'],
+    report(message) {
+      report(message)
+      if (message.startsWith('live, round 1 ')) setTimeout(() => ending.abort(new Error('told to stop')), 300)
+    },
+    signal: ending.signal,
+  })
+  // Vitest also fails on an unhandled rejection, which would end `pnpm bench` before it has stopped the stores.
+  await expect(running).rejects.toThrow('told to stop')
+  expect(said.at(-1)).toBe('stopping')
+})
+
 it('names a store that is not available, and measures the others', { timeout: 240_000 }, async ({ signal }) => {
   const before = process.env.ETCD_SERVER
   process.env.ETCD_SERVER = '/does/not/exist'
