@@ -1,9 +1,8 @@
 /** Compares this build with another commit. */
-import { checkOutBuild, ownRoot } from '@synod/other-build'
+import { checkOutBuild } from '@synod/other-build'
 import { BenchError } from './bench-error.ts'
 import { compareClusters, comparedReport, ratioOf, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
 import { buildShareMin } from './goals.ts'
-import { multiPaxos } from './synod-protocols.ts'
 
 const thisBuild = 'this build'
 
@@ -15,15 +14,8 @@ export async function benchAgainst(commit: string, options: CompareClustersOptio
     signal.throwIfAborted()
     throw new BenchError((error as Error).message)
   })
-  const storeOf = (root: string) => ({ transport: 'tcp', protocol: multiPaxos, root }) as const
   try {
-    return await compareClusters(
-      [
-        { name: commit, store: storeOf(build.root) },
-        { name: thisBuild, store: storeOf(ownRoot) },
-      ],
-      options,
-    )
+    return await compareClusters([{ name: commit, store: { root: build.root } }, { name: thisBuild }], options)
   } finally {
     await build.remove()
   }

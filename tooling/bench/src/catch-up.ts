@@ -9,7 +9,6 @@ import type { WorkOptions } from './bench-plan.ts'
 import { callAtRate } from './call-at-rate.ts'
 import { catchUpEventsPerSecondGoal } from './goals.ts'
 import { signalNode } from './signal-node.ts'
-import { multiPaxos } from './synod-protocols.ts'
 import { startSynodStore } from './synod-store.ts'
 import type { NodeProcess, Target } from './target.ts'
 import { whole } from './whole.ts'
@@ -36,7 +35,7 @@ const reportEvents = 100_000
 /** Starts a cluster, measures, and leaves nothing behind. @throws BenchError, or the signal's reason */
 export async function benchCatchUp(options: CatchUpOptions): Promise<CatchUpFigures> {
   options.report('starting three nodes')
-  const store = await startSynodStore({ transport: 'tcp', protocol: multiPaxos }, options.signal)
+  const store = await startSynodStore(options.signal)
   try {
     return await measure(store.targets[0]!, options)
   } finally {

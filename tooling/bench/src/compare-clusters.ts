@@ -16,7 +16,7 @@ import type { RunningStore, Target } from './target.ts'
 
 export interface ComparedCluster {
   readonly name: string
-  readonly store: SynodStoreOptions
+  readonly store?: SynodStoreOptions
   /** Runs before the first round. Returns the target to measure. */
   readonly prepare?: (target: Target) => Promise<Target>
 }
@@ -56,7 +56,7 @@ export async function compareClusters(
     const targets: Target[] = []
     for (const { name, store, prepare } of clusters) {
       report(`starting three nodes: ${name}`)
-      running.push(await startSynodStore(store, signal))
+      running.push(await startSynodStore(signal, store))
       const target = running.at(-1)!.targets[0]!
       targets.push((await prepare?.(target)) ?? target)
     }

@@ -31,7 +31,6 @@ export async function startEmmett(): Promise<RunningStore> {
         client:
           'version 0.42 on one Postgres like that of a Synod node; appendToStream over a pool of 10 connections (emmett-postgresql, pg)',
         pids: [server.pid],
-        prepare: () => Promise.resolve(),
         async append(turn) {
           await store.appendToStream(`bench-${turn % streamsCount}`, events)
         },

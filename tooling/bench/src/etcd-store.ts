@@ -31,7 +31,6 @@ export async function startEtcd(): Promise<RunningStore> {
         durable: 'fsync at 2 of 3',
         client: `three etcd servers ${cluster.version}; gRPC to the leader, not the JSON gateway, one HTTP/2 connection, put of a new key (node:http2)`,
         pids: cluster.pids,
-        prepare: () => Promise.resolve(),
         append: (turn) => put(session, `bench-${turn % streamsCount}/${keysCount++}`, value),
       },
     ],

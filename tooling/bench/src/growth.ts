@@ -4,7 +4,6 @@
  */
 import { compareClusters, comparedReport, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
 import { growthGoal } from './goals.ts'
-import { multiPaxos } from './synod-protocols.ts'
 import { streamsCount, type Target } from './target.ts'
 import { whole } from './whole.ts'
 
@@ -22,14 +21,8 @@ const reportStreams = 100_000
 
 /** Measures appends to a large store and to one that started empty. @throws BenchError, or the signal's reason */
 export function benchGrowth(options: GrowthOptions): Promise<ComparedFigures[]> {
-  const store = { transport: 'tcp', protocol: multiPaxos } as const
-  return compareClusters(
-    [
-      { name: names[0], store },
-      { name: names[1], store, prepare: (target) => fill(target, options) },
-    ],
-    { ...options, loads: [growthGoal.inFlight] },
-  )
+  const large = { name: names[1], prepare: (target: Target) => fill(target, options) }
+  return compareClusters([{ name: names[0] }, large], { ...options, loads: [growthGoal.inFlight] })
 }
 
 export function growthReport(streams: number, figures: readonly ComparedFigures[]): string {

@@ -54,7 +54,6 @@ export async function startJetstream(signal: AbortSignal): Promise<RunningStore>
       durable: 'page cache at 2 of 3, fsync every 2 min',
       client: `three nats-servers ${appends.info?.version ?? ''}; nats.js to the stream's leader, one connection, each publish awaits its acknowledgement`,
       pids: cluster.servers.map(({ pid }) => pid),
-      prepare: () => Promise.resolve(),
       append: (turn: number) => publish(client, streams.append, turn, payload),
       replay: replayDriver(await toLeader(streams.replay)),
       live: liveDriver(await toLeader(streams.live), await toLeader(streams.live)),

@@ -41,7 +41,7 @@ const pauseAfterFailureMilliseconds = 50
  */
 export async function runRound(target: Target, { inFlight, milliseconds, countsMessages = true, signal }: RoundOptions): Promise<Round> {
   const protocol = countsMessages ? target.protocol : undefined
-  await target.prepare(inFlight)
+  await target.prepare?.(inFlight)
   const microseconds = createHistogram({ figures: 3 })
   const failed: string[] = []
   let turn = 0

@@ -12,13 +12,7 @@ const reachable = { ...multiPaxos, arguments: ['--host', '0.0.0.0'] }
 
 /** @throws BenchError, or the signal's reason */
 export function benchSecurity(options: CompareClustersOptions): Promise<ComparedFigures[]> {
-  return compareClusters(
-    [
-      { name: names[0], store: { transport: 'tcp', protocol: multiPaxos } },
-      { name: names[1], store: { transport: 'tcp', protocol: reachable } },
-    ],
-    options,
-  )
+  return compareClusters([{ name: names[0] }, { name: names[1], store: { protocol: reachable } }], options)
 }
 
 export function securityReport(figures: readonly ComparedFigures[]): string {

@@ -22,23 +22,19 @@ export interface StoreStart {
 const overNats = { ...multiPaxos, target: { ...multiPaxos.target, key: 'synod-nats', name: 'Synod over NATS' } } as const
 
 export const stores: readonly StoreStart[] = [
-  {
-    name: 'Synod over TCP, three nodes with a Postgres each',
-    keys: ['synod', 'synod-http'],
-    start: (signal) => startSynodStore({ transport: 'tcp', protocol: multiPaxos }, signal),
-  },
+  { name: 'Synod over TCP, three nodes with a Postgres each', keys: ['synod', 'synod-http'], start: startSynodStore },
   {
     name: 'Synod over NATS, three nodes with a Postgres each and one nats-server',
     keys: ['synod-nats'],
     async start(signal) {
       await findNats()
-      return startSynodStore({ transport: 'nats', protocol: overNats }, signal)
+      return startSynodStore(signal, { transport: 'nats', protocol: overNats })
     },
   },
   ...otherCores.map((protocol) => ({
     name: `${protocol.target.name}, three nodes with a Postgres each`,
     keys: [protocol.target.key],
-    start: (signal: AbortSignal) => startSynodStore({ transport: 'tcp', protocol }, signal),
+    start: (signal: AbortSignal) => startSynodStore(signal, { protocol }),
   })),
   {
     name: 'Synod on JetStream, three nodes with a Postgres each and three nats-servers',

@@ -5,9 +5,9 @@ import type { Client, connect as connectClient } from '@synod/client'
 import { BenchError } from './bench-error.ts'
 import { eventBody, type EventBody } from './event-body.ts'
 import { synodCluster } from './synod-cluster.ts'
-import type { SynodProcess } from './synod-process.ts'
+import type { SynodProcess, SynodTransport } from './synod-process.ts'
 import { synodProtocolDriver } from './synod-protocol-driver.ts'
-import type { SynodStoreOptions } from './synod-store.ts'
+import type { SynodProtocol } from './synod-protocols.ts'
 import { streamsCount, type ConditionalDriver, type LiveDriver, type NodeProcess, type ReplayDriver, type Target } from './target.ts'
 
 type Measured = { readonly type: 'Measured'; readonly data: EventBody }
@@ -17,7 +17,8 @@ const replayPrefix = 'replay-'
 
 /** Uses Synod as a service does: @synod/client gets the addresses of all nodes and finds the leader. */
 export function synodClientTarget(
-  { transport, protocol: { target, protocol, leads } }: Pick<SynodStoreOptions, 'transport' | 'protocol'>,
+  transport: SynodTransport,
+  { target, protocol, leads }: SynodProtocol,
   cluster: SynodProcess,
   leaderUrl: string | undefined,
   connect: typeof connectClient,
@@ -34,7 +35,6 @@ export function synodClientTarget(
     ...target,
     client: `three nodes with a Postgres ${postgresVersion} each, ${transport === 'tcp' ? 'TCP' : 'NATS'} between them; @synod/client, one WebSocket to ${leads ? 'the leader' : 'a node'}`,
     pids: [pid],
-    prepare: () => Promise.resolve(),
     async append(turn) {
       await client.append(streams[turn % streamsCount] ?? '', event)
     },

@@ -17,7 +17,7 @@ type NatsCluster = Awaited<ReturnType<typeof startNatsCluster>>
 export async function startSequencedStore(signal: AbortSignal): Promise<RunningStore> {
   const nats = await startNatsCluster()
   try {
-    const store = await startSynodStore({ transport: 'tcp', protocol: sequenced, environment: { NATS_URL: nats.urls.join(',') } }, signal)
+    const store = await startSynodStore(signal, { protocol: sequenced, environment: { NATS_URL: nats.urls.join(',') } })
     const pids = nats.servers.map(({ pid }) => pid)
     return {
       targets: store.targets.map((target) => ({

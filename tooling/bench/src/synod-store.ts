@@ -6,12 +6,14 @@ import { synodClientTarget } from './synod-client-target.ts'
 import { synodCluster } from './synod-cluster.ts'
 import { synodHttpTarget } from './synod-http-target.ts'
 import { startSynod, type SynodTransport } from './synod-process.ts'
-import type { SynodProtocol } from './synod-protocols.ts'
+import { multiPaxos, type SynodProtocol } from './synod-protocols.ts'
 import type { RunningStore } from './target.ts'
 
 export interface SynodStoreOptions {
-  readonly transport: SynodTransport
-  readonly protocol: SynodProtocol
+  /** Default: TCP. */
+  readonly transport?: SynodTransport
+  /** Default: Multi-Paxos. */
+  readonly protocol?: SynodProtocol
   /**
    * The repository clone to measure. The benchmark uses both the nodes and the client library of that clone's build.
    * Default: this clone.
@@ -26,12 +28,12 @@ export interface SynodStoreOptions {
  * default configuration.
  * @throws BenchError with the output of `start`
  */
-export async function startSynodStore(options: SynodStoreOptions, signal: AbortSignal): Promise<RunningStore> {
-  const { transport, protocol, root = ownRoot, environment = {} } = options
+export async function startSynodStore(signal: AbortSignal, options: SynodStoreOptions = {}): Promise<RunningStore> {
+  const { transport = 'tcp', protocol = multiPaxos, root = ownRoot, environment = {} } = options
   const cluster = await startSynod({ root, transport, arguments: protocol.arguments, environment }, signal)
   try {
     const { leaderUrl } = await synodCluster(cluster, signal)
-    const client = synodClientTarget({ transport, protocol }, cluster, leaderUrl, await connectOf(root))
+    const client = synodClientTarget(transport, protocol, cluster, leaderUrl, await connectOf(root))
     const hasHttp = client.key === 'synod' && leaderUrl !== undefined && cluster.token === undefined
     const targets = hasHttp ? [client, synodHttpTarget(leaderUrl, cluster.pid)] : [client]
     return {

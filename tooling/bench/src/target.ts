@@ -8,11 +8,8 @@ export interface Target {
   readonly client: string
   /** The ids of the store's processes, not including the load generator. Measurements also cover their descendants. */
   readonly pids: readonly number[]
-  /**
-   * Prepares the target for this many concurrent appends. Later calls of `append` use the resources that this call
-   * opened.
-   */
-  prepare(inFlight: number): Promise<void>
+  /** Opens the connections for this many concurrent appends. Only the HTTP target needs this. */
+  prepare?(inFlight: number): Promise<void>
   /**
    * Appends one event. Resolves when the store has acknowledged it, and rejects otherwise. `turn` increases with each
    * call and selects the stream.

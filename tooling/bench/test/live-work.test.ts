@@ -50,7 +50,6 @@ function targetOf(publish: (number: number, deliver: (number: number) => void) =
     durable: 'nothing',
     client: 'none',
     pids: [],
-    prepare: () => Promise.resolve(),
     append: () => Promise.resolve(),
     live: {
       subscriber: 'none',

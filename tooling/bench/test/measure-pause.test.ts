@@ -49,5 +49,5 @@ it('keeps appending after a kill that takes longer than the measurement period',
 })
 
 function targetOf(append: () => Promise<void>): Target {
-  return { key: 'synod', name: 'none', durable: 'nothing', client: 'none', pids: [], prepare: () => Promise.resolve(), append }
+  return { key: 'synod', name: 'none', durable: 'nothing', client: 'none', pids: [], append }
 }

@@ -116,5 +116,5 @@ it.runIf(process.platform === 'linux')('finds a memory peak between two samples,
 })
 
 function targetOf(append: (turn: number) => Promise<void>): Target {
-  return { key: 'etcd', name: 'none', durable: 'nothing', client: 'none', pids: [], prepare: () => Promise.resolve(), append }
+  return { key: 'etcd', name: 'none', durable: 'nothing', client: 'none', pids: [], append }
 }
