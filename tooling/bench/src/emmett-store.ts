@@ -9,18 +9,13 @@ import { streamsCount, type RunningStore } from './target.ts'
  * when every append needs a sync. The pool has ten connections; more did not make it faster.
  */
 export async function startEmmett(): Promise<RunningStore> {
+  await using starting = new AsyncDisposableStack()
   const server = await temporaryPostgres({ settings: { wal_init_zero: 'on' } })
+  starting.defer(() => server.remove())
   const store = getPostgreSQLEventStore(server.connectionString)
-  const close = async (): Promise<void> => {
-    await store.close()
-    await server.remove()
-  }
-  try {
-    await store.schema.migrate()
-  } catch (error) {
-    await close()
-    throw error
-  }
+  starting.defer(() => store.close())
+  await store.schema.migrate()
+  const started = starting.move()
   const events = [{ type: 'Measured' as const, data: eventBody() }]
   return {
     targets: [
@@ -36,6 +31,6 @@ export async function startEmmett(): Promise<RunningStore> {
         },
       },
     ],
-    close,
+    close: () => started.disposeAsync(),
   }
 }

@@ -22,15 +22,12 @@ const pullMessagesMax = 10_000
  * @throws ServerError `nats_not_found` if nats-server is neither installed nor available for download
  */
 export async function startJetstream(signal: AbortSignal): Promise<RunningStore> {
+  await using starting = new AsyncDisposableStack()
   const cluster = await startNatsCluster()
-  const connections: NatsConnection[] = []
-  const close = async (): Promise<void> => {
-    await Promise.all(connections.splice(0).map((connection) => connection.close()))
-    await cluster.stop()
-  }
+  starting.defer(() => cluster.stop())
   const open = async (servers: string | undefined): Promise<NatsConnection> => {
     const connection = await connect({ servers: servers ?? [], ignoreClusterUpdates: true })
-    connections.push(connection)
+    starting.defer(() => connection.close())
     // Send a warm-up request to JetStream's API, because the answer to the first request can get lost. A server
     // subscribes to the API's answers only when it forwards its first request. The answer is lost if it comes from a
     // server that has not yet seen that subscription. This would affect a request to create a consumer, which any
@@ -38,31 +35,27 @@ export async function startJetstream(signal: AbortSignal): Promise<RunningStore>
     await jetstreamManager(connection)
     return connection
   }
-  try {
-    const first = await open(cluster.urls[0])
-    // The servers are named nats-1, nats-2, … The client of a stream connects to the stream's leader.
-    const toLeader = async (stream: string): Promise<NatsConnection> => {
-      const leader = await createStream(first, stream, signal)
-      return open(cluster.servers[Number(leader.replace('nats-', '')) - 1]?.url)
-    }
-    const appends = await toLeader(streams.append)
-    const client = jetstream(appends)
-    const payload = Buffer.from(JSON.stringify(eventBody()))
-    const target = {
-      key: 'jetstream',
-      name: 'JetStream R3',
-      durable: 'page cache at 2 of 3, fsync every 2 min',
-      client: `three nats-servers ${appends.info?.version ?? ''}; nats.js to the stream's leader, one connection, each publish awaits its acknowledgement`,
-      pids: cluster.servers.map(({ pid }) => pid),
-      append: (turn: number) => publish(client, streams.append, turn, payload),
-      replay: replayDriver(await toLeader(streams.replay)),
-      live: liveDriver(await toLeader(streams.live), await toLeader(streams.live)),
-    } as const
-    return { targets: [target], close }
-  } catch (error) {
-    await close()
-    throw error
+  const first = await open(cluster.urls[0])
+  // The servers are named nats-1, nats-2, … The client of a stream connects to the stream's leader.
+  const toLeader = async (stream: string): Promise<NatsConnection> => {
+    const leader = await createStream(first, stream, signal)
+    return open(cluster.servers[Number(leader.replace('nats-', '')) - 1]?.url)
   }
+  const appends = await toLeader(streams.append)
+  const client = jetstream(appends)
+  const payload = Buffer.from(JSON.stringify(eventBody()))
+  const target = {
+    key: 'jetstream',
+    name: 'JetStream R3',
+    durable: 'page cache at 2 of 3, fsync every 2 min',
+    client: `three nats-servers ${appends.info?.version ?? ''}; nats.js to the stream's leader, one connection, each publish awaits its acknowledgement`,
+    pids: cluster.servers.map(({ pid }) => pid),
+    append: (turn: number) => publish(client, streams.append, turn, payload),
+    replay: replayDriver(await toLeader(streams.replay)),
+    live: liveDriver(await toLeader(streams.live), await toLeader(streams.live)),
+  } as const
+  const started = starting.move()
+  return { targets: [target], close: () => started.disposeAsync() }
 }
 
 async function publish(client: JetStreamClient, stream: string, turn: number, payload: Uint8Array): Promise<void> {

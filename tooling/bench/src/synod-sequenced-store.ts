@@ -4,35 +4,29 @@
  */
 import { jetstreamManager } from '@nats-io/jetstream'
 import { connect } from '@nats-io/transport-node'
-import { startNatsCluster } from '@synod/local-servers'
+import { startNatsCluster, type NatsCluster } from '@synod/local-servers'
 import { request } from 'undici'
 import { BenchError } from './bench-error.ts'
 import { sequenced } from './synod-protocols.ts'
 import { startSynodStore } from './synod-store.ts'
 import type { ProtocolDriver, RunningStore } from './target.ts'
 
-type NatsCluster = Awaited<ReturnType<typeof startNatsCluster>>
-
 /** @throws ServerError `nats_not_found`, or BenchError with the output of `start` */
 export async function startSequencedStore(signal: AbortSignal): Promise<RunningStore> {
+  await using starting = new AsyncDisposableStack()
   const nats = await startNatsCluster()
-  try {
-    const store = await startSynodStore(signal, { protocol: sequenced, environment: { NATS_URL: nats.urls.join(',') } })
-    const pids = nats.servers.map(({ pid }) => pid)
-    return {
-      targets: store.targets.map((target) => ({
-        ...target,
-        pids: [...target.pids, ...pids],
-        ...(target.protocol !== undefined && { protocol: withNats(target.protocol, nats) }),
-      })),
-      async close() {
-        await store.close()
-        await nats.stop()
-      },
-    }
-  } catch (error) {
-    await nats.stop()
-    throw error
+  starting.defer(() => nats.stop())
+  const store = await startSynodStore(signal, { protocol: sequenced, environment: { NATS_URL: nats.urls.join(',') } })
+  starting.defer(() => store.close())
+  const started = starting.move()
+  const pids = nats.servers.map(({ pid }) => pid)
+  return {
+    targets: store.targets.map((target) => ({
+      ...target,
+      pids: [...target.pids, ...pids],
+      ...(target.protocol !== undefined && { protocol: withNats(target.protocol, nats) }),
+    })),
+    close: () => started.disposeAsync(),
   }
 }
 

@@ -30,23 +30,16 @@ export interface SynodStoreOptions {
  */
 export async function startSynodStore(signal: AbortSignal, options: SynodStoreOptions = {}): Promise<RunningStore> {
   const { transport = 'tcp', protocol = multiPaxos, root = ownRoot, environment = {} } = options
+  await using starting = new AsyncDisposableStack()
   const cluster = await startSynod({ root, transport, arguments: protocol.arguments, environment }, signal)
-  try {
-    const { leaderUrl } = await synodCluster(cluster, signal)
-    const client = synodClientTarget(transport, protocol, cluster, leaderUrl, await connectOf(root))
-    const hasHttp = client.key === 'synod' && leaderUrl !== undefined && cluster.token === undefined
-    const targets = hasHttp ? [client, synodHttpTarget(leaderUrl, cluster.pid)] : [client]
-    return {
-      targets,
-      async close() {
-        await Promise.all(targets.map((target) => target.close()))
-        await cluster.stop()
-      },
-    }
-  } catch (error) {
-    await cluster.stop()
-    throw error
-  }
+  starting.defer(() => cluster.stop())
+  const { leaderUrl } = await synodCluster(cluster, signal)
+  const client = synodClientTarget(transport, protocol, cluster, leaderUrl, await connectOf(root))
+  const hasHttp = client.key === 'synod' && leaderUrl !== undefined && cluster.token === undefined
+  const targets = hasHttp ? [client, synodHttpTarget(leaderUrl, cluster.pid)] : [client]
+  for (const target of targets) starting.defer(() => target.close())
+  const started = starting.move()
+  return { targets, close: () => started.disposeAsync() }
 }
 
 /**
