@@ -1,10 +1,11 @@
 import Table from 'cli-table3'
 import { benchTables, type BenchTable } from './bench-tables.ts'
 import type { BenchResult } from './bench.ts'
+import type { Round } from './run-round.ts'
 
 /**
- * Published figures for KurrentDB. The benchmark cannot run KurrentDB, because no package registry offers it.
- * docs/bench.md says where the figures come from.
+ * Published figures for KurrentDB. The benchmark cannot run KurrentDB, because neither Debian nor conda-forge has a
+ * package for it. docs/bench.md says where the figures come from.
  */
 const kurrentFigures = 'KurrentDB, NOT measured here: its makers have advertised 15,000 writes/s and 50,000 reads/s, on other machines'
 
@@ -49,22 +50,20 @@ function drawn({ columns, rows }: BenchTable): string {
 
 function failures({ append, conditional, live, memory, protocols }: BenchResult): string[] {
   return [
-    ...[...append, ...protocols].flatMap(({ name, inFlight, rounds }) =>
-      rounds
-        .filter((round) => round.failures > 0)
-        .map(
-          (round) => `${name}, ${inFlight} in flight: ${round.failures} appends failed and are not counted; one of them: ${round.failure}`,
-        ),
-    ),
-    ...conditional.flatMap(({ name, rounds }) =>
-      rounds
-        .flatMap(({ plain, conditional: under, etcd }) => [plain, under, ...(etcd === undefined ? [] : [etcd])])
-        .filter((round) => round.failures > 0)
-        .map((round) => `${name}, conditional: ${round.failures} appends failed and are not counted; one of them: ${round.failure}`),
-    ),
+    ...[...append, ...protocols].flatMap(({ name, inFlight, rounds }) => failedAppends(`${name}, ${inFlight} in flight`, rounds)),
+    ...conditional.flatMap(({ name, rounds }) => {
+      const all = rounds.flatMap((round) => [round.plain, round.conditional, round.etcd]).filter((round) => round !== undefined)
+      return failedAppends(`${name}, conditional`, all)
+    }),
     ...live.flatMap(({ name, rounds }) =>
       rounds.filter(({ missing }) => missing > 0).map(({ missing }) => `${name}, live: ${missing} events did not arrive`),
     ),
     ...memory.flatMap(({ name, failure }) => (failure === undefined ? [] : `${name}, memory: ${failure}`)),
   ].map((line) => `FAILURES   ${line}`)
+}
+
+function failedAppends(label: string, rounds: readonly Round[]): string[] {
+  return rounds
+    .filter((round) => round.failures > 0)
+    .map((round) => `${label}: ${round.failures} appends failed and are not counted; one of them: ${round.failure}`)
 }

@@ -1,3 +1,4 @@
+import type { AppendFigures } from './append-work.ts'
 import type { BenchResult } from './bench.ts'
 import type { Comparison } from './compare.ts'
 import { conditionalGoals, residentBytesGoal, type Measure } from './goals.ts'
@@ -37,42 +38,30 @@ export function benchTables(result: BenchResult): BenchTable[] {
   ].filter(({ rows }) => rows.length > 0)
 }
 
+const appendColumns = [right('appends/s'), right('p50 ms'), right('p99 ms'), right('CPU s/1,000')]
+
+function appendCells({ appendsPerSecond, p50Milliseconds, p99Milliseconds, storeSecondsPer1000 }: AppendFigures['median']): string[] {
+  return [whole(appendsPerSecond), p50Milliseconds.toFixed(2), p99Milliseconds.toFixed(2), storeSecondsPer1000?.toFixed(3) ?? '–']
+}
+
 function appendTable({ append, comparisons }: BenchResult): BenchTable {
   const rows: string[][] = []
   for (const inFlight of new Set(append.map((figures) => figures.inFlight))) {
     const figures = append.filter((one) => one.inFlight === inFlight)
     for (const { name, durable, median } of figures) {
-      const { appendsPerSecond, p50Milliseconds, p99Milliseconds, storeSecondsPer1000, loadCores } = median
-      const times = [p50Milliseconds.toFixed(2), p99Milliseconds.toFixed(2), storeSecondsPer1000?.toFixed(3) ?? '–', loadCores.toFixed(2)]
-      rows.push([String(inFlight), name, whole(appendsPerSecond), ...times, durable, ''])
+      rows.push([String(inFlight), name, ...appendCells(median), median.loadCores.toFixed(2), durable, ''])
     }
     for (const one of comparisons.filter((comparison) => comparison.work === 'append' && comparison.inFlight === inFlight)) {
       const ratios = ratioCells(one, 'appendsPerSecond', 'p50Milliseconds', 'p99Milliseconds')
       rows.push([String(inFlight), divided(one, figures), ...ratios, '', '', '', goalOf(one)])
     }
   }
-  const columns = [
-    right('in flight'),
-    left('store'),
-    right('appends/s'),
-    right('p50 ms'),
-    right('p99 ms'),
-    right('CPU s/1,000'),
-    right('load, cores'),
-    left('durable when answered'),
-    left('goal'),
-  ]
+  const columns = [right('in flight'), left('store'), ...appendColumns, right('load, cores'), left('durable when answered'), left('goal')]
   return { title: 'Append', columns, rows }
 }
 
 function conditionalTable({ conditional }: BenchResult): BenchTable {
   const rows = conditional.flatMap(({ name, condition, plain, conditional: under, etcd, rounds }) => {
-    const figuresOf = ({ appendsPerSecond, p50Milliseconds, p99Milliseconds, storeSecondsPer1000 }: typeof plain): string[] => [
-      whole(appendsPerSecond),
-      p50Milliseconds.toFixed(2),
-      p99Milliseconds.toFixed(2),
-      storeSecondsPer1000?.toFixed(3) ?? '–',
-    ]
     const ratesOf = (kind: 'conditional' | 'plain' | 'etcd'): number[] => rounds.map((round) => round[kind]?.appendsPerSecond ?? 0)
     const dividedBy = (kind: 'plain' | 'etcd', { appendsPerSecond }: typeof plain): string[] => {
       const ratio = under.appendsPerSecond / appendsPerSecond
@@ -80,21 +69,13 @@ function conditionalTable({ conditional }: BenchResult): BenchTable {
       return [`${name}, conditional ÷ ${kind}`, '', cell, '', '', '', verdictText(ratio, conditionalGoals[kind])]
     }
     return [
-      [name, 'none', ...figuresOf(plain), ''],
-      [name, condition, ...figuresOf(under), ''],
+      [name, 'none', ...appendCells(plain), ''],
+      [name, condition, ...appendCells(under), ''],
       dividedBy('plain', plain),
-      ...(etcd === undefined ? [] : [['etcd', 'none', ...figuresOf(etcd), ''], dividedBy('etcd', etcd)]),
+      ...(etcd === undefined ? [] : [['etcd', 'none', ...appendCells(etcd), ''], dividedBy('etcd', etcd)]),
     ]
   })
-  const columns = [
-    left('store'),
-    left('condition'),
-    right('appends/s'),
-    right('p50 ms'),
-    right('p99 ms'),
-    right('CPU s/1,000'),
-    left('goal'),
-  ]
+  const columns = [left('store'), left('condition'), ...appendColumns, left('goal')]
   return { title: `Append with a condition, ${conditional[0]?.inFlight ?? 0} in flight`, columns, rows }
 }
 

@@ -3,6 +3,7 @@
  * cluster for each round.) The stores take turns, round by round, so that other activity on the machine affects all of
  * them alike. Stores that are not being measured are idle. Each figure is the median of its rounds.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { appendWork, type AppendFigures } from './append-work.ts'
 import { BenchError } from './bench-error.ts'
 import type { BenchPlan, Work, WorkOptions } from './bench-plan.ts'
@@ -16,7 +17,7 @@ import { processorSeconds } from './processor-time.ts'
 import { protocolsWork, type ProtocolFigures } from './protocols-work.ts'
 import { replayWork, type ReplayFigures } from './replay-work.ts'
 import { startStore, stores, type Missing, type StoreStart } from './stores.ts'
-import { protocolStoreKeys, usualStoreKeys, type RunningStore, type StoreKey, type Target } from './target.ts'
+import { protocolStoreKeys, usualStoreKeys, type StoreKey, type Target } from './target.ts'
 
 export interface BenchResult {
   readonly version: 2
@@ -79,9 +80,11 @@ export async function bench(options: BenchOptions): Promise<BenchResult> {
 
 async function compareStores(options: BenchOptions, missing: Missing[]): Promise<Figures> {
   const { works, stores: wanted = usualStoreKeys } = options
-  const running: RunningStore[] = []
+  // Wait for every start, even if one fails, so that all stores that did start are stopped again.
+  const starts = await Promise.allSettled(startsOf(wanted).map((store) => startStore(store, options, missing)))
+  const running = starts.flatMap((start) => (start.status === 'fulfilled' ? (start.value ?? []) : []))
   try {
-    await startStores(startsOf(wanted), options, running, missing)
+    for (const start of starts) if (start.status === 'rejected') throw start.reason
     const targets = running.flatMap((store) => store.targets).filter(({ key }) => wanted.includes(key))
     if (targets.length === 0) return noFigures
     const idleCores = await measureIdle(targets)
@@ -104,26 +107,10 @@ function startsOf(wanted: readonly StoreKey[]): readonly StoreStart[] {
   return stores.filter(({ keys }) => keys.some((key) => wanted.includes(key)))
 }
 
-/** Starts all stores at the same time, and adds them to `running` in the order in which `starting` lists them. */
-async function startStores(
-  starting: readonly StoreStart[],
-  options: BenchOptions,
-  running: RunningStore[],
-  missing: Missing[],
-): Promise<void> {
-  const outcomes = await Promise.allSettled(starting.map((store) => startStore(store, options, missing)))
-  const failures: unknown[] = []
-  for (const outcome of outcomes) {
-    if (outcome.status === 'rejected') failures.push(outcome.reason)
-    else if (outcome.value !== undefined) running.push(outcome.value)
-  }
-  if (failures.length > 0) throw failures[0]
-}
-
 async function measureIdle(targets: readonly Target[]): Promise<number | undefined> {
   const pids = [...new Set(targets.flatMap((target) => target.pids))]
   const [before, startedAt] = [processorSeconds(pids), performance.now()]
-  await new Promise((resolve) => setTimeout(resolve, idleMilliseconds))
+  await sleep(idleMilliseconds)
   const after = processorSeconds(pids)
   return before === undefined || after === undefined ? undefined : ((after - before) / (performance.now() - startedAt)) * 1000
 }

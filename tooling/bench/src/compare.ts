@@ -1,7 +1,7 @@
 import type { AppendFigures } from './append-work.ts'
 import { goals, type Goal, type Measure } from './goals.ts'
 import type { LiveFigures } from './live-work.ts'
-import { isWithin, spreadOf, type Spread } from './ratios.ts'
+import { isWithin, spreadOf, type Bound, type Spread } from './ratios.ts'
 import type { ReplayFigures } from './replay-work.ts'
 import type { StoreKey } from './target.ts'
 
@@ -13,7 +13,7 @@ export interface Comparison {
   readonly peer: StoreKey
   readonly ratios: Readonly<Partial<Record<Measure, number>>>
   readonly spreads: Readonly<Partial<Record<Measure, Spread>>>
-  readonly goal?: { readonly measure: Measure; readonly atLeast?: number; readonly atMost?: number; readonly isMet: boolean }
+  readonly goal?: Bound & { readonly measure: Measure; readonly isMet: boolean }
 }
 
 interface Measured {

@@ -21,17 +21,18 @@ export async function measurePause(
     longest = Math.max(longest, now - lastAt)
     lastAt = now
   }
-  // Leave out the protocol's counters, because a killed node cannot report them.
-  const { protocol: _, ...uncounted } = target
-  const watched = { ...uncounted, append: (turn: number) => target.append(turn).then(look) }
+  const watched = { ...target, append: (turn: number) => target.append(turn).then(look) }
   // Run the round until it is aborted, not for a fixed time. `kill` first waits until all nodes are serving, so we do
   // not know in advance when the kill happens.
   const ending = new AbortController()
-  const appending = runRound(watched, { inFlight, milliseconds: Infinity, signal: AbortSignal.any([signal, ending.signal]) }).catch(
-    (error: unknown) => {
-      if (error !== ending.signal.reason) throw error
-    },
-  )
+  const appending = runRound(watched, {
+    inFlight,
+    milliseconds: Infinity,
+    countsMessages: false, // a killed node cannot report its counters
+    signal: AbortSignal.any([signal, ending.signal]),
+  }).catch((error: unknown) => {
+    if (error !== ending.signal.reason) throw error
+  })
   const killing = sleep(beforeKillMilliseconds)
     .then(kill)
     .then((killed) => {

@@ -47,13 +47,7 @@ export async function protocolsWork(starts: readonly StoreStart[], options: Work
       try {
         const [target] = running.targets
         if (target?.protocol === undefined) throw new BenchError(`${start.name} has no consensus protocol to measure`)
-        const { name } = target.protocol
-        const one = measured.get(start) ?? {
-          target,
-          protocol: name,
-          loads: new Map<number, Round[]>(),
-          pauses: new Map<string, number[]>(),
-        }
+        const one: Measured = measured.get(start) ?? { target, protocol: target.protocol.name, loads: new Map(), pauses: new Map() }
         measured.set(start, one)
         await measureRound(target, target.protocol, one, options)
       } finally {

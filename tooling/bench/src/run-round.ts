@@ -43,9 +43,8 @@ export async function runRound(target: Target, { inFlight, milliseconds, countsM
   const protocol = countsMessages ? target.protocol : undefined
   await target.prepare?.(inFlight)
   const microseconds = createHistogram({ figures: 3 })
-  const failed: string[] = []
+  const failures: string[] = []
   let turn = 0
-  let failures = 0
   const countsBefore = await protocol?.counts()
   const storeBefore = processorSeconds(target.pids)
   const loadBefore = process.cpuUsage()
@@ -58,8 +57,7 @@ export async function runRound(target: Target, { inFlight, milliseconds, countsM
         await target.append(turn++)
         microseconds.record(Math.max(1, Math.round((performance.now() - sentAt) * 1000)))
       } catch (error) {
-        failures++
-        failed[0] ??= (error as Error).message
+        failures.push((error as Error).message)
         await sleep(pauseAfterFailureMilliseconds)
       }
     } while (performance.now() < endsAt && !signal.aborted)
@@ -77,7 +75,7 @@ export async function runRound(target: Target, { inFlight, milliseconds, countsM
     p50Milliseconds: percentile(50),
     p99Milliseconds: percentile(99),
     appends,
-    failures,
+    failures: failures.length,
     loadCores: (load.user + load.system) / 1000 / elapsed,
     ...(storeBefore !== undefined &&
       storeAfter !== undefined &&
@@ -90,6 +88,6 @@ export async function runRound(target: Target, { inFlight, milliseconds, countsM
           commits: (counts.commits - countsBefore.commits) / appends,
         },
       }),
-    ...(failed[0] !== undefined && { failure: failed[0] }),
+    ...(failures[0] !== undefined && { failure: failures[0] }),
   }
 }
