@@ -58,10 +58,10 @@ const options = new Command('bench')
   .option('--only <stores>', `measure only these stores, separated by commas: ${storeKeys.join(', ')}`, listOf(storeKeys))
   .option('--work <works>', `run only these workloads: ${works.join(', ')}`, listOf(works))
   .option('--minutes <n>', 'how long to observe the memory of a node', positive)
-  .addOption(alone('--against <commit>', 'compare appends on this build with those on another commit, in alternating rounds'))
-  .addOption(alone('--security', 'compare appends on a cluster with TLS and tokens with those on an open one, in alternating rounds'))
-  .addOption(alone('--growth', 'compare appends on ten million events in a million streams with those on an empty store'))
-  .addOption(alone('--catch-up', 'measure how fast a node catches up after it has missed a million events'))
+  .addOption(mode('--against <commit>', 'compare appends on this build with those on another commit, in alternating rounds'))
+  .addOption(mode('--security', 'compare appends on a cluster with TLS and tokens with those on an open one, in alternating rounds'))
+  .addOption(mode('--growth', 'compare appends on ten million events in a million streams with those on an empty store'))
+  .addOption(mode('--catch-up', 'measure how fast a node catches up after it has missed a million events'))
   .addOption(
     new Option('--rounds <n>', 'the number of rounds per cluster with --against, --security and --growth')
       .argParser(positive)
@@ -89,8 +89,8 @@ Examples:
   .parse()
   .opts<Options>()
 
-const doneWorks = options.work ?? usualWorks
-const isProtocolsAlone = doneWorks.every((work) => work === 'protocols')
+const chosenWorks = options.work ?? usualWorks
+const isProtocolsAlone = chosenWorks.every((work) => work === 'protocols')
 const basis = options.quick ? quick : isProtocolsAlone ? protocols : full
 const plan: BenchPlan = options.minutes === undefined ? basis : { ...basis, memoryMilliseconds: options.minutes * 60_000 }
 const ending = new AbortController()
@@ -98,7 +98,7 @@ for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, ()
 const millisecondsMax =
   (options.quick ? quickMillisecondsMax : fullMillisecondsMax) +
   plan.memoryMilliseconds +
-  (doneWorks.includes('protocols') ? protocolsMillisecondsMax : 0)
+  (chosenWorks.includes('protocols') ? protocolsMillisecondsMax : 0)
 const deadline = setTimeout(
   () => ending.abort(new BenchError(`the benchmark did not finish within ${millisecondsMax / 1000} s`)),
   millisecondsMax,
@@ -127,7 +127,7 @@ async function measure(): Promise<string> {
     const figures = await benchCatchUp({ missedEvents: options.quick ? 100_000 : 1_000_000, appendsPerSecond: 5_000, report, signal })
     return json ? JSON.stringify(figures) : catchUpReport(figures)
   }
-  const result = await bench({ plan, ...(options.only !== undefined && { stores: options.only }), works: doneWorks, report, signal })
+  const result = await bench({ plan, ...(options.only !== undefined && { stores: options.only }), works: chosenWorks, report, signal })
   return json ? JSON.stringify(result) : options.markdown ? benchMarkdown(result) : benchReport(result)
 }
 
@@ -143,7 +143,7 @@ clearTimeout(deadline)
  * Creates a command-line option that runs another benchmark instead of the usual comparison. The option cannot be
  * combined with any other option that selects a benchmark.
  */
-function alone(flags: string, description: string): Option {
+function mode(flags: string, description: string): Option {
   const option = new Option(flags, description)
   const others = ['against', 'security', 'growth', 'catchUp', 'only', 'work', 'minutes', 'markdown']
   return option.conflicts(others.filter((name) => name !== option.attributeName()))

@@ -45,7 +45,7 @@ export async function memoryWork(targets: readonly Target[], { plan, report, sig
   report(`memory: ${target.name}, ${inFlight} in flight for ${milliseconds / 1000} s`)
   // Reset the memory peak that the kernel records for each node. We use the kernel's figure because sampling would miss
   // a peak between two samples.
-  for (const { pid } of nodes) forgetPeak(pid)
+  for (const { pid } of nodes) resetPeak(pid)
   const samples = nodes.map((): number[] => [])
   const sample = (): void => nodes.forEach(({ pid }, index) => samples[index]?.push(residentBytes(pid)))
   const sampling = setInterval(sample, milliseconds / samplesCount)
@@ -66,7 +66,7 @@ function nodeMemory({ id, isLeader, pid, postgresPid }: NodeProcess, samples: re
   return {
     id,
     isLeader,
-    mostBytes: Math.max(...samples, kibibytes(`/proc/${pid}/status`, 'VmHWM') ?? 0),
+    mostBytes: Math.max(...samples, readBytesField(`/proc/${pid}/status`, 'VmHWM') ?? 0),
     middleBytes: meanOfTenth(samples, 0.45),
     endBytes: meanOfTenth(samples, 0.9),
     ...(postgresBytes !== undefined && { postgresBytes }),
@@ -80,7 +80,7 @@ function meanOfTenth(samples: readonly number[], from: number): number {
 }
 
 /** Resets `VmHWM`, the peak of the resident memory. */
-function forgetPeak(pid: number): void {
+function resetPeak(pid: number): void {
   try {
     writeFileSync(`/proc/${pid}/clear_refs`, '5')
   } catch {
@@ -90,7 +90,7 @@ function forgetPeak(pid: number): void {
 
 /** Returns 0 if the process has ended. */
 function residentBytes(pid: number): number {
-  return kibibytes(`/proc/${pid}/status`, 'VmRSS') ?? 0
+  return readBytesField(`/proc/${pid}/status`, 'VmRSS') ?? 0
 }
 
 /**
@@ -98,12 +98,12 @@ function residentBytes(pid: number): number {
  * inspected, and returns undefined if that leaves none.
  */
 function sharedOnceBytes(pids: readonly number[]): number | undefined {
-  const sizes = pids.flatMap((pid) => kibibytes(`/proc/${pid}/smaps_rollup`, 'Pss') ?? [])
+  const sizes = pids.flatMap((pid) => readBytesField(`/proc/${pid}/smaps_rollup`, 'Pss') ?? [])
   return sizes.length === 0 ? undefined : sizes.reduce((sum, size) => sum + size, 0)
 }
 
 /** Returns the value of a line such as `VmRSS:   1234 kB`, in bytes. */
-function kibibytes(file: string, name: string): number | undefined {
+function readBytesField(file: string, name: string): number | undefined {
   try {
     const found = new RegExp(`^${name}:\\s+(\\d+) kB$`, 'm').exec(readFileSync(file, 'latin1'))
     return found === null ? undefined : Number(found[1]) * 1024

@@ -53,8 +53,8 @@ export async function startSynod(
     env: { ...process.env, ...environment, SYNOD_DATA: folder },
     stdio: ['ignore', 'pipe', 'pipe'],
   })
-  let said = ''
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-messageCharactersMax)))
+  let stderr = ''
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-messageCharactersMax)))
   const ended = once(child, 'close')
   let stopping: Promise<void> | undefined
   const stop = (): Promise<void> => (stopping ??= stopChild(child, ended, folder).finally(() => ports.release()))
@@ -65,17 +65,17 @@ export async function startSynod(
   clearTimeout(late)
   signal.removeEventListener('abort', interrupt)
   if (urls !== undefined && child.pid !== undefined && stopping === undefined && !signal.aborted)
-    return { pid: child.pid, data: folder, urls, token: enterLocked(folder), stop }
+    return { pid: child.pid, data: folder, urls, token: trustAndReadToken(folder), stop }
   await stop()
   signal.throwIfAborted()
-  throw new BenchError(`Synod over ${transport} did not become ready: ${said}`)
+  throw new BenchError(`Synod over ${transport} did not become ready: ${stderr}`)
 }
 
 /**
  * If `start` has secured the cluster with TLS and tokens, makes this process trust the nodes' certificates, and returns
  * the token that `start` created.
  */
-function enterLocked(data: string): string | undefined {
+function trustAndReadToken(data: string): string | undefined {
   const tokenFile = join(data, 'admin-token')
   if (!existsSync(tokenFile)) return undefined
   setDefaultCACertificates([...getCACertificates('default'), readFileSync(join(data, 'certificates', 'authority.pem'), 'utf8')])
