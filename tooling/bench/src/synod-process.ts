@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { getCACertificates, setDefaultCACertificates } from 'node:tls'
 import { reservePortBlock } from '@synod/local-servers'
+import { programOf } from '@synod/other-build'
 import { BenchError } from './bench-error.ts'
 
 export type SynodTransport = 'tcp' | 'nats'
@@ -48,8 +49,7 @@ export async function startSynod(
   // If this process runs as root, Postgres runs as another user. That user must be able to enter the folder.
   chmodSync(folder, 0o711)
   const options = ['--port', String(ports.port), '--transport', transport, ...more]
-  const main = join(root, 'apps', 'event-store', 'src', 'main.ts')
-  const child = spawn(process.execPath, [main, 'start', ...options], {
+  const child = spawn(process.execPath, [programOf(root), 'start', ...options], {
     env: { ...process.env, ...environment, SYNOD_DATA: folder },
     stdio: ['ignore', 'pipe', 'pipe'],
   })

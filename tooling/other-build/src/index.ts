@@ -12,6 +12,11 @@ import { promisify } from 'node:util'
 const run = promisify(execFile)
 export const ownRoot = join(import.meta.dirname, '..', '..', '..')
 
+/** Returns the path of the `synod` command in the build at `root`. */
+export function programOf(root: string): string {
+  return join(root, 'apps', 'event-store', 'src', 'main.ts')
+}
+
 export interface OtherBuild {
   readonly root: string
   remove(): Promise<void>

@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { checkOutBuild } from '@synod/other-build'
+import { checkOutBuild, programOf } from '@synod/other-build'
 import { Command, InvalidArgumentError, Option } from 'commander'
 import { faults } from '../faults/index.ts'
 import type { Fault } from '../faults/fault.ts'
@@ -74,7 +74,7 @@ process.exitCode = isInside ? await chaos(options, process.env[formerVariable]) 
 async function begin({ upgradeFrom, ...rest }: Options): Promise<number> {
   if (upgradeFrom !== undefined) process.stderr.write(`installing ${upgradeFrom}\n`)
   const former = upgradeFrom === undefined ? undefined : await checkOutBuild(upgradeFrom, new AbortController().signal)
-  const program = former && join(former.root, 'apps/event-store/src/main.ts')
+  const program = former && programOf(former.root)
   try {
     return await (whyShared === undefined ? runInside(program === undefined ? {} : { [formerVariable]: program }) : chaos(rest, program))
   } finally {

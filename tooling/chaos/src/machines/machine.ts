@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { runStatement, startPostgres, type PostgresServer } from '@synod/local-servers'
+import { ownRoot, programOf } from '@synod/other-build'
 import type { Disk } from './disk.ts'
 import { damageVariable, type Damage } from './planted-damage.ts'
 import { run } from './run-program.ts'
@@ -38,7 +39,7 @@ const restartMilliseconds = 1_000
 const settings = { shared_buffers: '32MB', max_wal_size: '256MB', checkpoint_timeout: '1min' }
 const clockModule = join(import.meta.dirname, 'shifted-clock.ts')
 const damageModule = join(import.meta.dirname, 'planted-damage.ts')
-export const ownProgram = join(import.meta.dirname, '../../../../apps/event-store/src/main.ts')
+export const ownProgram = programOf(ownRoot)
 
 export class Machine {
   readonly id: string
