@@ -111,7 +111,7 @@ async function cutPower(machine: Machine): Promise<void> {
 
 function serving(cluster: Cluster, machine: Machine): Promise<void> {
   return recovered(async () => {
-    const described = await cluster.describe([machine.url])
+    const described = await cluster.describe(machine.url)
     return described?.nodes.find(({ id }) => id === machine.id)?.state === 'serving' ? undefined : `${machine.id} is not serving`
   })
 }

@@ -3,7 +3,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { wipe } from '../machines/disk-damage.ts'
 import { ownProgram } from '../machines/machine.ts'
 import type { Fault } from './fault.ts'
-import { follower } from './victims.ts'
 
 const day = 86_400_000
 
@@ -48,7 +47,7 @@ export const operationFaults: readonly Fault[] = [
     name: 'replace-member',
     does: 'one node loses everything, and "synod members replace" gives it a new store',
     async run({ cluster, dice, markStart }) {
-      const machine = await follower(cluster, dice)
+      const machine = dice.pick(await cluster.followers())
       markStart()
       await machine.holdDown()
       wipe(machine.data)

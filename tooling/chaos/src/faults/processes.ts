@@ -1,7 +1,6 @@
 /** Faults that kill or pause processes. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Fault } from './fault.ts'
-import { follower } from './victims.ts'
 
 export const processFaults: readonly Fault[] = [
   {
@@ -17,7 +16,7 @@ export const processFaults: readonly Fault[] = [
     name: 'kill-follower',
     does: 'kill -9 of another node',
     async run({ cluster, dice, markStart }) {
-      const machine = await follower(cluster, dice)
+      const machine = dice.pick(await cluster.followers())
       markStart()
       await machine.killNode()
     },

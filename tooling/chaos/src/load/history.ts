@@ -1,4 +1,4 @@
-/** What all clients saw during a run, in the format that the simulator's checkers expect. */
+/** Records what all clients saw during a run, in the format that the simulator's checkers expect. */
 import { closeSync, openSync, writeSync } from 'node:fs'
 import type { AllRead, AppendOperation, BoundaryAppend, GroupHistory, SeenEvent, StreamRead, SeenMessage } from '@synod/simulator/checkers'
 import type { Client, RecordedEvent } from '@synod/client'

@@ -118,13 +118,10 @@ export class Cluster {
     return this.#network
   }
 
-  /** Returns the description of the cluster from the first node that answers. */
-  async describe(urls = this.urls): Promise<ClusterAnswer | undefined> {
-    for (const url of urls) {
-      const answer = await fetch(`${url}/cluster`, { signal: AbortSignal.timeout(answerMilliseconds) }).catch(() => undefined)
-      if (answer?.ok === true) return (await answer.json()) as ClusterAnswer
-    }
-    return undefined
+  /** Returns one node's view of the cluster, or undefined if the node does not answer. */
+  async describe(url: string): Promise<ClusterAnswer | undefined> {
+    const answer = await fetch(`${url}/cluster`, { signal: AbortSignal.timeout(answerMilliseconds) }).catch(() => undefined)
+    return answer?.ok === true ? ((await answer.json()) as ClusterAnswer) : undefined
   }
 
   /** Returns the machine of the leader, or any machine if the protocol has no leader. */
@@ -132,7 +129,7 @@ export class Cluster {
     let leads: Machine | undefined
     await recovered(async () => {
       for (const url of this.urls) {
-        const described = await this.describe([url])
+        const described = await this.describe(url)
         leads = this.machines.find(({ id }) => id === (described?.role === 'replica' ? described.id : described?.leader))
         if (leads !== undefined) return undefined
       }
@@ -141,14 +138,19 @@ export class Cluster {
     return leads!
   }
 
+  async followers(): Promise<readonly Machine[]> {
+    const leader = await this.leader()
+    return this.machines.filter((machine) => machine !== leader)
+  }
+
   /**
    * Returns why the cluster is not healthy. Returns undefined if every Postgres is running, every node serves, and no
    * node is far behind.
    */
-  async trouble(): Promise<string | undefined> {
+  async #trouble(): Promise<string | undefined> {
     const down = this.machines.find((machine) => !machine.isPostgresRunning)
     if (down !== undefined) return `the Postgres of ${down.id} is down`
-    const seen = await Promise.all(this.urls.map((url) => this.describe([url])))
+    const seen = await Promise.all(this.urls.map((url) => this.describe(url)))
     for (const [at, described] of seen.entries()) {
       if (described === undefined) return `${ids[at]} does not answer`
       const last = Math.max(...described.nodes.map(({ appliedSlot }) => appliedSlot ?? 0))
@@ -159,9 +161,9 @@ export class Cluster {
     return undefined
   }
 
-  /** Resolves when `trouble` finds nothing wrong. @throws NotHealthyError with the problem, if the wait times out */
+  /** Resolves when the cluster is healthy. @throws NotHealthyError with the problem, if the wait times out */
   healthy(): Promise<void> {
-    return recovered(() => this.trouble())
+    return recovered(() => this.#trouble())
   }
 
   /** Runs a command of `synod` that talks to the nodes, as an operator would. */

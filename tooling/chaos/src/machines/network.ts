@@ -3,7 +3,7 @@
  * packets can be lost in one direction, as on a real network. The clients connect through the bridge. The namespaces
  * end with the process that made them (`private-namespaces.ts`).
  */
-import { execFileSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { run } from './run-program.ts'
 
 const bridge = 'synod0'
@@ -49,27 +49,18 @@ export class Network {
     await run('ip', '-n', from, 'neighbour', 'replace', this.hostOf(to), 'lladdr', nowhere, 'dev', 'eth0', 'nud', 'permanent')
   }
 
-  async join(from: string, to: string): Promise<void> {
-    // Ignore a failure, because there may be no cut to undo.
-    await run('ip', '-n', from, 'neighbour', 'delete', this.hostOf(to), 'dev', 'eth0').catch(() => undefined)
-  }
-
   /** Limits the rate at which a machine can send. Packets wait in a queue, and are lost when it is full. */
   async slow(id: string, kilobitsPerSecond: number): Promise<void> {
     const limit = ['rate', `${kilobitsPerSecond}kbit`, 'burst', '5kb', 'latency', '300ms']
     await run('ip', 'netns', 'exec', id, 'tc', 'qdisc', 'replace', 'dev', 'eth0', 'root', 'tbf', ...limit)
   }
 
-  async unslow(id: string): Promise<void> {
-    // Ignore a failure, because there may be no speed limit to remove.
-    await run('ip', 'netns', 'exec', id, 'tc', 'qdisc', 'delete', 'dev', 'eth0', 'root').catch(() => undefined)
-  }
-
-  /** Reverts all changes to the links. */
+  /** Reverts all changes to the links. Failures are ignored, because there may be nothing to revert. */
   async heal(): Promise<void> {
     for (const id of this.#ids) {
-      await this.unslow(id)
-      for (const other of this.#ids) if (other !== id) await this.join(id, other)
+      await run('ip', 'netns', 'exec', id, 'tc', 'qdisc', 'delete', 'dev', 'eth0', 'root').catch(() => undefined)
+      for (const other of this.#ids)
+        if (other !== id) await run('ip', '-n', id, 'neighbour', 'delete', this.hostOf(other), 'dev', 'eth0').catch(() => undefined)
     }
   }
 }
@@ -88,10 +79,5 @@ export function whyNoNamespaces(): string | undefined {
 }
 
 function isInstalled(program: string): boolean {
-  try {
-    execFileSync('sh', ['-c', `command -v ${program}`], { stdio: 'ignore' })
-    return true
-  } catch {
-    return false
-  }
+  return spawnSync('sh', ['-c', `command -v ${program}`]).status === 0
 }
