@@ -36,13 +36,14 @@ interface Options {
 /** With `--upgrade-from`, this environment variable holds the path of the earlier build's `main.ts`. */
 const formerVariable = 'SYNOD_CHAOS_FORMER'
 
+const newSeed = String(randomInt(1, 1_000_000))
 const width = Math.max(...faults.map(({ name }) => name.length))
 const options = new Command('chaos')
   .description('Runs three real nodes under load while faults happen, and checks what their clients saw (docs/reliability.md).')
   .option('--minutes <n>', 'how long to inject faults', positive, 5)
   .option('--faults <names>', 'only these faults, separated by commas (default: all)', faultsOf)
   .addOption(new Option('--protocol <name>', 'consensus protocol of the cluster').choices(Object.keys(protocols)).default('paxos'))
-  .option('--seed <text>', 'repeat the faults of an earlier run in the same order (default: a new seed)', String(randomInt(1, 1_000_000)))
+  .addOption(new Option('--seed <text>', 'repeat the faults of an earlier run in the same order').default(newSeed, 'a new seed'))
   .option('--upgrade-from <commit>', 'begin with this commit; the fault rolling-upgrade then upgrades the nodes to this build')
   .option('--keep', 'keep the data of the nodes even if nothing is wrong')
   .option('--markdown', 'print the table as Markdown')
