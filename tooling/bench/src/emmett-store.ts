@@ -10,8 +10,7 @@ import { streamsCount, type RunningStore } from './target.ts'
  */
 export async function startEmmett(): Promise<RunningStore> {
   await using starting = new AsyncDisposableStack()
-  const server = await temporaryPostgres({ settings: { wal_init_zero: 'on' } })
-  starting.defer(() => server.remove())
+  const server = starting.use(await temporaryPostgres({ settings: { wal_init_zero: 'on' } }))
   const store = getPostgreSQLEventStore(server.connectionString)
   starting.defer(() => store.close())
   await store.schema.migrate()

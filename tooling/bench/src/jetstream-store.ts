@@ -23,8 +23,7 @@ const pullMessagesMax = 10_000
  */
 export async function startJetstream(signal: AbortSignal): Promise<RunningStore> {
   await using starting = new AsyncDisposableStack()
-  const cluster = await startNatsCluster()
-  starting.defer(() => cluster.stop())
+  const cluster = starting.use(await startNatsCluster())
   const open = async (servers: string | undefined): Promise<NatsConnection> => {
     const connection = await connect({ servers: servers ?? [], ignoreClusterUpdates: true })
     starting.defer(() => connection.close())

@@ -14,8 +14,7 @@ import type { ProtocolDriver, RunningStore } from './target.ts'
 /** @throws ServerError `nats_not_found`, or BenchError with the output of `start` */
 export async function startSequencedStore(signal: AbortSignal): Promise<RunningStore> {
   await using starting = new AsyncDisposableStack()
-  const nats = await startNatsCluster()
-  starting.defer(() => nats.stop())
+  const nats = starting.use(await startNatsCluster())
   const store = await startSynodStore(signal, { protocol: sequenced, environment: { NATS_URL: nats.urls.join(',') } })
   starting.defer(() => store.close())
   const started = starting.move()
