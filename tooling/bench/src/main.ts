@@ -64,7 +64,7 @@ const options = new Command('bench')
   .addOption(mode('--catch-up', 'measure how fast a node catches up after it has missed a million events'))
   .addOption(
     new Option('--rounds <n>', 'the number of rounds per cluster with --against, --security and --growth')
-      .argParser(positive)
+      .argParser(positiveInteger)
       .default(8)
       .conflicts('catchUp'),
   )
@@ -133,7 +133,9 @@ async function measure(): Promise<string> {
 
 try {
   process.stdout.write(`${await measure()}\n`)
-} catch (error) {
+} catch (thrown) {
+  // An aborted timer rejects with an AbortError, which does not say why the run was stopped.
+  const error: unknown = ending.signal.reason ?? thrown
   process.stderr.write(`error: ${error instanceof BenchError ? error.message : ((error as Error).stack ?? String(error))}\n`)
   process.exitCode = 1
 }
@@ -162,4 +164,9 @@ function positive(text: string): number {
   const number = Number(text)
   if (!(number > 0)) throw new InvalidArgumentError('Expected a number above 0.')
   return number
+}
+
+function positiveInteger(text: string): number {
+  if (!Number.isInteger(Number(text))) throw new InvalidArgumentError('Expected a whole number.')
+  return positive(text)
 }

@@ -116,7 +116,7 @@ async function chaos(
   if (isWell && !keep) rmSync(folder, { recursive: true, force: true })
   else
     process.stdout.write(
-      `logs, disks, faults and what the clients saw are in ${folder}; repeat with --seed ${seed} --protocol ${protocol}\n`,
+      `logs, disks, faults and what the clients saw are in ${folder}; to repeat the run, add --seed ${seed} to the same options\n`,
     )
   return isWell ? 0 : 1
 }
