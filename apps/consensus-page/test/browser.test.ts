@@ -63,7 +63,7 @@ test('a visitor kills the leader and sees how the others repair the log', async 
   await expect.poll(() => decided(page, 'n3')).toEqual(['tea', 'rice', 'plum'])
   expect(await page.locator('.node.leader .name').textContent()).toMatch(/n[23]/)
   await page.locator('[data-node=n1]').getByRole('button', { name: 'Restart' }).click()
-  await page.locator('.stage').getByRole('button', { name: 'Mend the link between n1 and n3' }).click()
+  await page.locator('.stage').getByRole('button', { name: 'Restore the link between n1 and n3' }).click()
   await expect.poll(() => decided(page, 'n1')).toEqual(['tea', 'rice', 'plum'])
   expect(strayed).toEqual([])
   await page.close()

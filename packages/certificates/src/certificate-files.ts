@@ -136,9 +136,9 @@ export class CertificateFiles implements Credentials {
       throw new CertificateError(
         `${keyFile} is not the key of the first certificate in ${certificate}: copy both again, or put the node's certificate first`,
       )
-    const doubt = nameProblem(own!.subjectAltName, this.nameOf(node))
-    if (doubt !== undefined)
-      throw new CertificateError(`${certificate} does not belong to ${node}: ${doubt}. To correct it, ${renewalAdvice}`)
+    const mismatch = nameProblem(own!.subjectAltName, this.nameOf(node))
+    if (mismatch !== undefined)
+      throw new CertificateError(`${certificate} does not belong to ${node}: ${mismatch}. To correct it, ${renewalAdvice}`)
     const path = pathToAuthority(own!, chain, authorities)
     if (path === undefined)
       throw new CertificateError(

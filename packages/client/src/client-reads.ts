@@ -2,7 +2,7 @@
 import { consistencies, directions } from '@synod/event-record'
 import { toChoice, toCount, toFilter, toLimit, toOptions, toPlace, toQuery, toStream } from './arguments.ts'
 import type { QueryOptions, QueryResult, ReadAllOptions } from './client.ts'
-import type { EventTaker } from './decision.ts'
+import type { EventSink } from './decision.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { EventFilter, EventQuery } from './vocabulary.ts'
@@ -44,7 +44,7 @@ export class ClientReads {
    * leaves that event out, or undefined if no event is visible. For a query, returns the position up to which all
    * events were searched.
    */
-  async read(source: string | EventQuery, { take, onLeftOut }: EventTaker, signal: AbortSignal | undefined): Promise<bigint | undefined> {
+  async read(source: string | EventQuery, { take, onLeftOut }: EventSink, signal: AbortSignal | undefined): Promise<bigint | undefined> {
     const range = typeof source === 'string' ? toRange(toStream(source), {}) : toRange(undefined, { filter: toQuery(source) })
     const reading = this.#begin({ ...range, signal, onLeftOut })
     await takeAll(reading, take)

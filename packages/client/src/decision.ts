@@ -89,7 +89,7 @@ export interface AppendedEvents {
   readonly events: readonly RecordedEvent[]
 }
 
-export interface EventTaker {
+export interface EventSink {
   readonly take: (event: RecordedEvent) => void
   /** Gets the stored events that the client leaves out, because of `upcast` or because their type is not declared. */
   readonly onLeftOut: ((event: RecordedEvent) => void) | undefined
@@ -103,7 +103,7 @@ export interface DecisionStore {
   /** A conflict is not retried once the decision has been running for this long. */
   readonly timeoutMs: number
   readonly appends: { appendAndRead(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents> }
-  readonly reads: { read(source: string | EventQuery, taker: EventTaker, signal: AbortSignal | undefined): Promise<bigint | undefined> }
+  readonly reads: { read(source: string | EventQuery, sink: EventSink, signal: AbortSignal | undefined): Promise<bigint | undefined> }
   readonly streams: Pick<Client, 'streamInfo'>
 }
 
@@ -189,7 +189,7 @@ class StateFolder<S> {
   readonly former: RecordedEvent[] = []
   /** The events in `former` that the client does not leave out. A repeated call returns these. */
   readonly #returned: RecordedEvent[] = []
-  readonly onLeftOut: EventTaker['onLeftOut']
+  readonly onLeftOut: EventSink['onLeftOut']
   state: S
 
   constructor(fold: Fold<S>, ids: DecisionIds | undefined) {

@@ -187,8 +187,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     const before = this.#reached
     const wentBack = before !== undefined && (considered - before) * this.#step < 0
     // Reject an empty page that makes no progress. Otherwise the client would request the same page forever.
-    const stands = before === considered && events.length === 0 && !isEnd
-    if (wentBack || stands) {
+    const madeNoProgress = before === considered && events.length === 0 && !isEnd
+    if (wentBack || madeNoProgress) {
       throw new ProtocolViolationError(
         `a node answered a ${direction} query with ${considered} as the last position considered, after ${before}`,
       )

@@ -7,7 +7,9 @@ export function isRetryable(error: unknown): boolean {
 
 export function readSideErrorOf(error: unknown): ReadSideError {
   if (error instanceof ReadSideError) return error
-  const { cause, isDamaged, said, remedy } = describeFailure(error)
-  if (isDamaged) return new ReadSideError('damaged', `Postgres found its own data damaged (${said}): ${rebuildHint}`, { cause })
-  return new ReadSideError('unavailable', `the read side's Postgres cannot be used: ${remedy}, then restart this node: ${said}`, { cause })
+  const { cause, isDamaged, detail, remedy } = describeFailure(error)
+  if (isDamaged) return new ReadSideError('damaged', `Postgres found its own data damaged (${detail}): ${rebuildHint}`, { cause })
+  return new ReadSideError('unavailable', `the read side's Postgres cannot be used: ${remedy}, then restart this node: ${detail}`, {
+    cause,
+  })
 }

@@ -30,10 +30,10 @@ export function isSlotDamage(error: unknown): boolean {
 /** Converts any error into a StoreError, as the LogStore interface requires. */
 export function storeErrorOf(error: unknown): StoreError {
   if (error instanceof StoreError) return error
-  const { cause, code, isDamaged, said, remedy } = describeFailure(error)
+  const { cause, code, isDamaged, detail, remedy } = describeFailure(error)
   if (code === 'XX002')
-    return new StoreError('damaged', `Postgres has found a damaged index: run REINDEX DATABASE, or replace this node: ${said}`, { cause })
-  if (isDamaged) return new StoreError('damaged', `Postgres has found damaged data: replace this node: ${said}`, { cause })
-  const message = `the log store's Postgres cannot be used: ${remedy}, then restart this node: ${said}`
+    return new StoreError('damaged', `Postgres has found a damaged index: run REINDEX DATABASE, or replace this node: ${detail}`, { cause })
+  if (isDamaged) return new StoreError('damaged', `Postgres has found damaged data: replace this node: ${detail}`, { cause })
+  const message = `the log store's Postgres cannot be used: ${remedy}, then restart this node: ${detail}`
   return new StoreError(code === '53100' ? 'disk_full' : 'unavailable', message, { cause })
 }

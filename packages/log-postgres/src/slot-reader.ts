@@ -99,7 +99,7 @@ export class SlotReader {
       if (piece.slots === undefined) throw reclaimedError(epoch, next)
       const last = Math.min(to, piece.to, Number.MAX_SAFE_INTEGER)
       const which = `between ${next} and ${last}`
-      const rows = await this.#whilePieceStands(piece, () => this.#rows(piece, which))
+      const rows = await this.#readUnlessReplaced(piece, () => this.#rows(piece, which))
       if (rows === undefined) continue
       const slots = rows.map((row) => this.#checked(epoch, row))
       if (slots.length > 0) return requireAscending(epoch, next, last, slots)
@@ -117,7 +117,7 @@ export class SlotReader {
       const piece = this.#directory.holding(epoch, next)
       if (piece === undefined) return []
       const last = Math.min(to, piece.to)
-      const rows = piece.kept === undefined ? [] : await this.#whilePieceStands(piece, () => this.#keptRows(piece, next, last))
+      const rows = piece.kept === undefined ? [] : await this.#readUnlessReplaced(piece, () => this.#keptRows(piece, next, last))
       if (rows === undefined) continue
       if (rows.length > 0) return requireAscending(epoch, next, last, entriesOf(epoch, rows))
       next = piece.to + 1
@@ -137,7 +137,7 @@ export class SlotReader {
       const again: Place[] = []
       for (const [piece, own] of Map.groupBy(left, ({ slice }) => this.#pieceOf(slice))) {
         for (const group of splitIntoBatches(own, slicesMax, readBatchBytesMax, ({ slice }) => slice.length)) {
-          const parts = await this.#whilePieceStands(piece, () => this.#parts(piece, group, tooLong))
+          const parts = await this.#readUnlessReplaced(piece, () => this.#parts(piece, group, tooLong))
           if (parts === undefined) again.push(...group)
           else group.forEach(({ place }, at) => (found[place] = parts[at]))
         }
@@ -283,7 +283,7 @@ export class SlotReader {
    * reclaimed or repaired in the meantime. In that case, the piece directory already points to the new table, and the
    * caller tries again. Any other failure becomes a StoreError.
    */
-  async #whilePieceStands<T>(piece: KnownPiece, read: () => Promise<T>): Promise<T | undefined> {
+  async #readUnlessReplaced<T>(piece: KnownPiece, read: () => Promise<T>): Promise<T | undefined> {
     try {
       return await read()
     } catch (error) {

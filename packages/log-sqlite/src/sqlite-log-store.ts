@@ -230,16 +230,16 @@ class SqliteLogStore implements LogStore {
   #explained(error: unknown): unknown {
     if (!(error instanceof Error)) return error
     const { file } = this.#options
-    const said = `${file}: ${error.message}`
+    const detail = `${file}: ${error.message}`
     const { code: kind } = error as NodeJS.ErrnoException
     // Node refuses to read an integer that is too large for a number. Only damage produces such an integer.
-    if (kind === 'ERR_OUT_OF_RANGE') return new StoreError('damaged', `${said}: replace this node`, { cause: error })
+    if (kind === 'ERR_OUT_OF_RANGE') return new StoreError('damaged', `${detail}: replace this node`, { cause: error })
     if (kind !== 'ERR_SQLITE_ERROR') return error
     // The lowest byte is the primary result code of SQLite.
     const code = (error as Error & { errcode: number }).errcode & 0xff
-    if (code === 13) return new StoreError('disk_full', `${said}: free some space, then restart the node`, { cause: error })
-    if (code === 11 || code === 26) return new StoreError('damaged', `${said}: replace this node`, { cause: error })
-    return new StoreError('unavailable', `${said}: check the folder and its disk`, { cause: error })
+    if (code === 13) return new StoreError('disk_full', `${detail}: free some space, then restart the node`, { cause: error })
+    if (code === 11 || code === 26) return new StoreError('damaged', `${detail}: replace this node`, { cause: error })
+    return new StoreError('unavailable', `${detail}: check the folder and its disk`, { cause: error })
   }
 }
 

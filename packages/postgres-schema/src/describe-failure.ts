@@ -5,7 +5,7 @@ export interface PostgresFailure {
   /** The SQLSTATE, or an empty string if the error did not come from the server. */
   readonly code: string
   /** The message of `cause`, followed by the SQLSTATE if there is one. */
-  readonly said: string
+  readonly detail: string
   /** Whether Postgres has found that one of its files is damaged or missing. */
   readonly isDamaged: boolean
   /** Tells the operator how to make Postgres usable again. */
@@ -21,7 +21,7 @@ export function describeFailure(error: unknown): PostgresFailure {
     code === 'XX002' ||
     (code === '58P01' && cause.message.includes('base/')) ||
     (code === 'XX000' && cause.message.includes('bad magic number'))
-  return { cause, code, isDamaged, said: `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
+  return { cause, code, isDamaged, detail: `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
 }
 
 /** Errors from pg itself and from PgBouncer have no specific code, so they are recognised by their message. */

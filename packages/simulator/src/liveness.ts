@@ -136,9 +136,9 @@ export async function settle(run: Run): Promise<void> {
     return applied[0] !== undefined && new Set(applied).size === 1
   }
   const head = (): number => quorum[0]?.serving?.events?.position() ?? 0
-  const isTold = (): boolean => subscribers.every((subscriber) => subscriber.considered >= head())
+  const haveCaughtUp = (): boolean => subscribers.every((subscriber) => subscriber.considered >= head())
   const group = watchGroup(run, quorum)
-  const isDone = (): boolean => clientsLeft === 0 && group.settled >= head() && isTold() && isEqual()
+  const isDone = (): boolean => clientsLeft === 0 && group.settled >= head() && haveCaughtUp() && isEqual()
   const settled = await world.runUntil(() => run.violations.length > 0 || isDone(), settleMsMax)
   group.end()
   if (settled) return

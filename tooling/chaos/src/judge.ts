@@ -43,9 +43,9 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
   violations.push(...logs.flatMap(({ wrong }) => wrong))
   const head = Math.max(...logs.map(({ witness }) => witness.length))
   violations.push(...(await waitForReaders(load, head)))
-  const isAlike = violations.every(({ kind }) => kind !== 'agreement')
+  const logsAgree = violations.every(({ kind }) => kind !== 'agreement')
   // If the nodes' logs differ, the clients may have seen any of them, so check the history against each one.
-  for (const { witness } of isAlike ? logs.slice(0, 1) : logs) {
+  for (const { witness } of logsAgree ? logs.slice(0, 1) : logs) {
     const { appends, claims, reads, followed } = history
     const subscriptions = [{ subscriber: 'follower', from: 1, messages: followed }]
     violations.push(...checkHistory({ operations: [...appends, ...reads], boundary: claims, subscriptions }, witness))

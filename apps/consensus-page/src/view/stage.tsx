@@ -64,7 +64,7 @@ interface LinkProps {
 function Link({ name, from, to, isCut, onClick }: LinkProps): JSX.Element {
   const line = { x1: from.x, y1: from.y, x2: to.x, y2: to.y }
   const { x, y } = between(from, to, 0.5)
-  const label = isCut ? `Mend the link between ${name}` : `Cut the link between ${name}`
+  const label = isCut ? `Restore the link between ${name}` : `Cut the link between ${name}`
   return (
     <g class={isCut ? 'link cut' : 'link'} {...button(label, onClick)}>
       <title>{label}</title>

@@ -53,7 +53,7 @@ export const nodeEventLevels = {
   transportWarning: event('warn'),
   tracingWarning: event('warn'),
   accessWarning: event('warn'),
-  denied: event<Asked & { readonly why: string; readonly untold: number }>('warn'),
+  denied: event<Asked & { readonly why: string; readonly suppressed: number }>('warn'),
   deniedOthers: event<{ readonly requests: number }>('warn'),
   operated: event<Asked>('info'),
   backupTaken: event<BackupResult>('info'),
@@ -147,10 +147,10 @@ export class SlowCommits {
   committed({ milliseconds }: { readonly milliseconds: number }): void {
     if (milliseconds < slowMilliseconds) return
     this.#longest = Math.max(this.#longest, milliseconds)
-    const untold = this.#throttle.tryEmit('storeSlow')
-    if (untold === undefined) return
+    const suppressed = this.#throttle.tryEmit('storeSlow')
+    if (suppressed === undefined) return
     const longest = Math.round(this.#longest)
-    this.#log.event('storeSlow', { milliseconds: longest, commits: untold + 1 }, `the store took ${longest} ms to make a write durable`)
+    this.#log.event('storeSlow', { milliseconds: longest, commits: suppressed + 1 }, `the store took ${longest} ms to make a write durable`)
     this.#longest = 0
   }
 }

@@ -34,13 +34,13 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
      */
     const take = async (onPage = async (): Promise<void> => {}): Promise<Taken> => {
       const samples = Object.assign(new SampleFlushes(), structuredClone(from.samples))
-      const told: Bytes[] = []
+      const reported: Bytes[] = []
       const snapshot = await from.side.takeSnapshot(async (page) => {
-        told.push(Uint8Array.from(page))
+        reported.push(Uint8Array.from(page))
         await onPage()
       })
-      const pages = await Promise.all(told.map(async (_, place) => Uint8Array.from(await snapshot.page(place))))
-      expect(pages.map((page) => Buffer.from(page).toString('hex'))).toEqual(told.map((page) => Buffer.from(page).toString('hex')))
+      const pages = await Promise.all(reported.map(async (_, place) => Uint8Array.from(await snapshot.page(place))))
+      expect(pages.map((page) => Buffer.from(page).toString('hex'))).toEqual(reported.map((page) => Buffer.from(page).toString('hex')))
       expect(snapshot.slot).toBe(samples.mark.slot)
       return { snapshot, pages, samples }
     }

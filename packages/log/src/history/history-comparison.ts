@@ -185,10 +185,11 @@ export class HistoryComparison {
     const { self, epochs, diverged } = this.#options
     // Skip the members on another branch. Their history differs because an operator ended an epoch by force, not
     // because of a fault.
-    const apart = epochs.split?.members ?? []
+    const onOtherBranch = epochs.split?.members ?? []
     const { voters } = epochs.running.record.configuration
     // A node that already knows that its history is wrong skips these regular comparisons.
-    const peers = diverged !== undefined ? [] : voters.map(({ node }) => node).filter((node) => node !== self && !apart.includes(node))
+    const peers =
+      diverged !== undefined ? [] : voters.map(({ node }) => node).filter((node) => node !== self && !onOtherBranch.includes(node))
     await Promise.all(peers.map((peer) => this.#compare(peer)))
     const members = peers.map((peer) => this.#member(peer))
     const differing = peers.find((_, at) => members[at]!.isSame === false && !members[at]!.isReported)

@@ -260,10 +260,10 @@ export class Reconfiguration {
     }
     if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
     const question = encode(configurationShape, epochs.chain.first.configuration)
-    for (let said = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
-      if (signal?.aborted === true || hasEnded()) throw new LogError('unavailable', said)
+    for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
+      if (signal?.aborted === true || hasEnded()) throw new LogError('unavailable', problem)
       if (epochs.split?.members.includes(node) === true) {
-        said = `${node} has accepted different events since an epoch was ended by force: stop ${node}, give it an empty database and journal folder, and start it again`
+        problem = `${node} has accepted different events since an epoch was ended by force: stop ${node}, give it an empty database and journal folder, and start it again`
         continue
       }
       try {
@@ -284,7 +284,7 @@ export class Reconfiguration {
         const behind = state.slot - learner.applied
         // @fault learner-never-admitted
         if (behind > nearSlots) {
-          said = `${node} is ${behind} slots behind`
+          problem = `${node} is ${behind} slots behind`
           continue
         }
         // A node with an empty store restarts after it has answered `join`. To confirm that it is back, ask it for
@@ -294,14 +294,14 @@ export class Reconfiguration {
         const epochHash = epochs.chain.first.hash
         if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, epochHash }, 1), answerMs)
         if (!(await this.#hasPassedForcedEnd(node))) {
-          said = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
+          problem = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
           continue
         }
         return { ...former, ...place, node, incarnation: learner.incarnation }
       } catch (error) {
         if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
         if (!(error instanceof LogError && error.code === 'unavailable')) throw error
-        said = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right? If it has exited, its log says why`
+        problem = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right? If it has exited, its log says why`
       }
     }
   }

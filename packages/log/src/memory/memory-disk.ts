@@ -100,7 +100,7 @@ export class MemoryDisk {
   }
 
   /** Restores all damaged slots. */
-  undamage(): void {
+  clearDamage(): void {
     this.#damaged.clear()
   }
 

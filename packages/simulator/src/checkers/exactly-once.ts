@@ -52,15 +52,15 @@ export function checkExactlyOnce(history: readonly HistoryOperation[], witness: 
  */
 export function checkSeen(reader: string, seen: readonly SeenEvent[], witness: Pick<Witness, 'events'>): Violation[] {
   for (const event of seen) {
-    const stands = witness.events[event.position - 1]
+    const actual = witness.events[event.position - 1]
     const same =
-      stands !== undefined &&
-      stands.identity === event.identity &&
-      stands.ordinal === event.ordinal &&
-      stands.stream === event.stream &&
-      stands.revision === event.revision
+      actual !== undefined &&
+      actual.identity === event.identity &&
+      actual.ordinal === event.ordinal &&
+      actual.stream === event.stream &&
+      actual.revision === event.revision
     if (!same) {
-      const there = stands === undefined ? 'nothing' : `event ${stands.ordinal} of ${stands.identity}, ${stands.stream}@${stands.revision}`
+      const there = actual === undefined ? 'nothing' : `event ${actual.ordinal} of ${actual.identity}, ${actual.stream}@${actual.revision}`
       return [
         {
           kind: 'misplaced',
@@ -68,7 +68,7 @@ export function checkSeen(reader: string, seen: readonly SeenEvent[], witness: P
         },
       ]
     }
-    if (stands.content !== event.content || stands.origin !== event.origin)
+    if (actual.content !== event.content || actual.origin !== event.origin)
       return [{ kind: 'altered', message: `${reader} saw bytes at position ${event.position} that differ from the log's` }]
   }
   return []

@@ -31,9 +31,9 @@ export function eventText(event: SpecificationEvent): string {
 }
 
 function reportText({ decidedThrough, decided, votes }: Report): string {
-  const said = votes.map(({ index, ballot, value }) => `${index}=${ballotText(ballot)}:${valueText(value)}`)
+  const voteTexts = votes.map(({ index, ballot, value }) => `${index}=${ballotText(ballot)}:${valueText(value)}`)
   const known = [...(decidedThrough > 0 ? [`≤${decidedThrough}`] : []), ...decided.map(({ index }) => index)].join(' ')
-  return `${known === '' ? '' : `decided ${known}, `}votes ${said.length === 0 ? 'none' : said.join(' ')}`
+  return `${known === '' ? '' : `decided ${known}, `}votes ${voteTexts.length === 0 ? 'none' : voteTexts.join(' ')}`
 }
 
 /** Formats a string that `valueOf` returned: as text if its bytes are printable, and otherwise in hexadecimal. */

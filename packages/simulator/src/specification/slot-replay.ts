@@ -94,8 +94,8 @@ export class SlotReplay {
     const known = decided.find(({ index }) => index === this.index)
     if (known !== undefined)
       return this.hasChosen(known.value) ? undefined : `it reports slot ${this.index} as decided with a value that is not chosen`
-    const said = votes.find(({ index }) => index === this.index)
-    return this.#isVote(acceptor, said?.ballot, said?.value ?? '') ? undefined : this.#voted(acceptor, 'but says otherwise')
+    const reportedVote = votes.find(({ index }) => index === this.index)
+    return this.#isVote(acceptor, reportedVote?.ballot, reportedVote?.value ?? '') ? undefined : this.#voted(acceptor, 'but says otherwise')
   }
 
   /**

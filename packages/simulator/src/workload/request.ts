@@ -39,8 +39,8 @@ export const temporaryCodes: readonly string[] = ['unavailable', 'busy', 'aborte
 export function codeOf(error: unknown): string {
   if (!(error instanceof EventStoreError)) return ''
   const { code, cause, message } = error
-  const isMisfit = cause instanceof StoreError ? cause.code === 'missing' : cause instanceof ReadSideError && cause.code === 'damaged'
-  return isMisfit || message.includes('cannot decrypt') ? '' : code
+  const isMismatch = cause instanceof StoreError ? cause.code === 'missing' : cause instanceof ReadSideError && cause.code === 'damaged'
+  return isMismatch || message.includes('cannot decrypt') ? '' : code
 }
 
 export function isTemporary(error: unknown): boolean {
@@ -51,7 +51,7 @@ export function request<T>(options: RequestOptions, work: Work<T>): Promise<Repl
   const { world, dice, node, withinMs, lossRate } = options
   const isLost = dice.chance(lossRate)
   const isAnswerLost = dice.chance(lossRate)
-  const tellsAbort = dice.chance(0.7)
+  const sendsAbort = dice.chance(0.7)
   const thereMs = dice.exponential(transitMsMean)
   const backMs = dice.exponential(transitMsMean)
   return new Promise((resolve) => {
@@ -64,7 +64,7 @@ export function request<T>(options: RequestOptions, work: Work<T>): Promise<Repl
     }
     const cancel = world.after(withinMs, () => {
       const { simProcess } = node
-      if (tellsAbort && simProcess !== undefined) world.after(thereMs, () => aborting.abort(), simProcess)
+      if (sendsAbort && simProcess !== undefined) world.after(thereMs, () => aborting.abort(), simProcess)
       settle({ kind: 'none' })
     })
     if (isLost) return

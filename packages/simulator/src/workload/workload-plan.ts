@@ -76,7 +76,7 @@ export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan,
   const clients = dice.whole(1, 6)
   // Values that were added to the plan later are drawn from separate generators, as in `seed-plan.ts`. So adding them
   // did not change the other values that a seed draws.
-  const apart = dice.named('reads')
+  const readDice = dice.named('reads')
   const boundaries = dice.named('boundaries')
   const hasBoundaries = boundaries.chance(0.4)
   const hasGroup = hasBoundaries && boundaries.chance(0.5)
@@ -101,8 +101,8 @@ export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan,
     sameNodeRate: dice.unit(),
     subscribers: dice.whole(0, 4),
     slowSubscriberMs: dice.chance(0.3) ? dice.scaled(1, 200) : 0,
-    readers: apart.chance(0.15) ? apart.whole(2, 4) : 0,
-    readerThinkMsMean: apart.scaled(20, 100),
+    readers: readDice.chance(0.15) ? readDice.whole(2, 4) : 0,
+    readerThinkMsMean: readDice.scaled(20, 100),
     boundaryClients: hasBoundaries ? boundaries.whole(1, 4) : 0,
     repeatRate: dice.named('repeats').chance(0.4) ? 0.5 : 0,
     filteredSubscribers: hasBoundaries ? boundaries.whole(0, 3) : 0,

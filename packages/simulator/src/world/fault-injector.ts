@@ -49,7 +49,7 @@ export class FaultInjector {
     this.#isOver = true
     // Repair damaged slots here. A node would normally fetch an intact copy from a peer, but in the liveness phase, all
     // peers with an intact copy may be paused.
-    for (const { disk } of this.#options.nodes) disk.content.undamage()
+    for (const { disk } of this.#options.nodes) disk.content.clearDamage()
   }
 
   /** Called when a node goes down. Restarts it later, as a supervisor would. */

@@ -115,7 +115,7 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
   }
   // Faults that were added to the simulator later use a separate random generator. This leaves the other draws
   // unchanged, so the seeds in regression tests keep their meaning.
-  const apart = dice.named('faults')
+  const faultDice = dice.named('faults')
   const bounds = drawWindowLimits(dice.named('verdict bounds'))
   const changeRate = drawChangeRate(dice.named('changes'))
   // A few seeds have entries so large that a disk or a link may take seconds to handle one.
@@ -171,8 +171,8 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
       clogLink: sometimes(0.3, 0.02, 1),
       partition: sometimes(0.4, 0.02, 0.5),
       strike: sometimes(0.35, 0.1, 1),
-      swizzle: apart.chance(0.3) ? apart.scaled(0.05, 0.5) : 0,
-      lag: apart.chance(0.4) ? apart.scaled(0.1, 1) : 0,
+      swizzle: faultDice.chance(0.3) ? faultDice.scaled(0.05, 0.5) : 0,
+      lag: faultDice.chance(0.4) ? faultDice.scaled(0.1, 1) : 0,
       move: drawRareRate(dice.named('moves'), 0.1),
     },
     downMsMean: isHarsh ? dice.scaled(20, 500) : dice.scaled(50, 5_000),

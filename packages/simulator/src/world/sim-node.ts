@@ -105,7 +105,7 @@ export class SimNode {
     if (this.#environment.plan.upgrades && this.#dice.named(`upgrade ${this.#lives}`).chance(0.2)) this.#isUpgraded = true
     this.#isStopping = false
     this.#isRestarting = false
-    this.#tell('start', simProcess.name)
+    this.#trace('start', simProcess.name)
     world.defer(() => {
       this.#open(simProcess).catch((error: unknown) => this.onFailure(simProcess, error))
     }, simProcess)
@@ -115,7 +115,7 @@ export class SimNode {
   crash(why: string): void {
     const simProcess = this.#simProcess
     if (simProcess === undefined) return
-    this.#tell('crash', why)
+    this.#trace('crash', why)
     this.#end(simProcess)
   }
 
@@ -146,13 +146,13 @@ export class SimNode {
 
   pause(): void {
     if (this.#simProcess === undefined || this.#simProcess.isPaused) return
-    this.#tell('pause', '')
+    this.#trace('pause', '')
     this.#simProcess.pause()
   }
 
   resume(): void {
     if (this.#simProcess?.isPaused !== true) return
-    this.#tell('resume', '')
+    this.#trace('resume', '')
     this.#simProcess.resume()
   }
 
@@ -161,7 +161,7 @@ export class SimNode {
     const serving = this.#serving
     if (serving === undefined || this.#isStopping) return
     this.#isStopping = true
-    this.#tell('stop', '')
+    this.#trace('stop', '')
     const { simProcess, log, events } = serving
     const close = async (): Promise<void> => {
       if (this.#dice.chance(0.5)) await log.stepDown()
@@ -182,7 +182,7 @@ export class SimNode {
   fail(what: 'sync' | 'flush'): void {
     const simProcess = this.#simProcess
     if (simProcess === undefined || this.#serving?.events === undefined) return
-    this.#tell('fail', what)
+    this.#trace('fail', what)
     const onFailed = (): void => this.#requireExit(simProcess, failMsMax, `continued for ${failMsMax} ms after a ${what} had failed`)
     if (what === 'flush') {
       this.readDisk.failsNext = true
@@ -257,7 +257,7 @@ export class SimNode {
         Object.assign(latest, { configuration, former: latest.configuration })
       const { role: now, leader, state } = opened.status()
       const text = `${now}${leader === undefined ? '' : ` of ${leader}`} ${state}`
-      if (text !== role && simProcess.isAlive) this.#tell('role', text)
+      if (text !== role && simProcess.isAlive) this.#trace('role', text)
       role = text
     })
     const options = { self: this.id, nonce, simProcess, log: opened, machine, wall: this.#wall }
@@ -312,7 +312,7 @@ export class SimNode {
     // the installation.
     const isContinued = (error as ReadSideError).code === 'incomplete' && this.disk.isInstalling
     const isPlanted = this.#isRestarting || isForDamage || isOutdated || isContinued || isInjected(error)
-    this.#tell('failed', message)
+    this.#trace('failed', message)
     if (!isPlanted) {
       const stack = error instanceof Error ? error.stack : ''
       this.#environment.onViolation({ kind: 'node', message: `${simProcess.name} stopped on its own: ${message}\n${stack}` })
@@ -332,7 +332,7 @@ export class SimNode {
     else this.#environment.onDown(this)
   }
 
-  #tell(event: string, detail: string): void {
+  #trace(event: string, detail: string): void {
     const { trace, world } = this.#environment
     trace.add(world.now, this.id, event, detail)
   }

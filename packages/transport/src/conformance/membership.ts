@@ -109,8 +109,8 @@ export function membershipCases(tested: TransportConformance): void {
 
     test('onLink, if the transport calls it, reports when a peer becomes reachable and unreachable', async () => {
       cluster = await Cluster.create(tested, ['n1', 'n2', 'n3'])
-      const told: string[] = []
-      const n1 = await cluster.openWithPeers('n1', ['n3'], (peer, state) => told.push(`${peer} ${state}`))
+      const reported: string[] = []
+      const n1 = await cluster.openWithPeers('n1', ['n3'], (peer, state) => reported.push(`${peer} ${state}`))
       const n2 = await cluster.open('n2')
       const inbox2 = new Inbox(n2)
       const leave = [() => n1.disconnect('n2'), () => n1.connect('n2', [cluster.spareAddress]), () => n1.disconnect('n2')]
@@ -119,18 +119,18 @@ export function membershipCases(tested: TransportConformance): void {
         await cluster.connect(n1, 'n2', inbox2)
         end()
         // `told` may be empty, because a transport that has no links never reports a peer as up or down.
-        expect(told).toEqual(told.length === 0 ? [] : Array.from({ length: at + 1 }, () => ['n2 up', 'n2 down']).flat())
+        expect(reported).toEqual(reported.length === 0 ? [] : Array.from({ length: at + 1 }, () => ['n2 up', 'n2 down']).flat())
       }
     })
 
     test('onLink does not report a peer as unreachable because the transport itself is closed', async () => {
       cluster = await Cluster.create(tested, ['n1', 'n2'])
-      const told: string[] = []
-      const n1 = await cluster.openWithPeers('n1', ['n2'], (peer, state) => told.push(`${peer} ${state}`))
+      const reported: string[] = []
+      const n1 = await cluster.openWithPeers('n1', ['n2'], (peer, state) => reported.push(`${peer} ${state}`))
       await cluster.connect(n1, 'n2', new Inbox(await cluster.open('n2')))
-      told.length = 0
+      reported.length = 0
       await n1.close()
-      expect(told).toEqual([])
+      expect(reported).toEqual([])
     })
 
     test('connect and disconnect do nothing after closing', async () => {

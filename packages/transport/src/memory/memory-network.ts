@@ -48,11 +48,11 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
    * throws, the other frames are still delivered.
    */
   function deliver(): void {
-    const parcels = onTheWay
+    const arriving = onTheWay
     onTheWay = []
     let delivered = 0
     try {
-      for (const queuedFrame of parcels) {
+      for (const queuedFrame of arriving) {
         delivered++
         queuedFrame.from.arrived(
           queuedFrame,
@@ -60,9 +60,9 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
         )
       }
     } finally {
-      if (delivered < parcels.length) {
+      if (delivered < arriving.length) {
         if (onTheWay.length === 0) scheduler.defer(deliver)
-        onTheWay = [...parcels.slice(delivered), ...onTheWay]
+        onTheWay = [...arriving.slice(delivered), ...onTheWay]
       }
     }
   }

@@ -94,7 +94,7 @@ export const diskFaults: readonly Fault[] = [
       markStart()
       disk.slow(Math.round(dice.scaled(4, 40)), processes)
       await sleep(10_000)
-      disk.unslow()
+      disk.restoreSpeed()
     },
   },
 ]

@@ -75,7 +75,7 @@ export class Disk {
     for (const pid of processes) move(group, pid)
   }
 
-  unslow(): void {
+  restoreSpeed(): void {
     writeFileSync(`${this.#group}/blkio.throttle.write_iops_device`, `${this.#device} 0`)
   }
 

@@ -99,12 +99,12 @@ class LinesRun {
     // Stop appending when the signal aborts, unless the reason has exit code 0. That code only means that the reader of
     // the --json output has gone away, so the appends continue.
     signal.addEventListener('abort', () => (exitCodeOf(signal.reason) === 0 ? undefined : onEnd()))
-    const pulse = setInterval(() => this.#showProgress(), 100)
+    const progressTimer = setInterval(() => this.#showProgress(), 100)
     try {
       await this.#takeAll()
       await this.#appender.drain()
     } finally {
-      clearInterval(pulse)
+      clearInterval(progressTimer)
       this.#showProgress()
       this.#progress?.stop()
     }

@@ -30,15 +30,15 @@ export class Audit {
    */
   denied(asked: Asked, why: string): void {
     const who = `${asked.name} ${asked.address}`
-    const untold = this.#throttle.tryEmit(who)
-    if (untold === undefined) {
+    const suppressed = this.#throttle.tryEmit(who)
+    if (suppressed === undefined) {
       if (!this.#throttle.counts(who)) this.#countOther()
       return
     }
     const { name, address, what } = asked
     this.#log.event(
       'denied',
-      { ...asked, why, untold },
+      { ...asked, why, suppressed },
       `denied ${what} to ${name === '' ? 'an unknown caller' : name} at ${address}: ${why}`,
     )
   }

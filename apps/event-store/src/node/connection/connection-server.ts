@@ -210,8 +210,8 @@ export class ConnectionServer {
   }
 
   #warn(kind: EndKind | 'unforeseen', message: string, details?: { readonly err: unknown }): void {
-    const untold = this.#throttle.tryEmit(kind)
-    if (untold !== undefined) this.#options.logger.warn({ event: 'clientConnection', kind, untold, ...details }, message)
+    const suppressed = this.#throttle.tryEmit(kind)
+    if (suppressed !== undefined) this.#options.logger.warn({ event: 'clientConnection', kind, suppressed, ...details }, message)
   }
 
   #check(): void {

@@ -35,7 +35,7 @@ const boundedResources: readonly BoundedResource[] = [
 export const heldMetrics: readonly SampledMetric[] = [...boundedMetrics('items'), ...boundedMetrics('bytes')]
 
 function boundedMetrics(unit: 'items' | 'bytes'): SampledMetric[] {
-  const things = boundedResources.filter((thing) => thing.unit === unit)
+  const resources = boundedResources.filter((resource) => resource.unit === unit)
   return [
     {
       name: `synod_held_${unit}`,
@@ -43,7 +43,7 @@ function boundedMetrics(unit: 'items' | 'bytes'): SampledMetric[] {
       type: 'gauge',
       ...byLabel(
         'what',
-        things.map(({ what, from, now }) => [what, from, now]),
+        resources.map(({ what, from, now }) => [what, from, now]),
       ),
     },
     {
@@ -52,7 +52,7 @@ function boundedMetrics(unit: 'items' | 'bytes'): SampledMetric[] {
       type: 'gauge',
       ...byLabel(
         'what',
-        things.map(({ what, from, max }) => [what, from, max]),
+        resources.map(({ what, from, max }) => [what, from, max]),
       ),
     },
   ]
