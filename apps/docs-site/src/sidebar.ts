@@ -33,6 +33,7 @@ export const sidebar: Part[] = [
     'Run three machines': '/docs/operating',
     'Keep strangers out': '/docs/security',
     'Find out what is wrong': '/docs/troubleshooting',
+    'Known problems': '/docs/known-problems',
     'Run it in containers': '/docs/containers',
     'Choose a protocol': '/docs/choosing',
     'Change protocol and members': '/docs/reconfiguration',
