@@ -2,6 +2,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { EventReader } from '../src/read/event-reader.ts'
+import { FilteredPositions } from '../src/read/filtered-positions.ts'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
 import { appendEvents, event, eventsOf, openNode, take, toRequest } from './node.ts'
 import { isCaughtUp, turns } from './subscribing.ts'
@@ -192,5 +193,19 @@ test('many conditions are looked up over several turns, even if all their events
   const condition = { failIfEventsMatch: { items: [{ types: ['B'] }] } }
   const appends = Array.from({ length: 1500 }, () => appendEvents(store, { stream: 's', events: [event('A')], condition }))
   expect(await largestShare(() => find.mock.calls.length, 1500)).toBeLessThan(0.5)
+  await Promise.all(appends)
+})
+
+test('many conditions that match only hidden events are looked up over several turns', async () => {
+  const store = await openStore()
+  const [hidden, conditions] = [2000, 100]
+  await appendEvents(store, { stream: 'deleted', events: Array.from({ length: hidden }, () => event('A')) })
+  await store.retention.delete('deleted', { isHard: false })
+  using taking = vi.spyOn(FilteredPositions.prototype, 'take')
+  const scanned = (): number =>
+    taking.mock.settledResults.reduce((sum, { type, value }) => sum + (type === 'fulfilled' ? value.length : 0), 0)
+  const condition = { failIfEventsMatch: { items: [{ types: ['A'] }] } }
+  const appends = Array.from({ length: conditions }, () => appendEvents(store, { stream: 's', events: [event('B')], condition }))
+  expect(await largestShare(scanned, hidden * conditions)).toBeLessThan(0.33)
   await Promise.all(appends)
 })
