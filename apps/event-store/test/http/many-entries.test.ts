@@ -43,6 +43,7 @@ test.each([
   ['repeated keys', 'POST', '/streams/a', `[{"type":"A",${joined(140_000, () => '"data":0')}}]`],
   ['keys in a list', 'POST', '/append', `{${writes},"visible":${many('{"stream":"a","revision":0,"position":1}', 50_000)}}`],
   ['keys in custom metadata', 'PUT', '/streams/a/metadata', `{"custom":{"data":{${distinctKeys(140_000)}}}}`],
+  ['keys for a request that is not an append', 'PUT', '/streams/a/metadata', `{"custom":{${distinctKeys(10_000)}}}`],
 ])('too many %s', async (_, method, path, body) => {
   expect(await ask(served.url + path, { method, body })).toMatchObject({
     status: 413,

@@ -10,40 +10,38 @@ import { parseShape } from './json-shapes.ts'
  * Without this limit, parsing and validating a huge list would take a lot of time and memory.
  */
 const entriesMax = 131_072
-/** Like `entriesMax`, but for the keys in all objects of a request. */
-const jsonKeysMax = 98_304
+/** Like `entriesMax`, but for the keys in all objects of an append. */
+const appendKeysMax = 98_304
+/** The limit for all other requests. The largest stream metadata has fewer than half as many keys. */
+const jsonKeysMax = 8192
 /**
  * A text this short cannot exceed `entriesMax` or `jsonKeysMax`, and parsing all of it is faster than removing its
  * payloads first.
  */
 const shortBytesMax = 4096
 /** The keys that hold an event's payload. */
-export const payloadKeys: readonly string[] = ['data', 'metadata']
+const payloadKeys: readonly string[] = ['data', 'metadata']
 
 /**
  * Parses the JSON of a request. `refuse` creates the error from a description of the problem, such as "is not UTF-8".
- * Objects and arrays under the `skipped` keys are validated, but the result may have 0 in their place. They do not
- * count towards `entriesMax` and `jsonKeysMax`.
+ * The payloads of an append are validated, but the result may have 0 in their place. They do not count towards
+ * `entriesMax` and `appendKeysMax`.
  */
-export function parseRequest(
-  bytes: Bytes,
-  depthMax: number,
-  refuse: (what: string) => HttpError,
-  skipped: readonly string[] = [],
-): unknown {
+export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError, kind?: 'append'): unknown {
   const problem = jsonProblem(bytes, depthMax)
   if (problem !== undefined) throw refuse(problem)
   if (bytes.length <= shortBytesMax) return JSON.parse(decodeText(bytes))
-  const { text, entries, keys } = outlineOf(bytes, skipped, jsonKeysMax)
+  const [skipped, keysMax] = kind === 'append' ? [payloadKeys, appendKeysMax] : [[], jsonKeysMax]
+  const { text, entries, keys } = outlineOf(bytes, skipped, keysMax)
   if (entries > entriesMax) throw tooLarge(`the lists of the request have more than ${entriesMax} entries in all: split it`)
-  if (keys > jsonKeysMax) throw tooLarge(`the objects of the request have more than ${jsonKeysMax} keys in all: split it`)
+  if (keys > keysMax) throw tooLarge(`the objects of the request have more than ${keysMax} keys in all: split it`)
   return JSON.parse(text)
 }
 
 /** Parses a body as JSON. `shape` describes the expected body, for the error message. @throws HttpError 400, 413 */
-export function parseBody(body: Bytes, jsonDepthMax: number, shape: string, skipped?: readonly string[]): unknown {
+export function parseBody(body: Bytes, jsonDepthMax: number, shape: string, kind?: 'append'): unknown {
   if (body.length === 0) throw invalidArgument(`the body is empty: it must be ${shape}`)
-  return parseRequest(body, jsonDepthMax, (what) => invalidArgument(`the body ${what}`), skipped)
+  return parseRequest(body, jsonDepthMax, (what) => invalidArgument(`the body ${what}`), kind)
 }
 
 /**

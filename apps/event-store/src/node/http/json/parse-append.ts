@@ -10,7 +10,7 @@ import { hintOf } from '../../../config/nearest-name.ts'
 import { eventFields, proposedEventShape, type ProposedEvent } from './event-shapes.ts'
 import { bytesOf } from './payload-fields.ts'
 import { invalidArgument, tooLarge, type HttpError } from '../http-error.ts'
-import { parseBody, payloadKeys, refuseRepeatedKeys, refuseShape, textsOf } from './json-body.ts'
+import { parseBody, refuseRepeatedKeys, refuseShape, textsOf } from './json-body.ts'
 import { membersOfObject, membersOfObjects, type JsonMember } from './json-members.ts'
 import { expectedShape, itemsShape, listOf, parseShape, positionShape, revisionShape, textShape } from './json-shapes.ts'
 
@@ -77,7 +77,7 @@ export const appendShape = z
 
 /** Parses the body of `POST /append`. @throws HttpError 400 `invalid_argument`, 413 `too_large` */
 export function parseAppend(body: Bytes, jsonDepthMax: number): AppendRequest {
-  const { writes, ...rest } = shaped(appendShape, parseBody(body, jsonDepthMax, appendForm, payloadKeys))
+  const { writes, ...rest } = shaped(appendShape, parseBody(body, jsonDepthMax, appendForm, 'append'))
   const count = writes.reduce((sum, { events }) => sum + events.length, 0)
   if (count > eventsMax) throw tooLarge(tooMany(count))
   const members = membersOfObject(body)
@@ -95,7 +95,7 @@ export function parseAppend(body: Bytes, jsonDepthMax: number): AppendRequest {
 
 /** Parses the body of `POST /streams/{stream}`, which only has events. @throws HttpError 400 `invalid_argument`, 413 */
 export function parseEvents(body: Bytes, jsonDepthMax: number): Bytes[] {
-  return toRecords(shaped(eventsShape, parseBody(body, jsonDepthMax, eventsForm, payloadKeys)), body, undefined)
+  return toRecords(shaped(eventsShape, parseBody(body, jsonDepthMax, eventsForm, 'append')), body, undefined)
 }
 
 /** Like `checkShape`, but an error gives the location of an invalid event in the form `write 1: event 0: type`. */
