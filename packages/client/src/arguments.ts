@@ -235,7 +235,7 @@ function show(value: unknown): string {
   if (typeof value === 'string')
     return JSON.stringify(
       value
-        .replace(/([?& ]\w*(password|token)=).+/is, '$1…')
+        .replace(/((password|token) *=(.*@)?).*/is, '$1…')
         .replace(/^.+@/s, '…@')
         .slice(0, 64),
     )

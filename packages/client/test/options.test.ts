@@ -76,6 +76,8 @@ it('connect does not repeat a connection string, which may contain a password', 
     'esdb://admin:secret@a:2113,b:2113',
     'admin:secret@host',
     'postgres://db?password=secret@secret',
+    'postgres://u:secret&token=secret@db',
+    'password = secret host=db',
   ])
     expect(() => connect({ nodes: [node] })).toThrow(/^(?!.*secret).*http or https URL/)
 })

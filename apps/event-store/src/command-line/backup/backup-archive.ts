@@ -87,7 +87,10 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
   try {
     await unpack(path, cwd)
     const folder = new BackupFolder(cwd)
-    if ((await folder.backups()).length === 0) throw new InputError('there is no complete backup in the file: was it cut off?')
+    if ((await folder.backups()).length === 0)
+      throw new InputError(
+        'there is no complete backup in the file: was it cut off? To pack a backup folder, run `tar cf <file> -C <folder> .`',
+      )
     return await use(folder)
   } finally {
     await rm(cwd, { recursive: true, force: true })
@@ -109,7 +112,8 @@ async function unpack(path: string, cwd: string): Promise<void> {
     strict: true,
     preserveOwner: false,
     noMtime: true,
-    onEntry: (entry) => entry.type === 'File' && sizes.set(join(cwd, entry.path), entry.size),
+    // A link may replace an earlier file of the same name.
+    onEntry: ({ type, path: name, size }) => (type === 'File' ? sizes.set(join(cwd, name), size) : sizes.delete(join(cwd, name))),
   }).catch((error: NodeJS.ErrnoException) => {
     throw error.code === 'ENOSPC' ? new InputError(noRoom) : error
   })

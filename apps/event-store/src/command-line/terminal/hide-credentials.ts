@@ -7,8 +7,12 @@ export function hideCredentials(message: string): string {
     message
       // Hide the value of an unknown option, because the user may have tried `--token=…` or `-p…`.
       .replace(/(unknown option '(?:--[^=']+=|-\w)).+(?=')/s, '$1…')
-      // Hide a secret in the query of a URL, or in a Postgres connection string such as `host=db password='…'`.
-      .replace(/([?& '"]\w*(?:password|token)=)(?:'[^']*'|\S+?(?=['".]*(?:\s|$)))/gi, '$1…')
+      // Hide the query and fragment of a URL, and the secret in a connection string such as `host=db password='…'`. If
+      // the hidden text contains an `@`, keep the `@`, because the next rule needs it.
+      .replace(
+        /(:\/\/[^\s?#]*[?#]|(?:password|token) *= *)('[^']*'|\S+?(?=['".]*(?:\s|$)))/gi,
+        (_, kept: string, hidden: string) => `${kept}${hidden.includes('@') ? '…@…' : '…'}`,
+      )
       // A password may contain any character, so hide everything from the first argument up to the last `@`, except for
       // a scheme. Commander repeats arguments in quotes, or after saying how many it got. An `@` at the start of the
       // first argument does not count, because a package name may begin with one.
