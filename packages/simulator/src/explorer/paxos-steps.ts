@@ -78,7 +78,7 @@ function isPromised({ id, members, disk }: SpecifiedNode, ballot: Ballot, index:
 /**
  * Returns a specification event for each vote that is in the message but not on disk. A node may send such a vote only
  * if it knows the slot's decision. The vote is then harmless, because any higher ballot must have the decided value. If
- * the node does not know the decision, returns an error message.
+ * the node does not know the decision, this function returns an error message instead.
  */
 function eventsOfVotes(
   node: SpecifiedNode,

@@ -16,8 +16,8 @@ export interface Trial {
 }
 
 /**
- * Thrown if a fault cannot be tried, for example because its replacement is broken, the killer never loads the module
- * with the switch, or the named test does not exist. This does not mean that the fault survived.
+ * Thrown if a planted fault cannot be tested. For example, the code that it inserts is broken, the module that it
+ * changes is never loaded, or the named test does not exist. This does not mean that the fault survived.
  */
 export class TrialError extends Error {
   readonly code = 'fault_not_tried'
