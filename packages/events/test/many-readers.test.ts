@@ -196,16 +196,34 @@ test('many conditions are looked up over several turns, even if all their events
   await Promise.all(appends)
 })
 
-test('many conditions that match only hidden events are looked up over several turns', async () => {
-  const store = await openStore()
-  const [hidden, conditions] = [2000, 100]
-  await appendEvents(store, { stream: 'deleted', events: Array.from({ length: hidden }, () => event('A')) })
-  await store.retention.delete('deleted', { isHard: false })
-  using taking = vi.spyOn(FilteredPositions.prototype, 'take')
-  const scanned = (): number =>
-    taking.mock.settledResults.reduce((sum, { type, value }) => sum + (type === 'fulfilled' ? value.length : 0), 0)
-  const condition = { failIfEventsMatch: { items: [{ types: ['A'] }] } }
-  const appends = Array.from({ length: conditions }, () => appendEvents(store, { stream: 's', events: [event('B')], condition }))
-  expect(await largestShare(scanned, hidden * conditions)).toBeLessThan(0.33)
-  await Promise.all(appends)
+describe('many conditions that match only hidden events', () => {
+  const [hidden, conditions] = [12_000, 48]
+
+  async function beginAppends() {
+    const store = await openStore()
+    for (let part = 0; part < 3; part++)
+      await appendEvents(store, { stream: 'deleted', events: Array.from({ length: hidden / 3 }, () => event('A')) })
+    await store.retention.delete('deleted', { isHard: false })
+    const taking = vi.spyOn(FilteredPositions.prototype, 'take')
+    onTestFinished(() => taking.mockRestore())
+    const condition = { failIfEventsMatch: { items: [{ types: ['A'] }] } }
+    return {
+      appends: Array.from({ length: conditions }, () => appendEvents(store, { stream: 's', events: [event('B')], condition })),
+      scanned: () => taking.mock.settledResults.reduce((sum, { type, value }) => sum + (type === 'fulfilled' ? value.length : 0), 0),
+    }
+  }
+
+  test('are looked up over several turns', async () => {
+    const { appends, scanned } = await beginAppends()
+    expect(await largestShare(scanned, hidden * conditions)).toBeLessThan(0.06)
+    await Promise.all(appends)
+  })
+
+  test('do not all finish at the same time, because then they could all time out', async () => {
+    const { appends, scanned } = await beginAppends()
+    await Promise.race(appends)
+    const atFirstAnswer = scanned()
+    await Promise.all(appends)
+    expect(atFirstAnswer / scanned()).toBeLessThan(0.6)
+  })
 })

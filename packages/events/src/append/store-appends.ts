@@ -16,6 +16,7 @@ import { commandVersion } from '../machine/command-kinds.ts'
 import { streamsMax } from '../machine/stream-table.ts'
 import { termCount } from '../read/event-filter.ts'
 import { eventLimits } from '../limits/event-limits.ts'
+import { Semaphore } from './semaphore.ts'
 
 /** The maximum number of times that the condition of one append is looked up. */
 const lookupsMax = 5
@@ -30,10 +31,17 @@ const attemptsMax = 5
  */
 const comparedMax = 1024
 /**
- * The maximum number of lookups that run at the same time. Each may hold many postings, so further lookups wait for
- * their turn.
+ * The maximum number of short lookups that run at the same time. Each may hold many postings, so further lookups wait
+ * for their turn.
  */
 const lookupsAtOnceMax = 256
+/**
+ * The maximum number of long lookups that run at the same time. If hundreds of them shared the processor, they could
+ * all time out, and so could all their retries.
+ */
+const longLookupsAtOnceMax = 16
+/** A lookup is long if it needs more than this many steps (filtered-positions.ts) per type or tag of its condition. */
+const shortStepsPerTerm = 256
 
 interface AppendOptions {
   readonly signal?: AbortSignal
@@ -107,11 +115,13 @@ export class StoreAppends {
  */
 class ConditionLookup {
   readonly #parts: StoreParts
-  #running = 0
-  readonly #waiting: (() => void)[] = []
+  readonly #short: Semaphore
+  readonly #long: Semaphore
 
   constructor(parts: StoreParts) {
     this.#parts = parts
+    this.#short = new Semaphore(parts.machine.index.scheduler, lookupsAtOnceMax)
+    this.#long = new Semaphore(parts.machine.index.scheduler, longLookupsAtOnceMax)
   }
 
   /**
@@ -119,29 +129,27 @@ class ConditionLookup {
    * found nothing, the search resumes where that lookup stopped. On failure, rejects with an EventStoreError.
    */
   async lookUp(condition: Condition, signal: AbortSignal | undefined): Promise<Condition> {
-    if (this.#running < lookupsAtOnceMax) this.#running++
-    else await new Promise<void>((resolve) => this.#waiting.push(resolve))
+    const terms = Math.max(1, termCount(condition.items))
+    // Looking up a term uses part of the scan limit, even in an empty store. So the limit is raised in proportion if
+    // the condition has more terms than the default `conditionTermsMax`.
+    const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, terms / eventLimits.conditionTermsMax)
+    const shortScanMax = Math.min(scanMax, terms * shortStepsPerTerm)
     try {
-      return await this.#lookUp(condition, signal)
+      const result = await this.#short.run(() => this.#lookUp(condition, shortScanMax, signal))
+      if (result.found !== 'tooBroad' || shortScanMax === scanMax) return result
+      // The lookup has turned out to be long, so it starts again with the full limit.
+      return await this.#long.run(() => this.#lookUp(condition, scanMax, signal))
     } catch (error) {
       if (error instanceof EventStoreError && error.code === 'aborted')
         throw new EventStoreError('aborted', 'the append was aborted while its condition was looked up: nothing was written')
       return failRead(error)
-    } finally {
-      const next = this.#waiting.shift()
-      // The next lookup begins in a later turn of the event loop, because a lookup in memory may never yield.
-      if (next === undefined) this.#running--
-      else this.#parts.machine.index.scheduler.defer(next)
     }
   }
 
-  async #lookUp(condition: Condition, signal: AbortSignal | undefined): Promise<Condition> {
+  async #lookUp(condition: Condition, scanMax: number, signal: AbortSignal | undefined): Promise<Condition> {
     const { after, items, found } = condition
     // An item with no types and no tags matches every event, which makes the other items irrelevant.
     const filter = items.every(({ types, tags }) => types.length + tags.length > 0) ? { items } : {}
-    // Looking up a term uses part of the scan limit, even in an empty store. So the limit is raised in proportion if
-    // the condition has more terms than the default `conditionTermsMax`.
-    const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, termCount(items) / eventLimits.conditionTermsMax)
     const page = { backward: true, limit: 1, bytesMax: 1, scanMax, signal }
     for (let from = found === undefined ? Math.max(after, condition.through) : after; ;) {
       const through = this.#parts.machine.position()
