@@ -196,31 +196,33 @@ test('many conditions are looked up over several turns, even if all their events
   await Promise.all(appends)
 })
 
-describe('many conditions that match only hidden events', () => {
-  const [hidden, conditions] = [12_000, 48]
+describe('if many searches match only hidden events,', () => {
+  const [hidden, searches] = [12_000, 48]
+  const filter = { items: [{ types: ['A'] }] }
 
-  async function beginAppends() {
+  async function openWithHidden() {
     const store = await openStore()
     for (let part = 0; part < 3; part++)
       await appendEvents(store, { stream: 'deleted', events: Array.from({ length: hidden / 3 }, () => event('A')) })
     await store.retention.delete('deleted', { isHard: false })
     const taking = vi.spyOn(FilteredPositions.prototype, 'take')
     onTestFinished(() => taking.mockRestore())
-    const condition = { failIfEventsMatch: { items: [{ types: ['A'] }] } }
-    return {
-      appends: Array.from({ length: conditions }, () => appendEvents(store, { stream: 's', events: [event('B')], condition })),
-      scanned: () => taking.mock.settledResults.reduce((sum, { type, value }) => sum + (type === 'fulfilled' ? value.length : 0), 0),
-    }
+    const scanned = (): number =>
+      taking.mock.settledResults.reduce((sum, { type, value }) => sum + (type === 'fulfilled' ? value.length : 0), 0)
+    return { store, scanned }
   }
 
-  test('are looked up over several turns', async () => {
-    const { appends, scanned } = await beginAppends()
-    expect(await largestShare(scanned, hidden * conditions)).toBeLessThan(0.06)
-    await Promise.all(appends)
+  test('they share the steps of one turn', async () => {
+    const { store, scanned } = await openWithHidden()
+    const reads = Array.from({ length: searches }, () => store.query({ filter, limit: 1, consistency: 'local' }))
+    expect(await largestShare(scanned, hidden * searches)).toBeLessThan(0.1)
+    await Promise.all(reads)
   })
 
-  test('do not all finish at the same time, because then they could all time out', async () => {
-    const { appends, scanned } = await beginAppends()
+  test('their appends do not all finish at the same time, because then they could all time out', async () => {
+    const { store, scanned } = await openWithHidden()
+    const condition = { failIfEventsMatch: filter }
+    const appends = Array.from({ length: searches }, () => appendEvents(store, { stream: 's', events: [event('B')], condition }))
     await Promise.race(appends)
     const atFirstAnswer = scanned()
     await Promise.all(appends)
