@@ -68,6 +68,8 @@ describe('usage errors', () => {
     [['verify', 'postgres://db/synod?secret=hunter2&password=hunter2@hunter2'], "'postgres://…@…' is invalid"],
     [['status', '--nodes', 'http://ada:hunter2&token=hunter2@n1'], "'http://…@…' is invalid"],
     [['status', '--nodes', 'http://n1/#key=hunter2'], "#…' is invalid"],
+    [['status', "postgres://db?password='a hunter2'"], 'postgres://db?…'],
+    [['status', 'password="a hunter2"'], 'password=…'],
     [['status', 'Host=db;Password = hunter2'], 'Password = …'],
     [['status', "host=db password='hunter2 hunter2'"], 'got 1: host=db password=…'],
     [['status', '--nodes', 'http://127.0.0.1:1/?access_token=hunter2'], "?…' is invalid. A URL must have no query"],

@@ -7,15 +7,17 @@ export function hideCredentials(message: string): string {
     message
       // Hide the value of an unknown option, because the user may have tried `--token=…` or `-p…`.
       .replace(/(unknown option '(?:--[^=']+=|-\w)).+(?=')/s, '$1…')
-      // Hide the query and fragment of a URL, and the secret in a connection string such as `host=db password='…'`. If
-      // the hidden text contains an `@`, keep the `@`, because the next rule needs it.
-      .replace(
-        /(:\/\/[^\s?#]*[?#]|(?:password|token) *= *)('[^']*'|\S+?(?=['".]*(?:\s|$)))/gi,
-        (_, kept: string, hidden: string) => `${kept}${hidden.includes('@') ? '…@…' : '…'}`,
-      )
+      // Hide the secret in a connection string such as `host=db password='…'`, and then the query or fragment of a URL.
+      .replace(/((?:password|token) *= *)('(?:\\.|[^'\\])*'|"[^"]*"|\S*[^\s'".])/gi, hideSecondGroup)
+      .replace(/(:\/\/[^\s?#]*[?#])(\S*[^\s'".])/g, hideSecondGroup)
       // A password may contain any character, so hide everything from the first argument up to the last `@`, except for
       // a scheme. Commander repeats arguments in quotes, or after saying how many it got. An `@` at the start of the
       // first argument does not count, because a package name may begin with one.
       .replace(/(?<=(?<!error: option|arguments for) '|\d: )(\w+:\/\/)?.+@/s, '$1…@')
   )
+}
+
+/** Keeps the `@` if the hidden text has one, because the text before an `@` still has to be hidden. */
+function hideSecondGroup(_match: string, kept: string, hidden: string): string {
+  return `${kept}${hidden.includes('@') ? '…@…' : '…'}`
 }
