@@ -196,11 +196,10 @@ test('many conditions are looked up over several turns, even if all their events
   await Promise.all(appends)
 })
 
-describe('if many searches match only hidden events,', () => {
-  const [hidden, searches] = [12_000, 48]
-  const filter = { items: [{ types: ['A'] }] }
+describe('many conditions that match only hidden events', () => {
+  const [hidden, conditions] = [12_000, 48]
 
-  async function openWithHidden() {
+  async function beginAppends(options: { signal?: AbortSignal } = {}) {
     const store = await openStore()
     for (let part = 0; part < 3; part++)
       await appendEvents(store, { stream: 'deleted', events: Array.from({ length: hidden / 3 }, () => event('A')) })
@@ -209,23 +208,36 @@ describe('if many searches match only hidden events,', () => {
     onTestFinished(() => taking.mockRestore())
     const scanned = (): number =>
       taking.mock.settledResults.reduce((sum, { type, value }) => sum + (type === 'fulfilled' ? value.length : 0), 0)
-    return { store, scanned }
+    const condition = { failIfEventsMatch: { items: [{ types: ['A'] }] } }
+    const appends = Array.from({ length: conditions }, () =>
+      store.append(toRequest({ writes: [{ stream: 's', events: [event('B')] }], condition }), options),
+    )
+    return { store, appends, scanned }
   }
 
-  test('they share the steps of one turn', async () => {
-    const { store, scanned } = await openWithHidden()
-    const reads = Array.from({ length: searches }, () => store.query({ filter, limit: 1, consistency: 'local' }))
-    expect(await largestShare(scanned, hidden * searches)).toBeLessThan(0.1)
-    await Promise.all(reads)
+  test('are looked up over several turns', async () => {
+    const { appends, scanned } = await beginAppends()
+    expect(await largestShare(scanned, hidden * conditions)).toBeLessThan(0.12)
+    await Promise.all(appends)
   })
 
-  test('their appends do not all finish at the same time, because then they could all time out', async () => {
-    const { store, scanned } = await openWithHidden()
-    const condition = { failIfEventsMatch: filter }
-    const appends = Array.from({ length: searches }, () => appendEvents(store, { stream: 's', events: [event('B')], condition }))
+  test('do not all finish at the same time, because then they could all time out', async () => {
+    const { appends, scanned } = await beginAppends()
     await Promise.race(appends)
     const atFirstAnswer = scanned()
     await Promise.all(appends)
     expect(atFirstAnswer / scanned()).toBeLessThan(0.6)
+  })
+
+  test.for(['aborted', 'closed'])('begin no further search once they are %s', async (how) => {
+    const aborting = new AbortController()
+    const { store, appends, scanned } = await beginAppends({ signal: aborting.signal })
+    const settled = Promise.allSettled(appends)
+    while (scanned() < 2 * hidden) await setImmediate()
+    using find = vi.spyOn(EventReader.prototype, 'find')
+    if (how === 'aborted') aborting.abort()
+    else await store.close()
+    expect((await settled).at(-1)).toMatchObject({ reason: { code: how === 'aborted' ? 'aborted' : 'unavailable' } })
+    expect(find.mock.calls).toHaveLength(0)
   })
 })

@@ -15,6 +15,7 @@ import type { StoreParts } from '../open-event-store.ts'
 import { commandVersion } from '../machine/command-kinds.ts'
 import { streamsMax } from '../machine/stream-table.ts'
 import { termCount } from '../read/event-filter.ts'
+import { checkAborted } from '../read/event-reader.ts'
 import { eventLimits } from '../limits/event-limits.ts'
 import { Semaphore } from './semaphore.ts'
 
@@ -147,6 +148,9 @@ class ConditionLookup {
   }
 
   async #lookUp(condition: Condition, scanMax: number, signal: AbortSignal | undefined): Promise<Condition> {
+    // The append may have timed out, or the store may have closed, while this lookup was waiting.
+    checkAborted({ signal })
+    this.#parts.proposer.checkOpen()
     const { after, items, found } = condition
     // An item with no types and no tags matches every event, which makes the other items irrelevant.
     const filter = items.every(({ types, tags }) => types.length + tags.length > 0) ? { items } : {}

@@ -58,13 +58,10 @@ export interface ScanResult {
 const chunkEvents = 4096
 /** Limits the total size of the pages that are filled in one turn, because their records may have to be copied. */
 const pageKibibytesPerTurn = 8192
-/** Limits the steps that all filtered scans take in one turn (filtered-positions.ts). */
-const scanStepsPerTurn = 16_384
 
 export class EventReader {
   readonly #index: EventIndex
   readonly #filling: TurnBudget
-  readonly #scanning: TurnBudget
   readonly #log: Pick<OrderedLog<unknown>, 'slices'>
   /**
    * The fingerprints that are being read from storage, by position. After a restart, thousands of subscriptions may ask
@@ -76,7 +73,6 @@ export class EventReader {
     this.#index = index
     this.#log = log
     this.#filling = new TurnBudget(index.scheduler, pageKibibytesPerTurn)
-    this.#scanning = new TurnBudget(index.scheduler, scanStepsPerTurn)
   }
 
   /**
@@ -151,8 +147,8 @@ export class EventReader {
   /** Like `filtered`, but does not add the records, and may return more events than the page can hold. */
   async find(filter: EventFilter, page: ScanPage): Promise<{ readonly found: LocatedEvent[]; readonly next: number }> {
     const { from, to, backward, limit, scanMax } = page
-    const { postings, visibility } = this.#index
-    const positions = new FilteredPositions({ postings, budget: this.#scanning, filter, range: { from, to, backward }, stepsMax: scanMax })
+    const { postings, scheduler, visibility } = this.#index
+    const positions = new FilteredPositions({ postings, scheduler, filter, range: { from, to, backward }, stepsMax: scanMax })
     const passes = filter.prefixes === undefined ? undefined : prefixMatcher(filter.prefixes)
     let found: LocatedEvent[] = []
     for (let wanted = limit; ;) {

@@ -16,18 +16,16 @@
  * yields to other work. The caller learns how far the scan got, whether or not it found anything.
  */
 import type { EventFilter } from '@synod/event-record'
+import { nextTurn, type Scheduler } from '@synod/scheduler'
 import { firstWhere } from '@synod/codec'
 import type { PostingsIndex } from '../read-side/postings-index.ts'
 import { questionsMax, type PostingsQuestion } from '../read-side/read-side.ts'
 import type { Term, TermKind } from '../read-side/terms.ts'
-import type { TurnBudget } from '../turn-budget.ts'
 
 /** A fetch counts as this many steps for each list whose postings it loads. */
 const fetchSteps = 32
-/** A scan takes this many steps without using the shared budget, so that short scans never wait behind long ones. */
-const freeSteps = 256
-/** After its free steps, a scan reserves steps from the budget in growing batches, up to this size. */
-const reservedStepsMax = 2048
+/** The number of steps after which the scan yields to other work. */
+const turnSteps = 2048
 /** How many postings to fetch at a time: few at first, and more each time the scan has consumed the previous batch. */
 const [firstFetch, lastFetch] = [64, 1024]
 /** The maximum number of individual ranks to look up at once. */
@@ -73,15 +71,14 @@ interface ScanRange {
 
 interface FilteredPositionsOptions {
   readonly postings: PostingsIndex
-  /** The steps that all scans together may take in one turn of the event loop. */
-  readonly budget: TurnBudget
+  readonly scheduler: Scheduler
   readonly filter: EventFilter
   readonly range: ScanRange
   readonly stepsMax: number
 }
 
 export class FilteredPositions {
-  readonly #budget: TurnBudget
+  readonly #scheduler: Scheduler
   readonly #lists: TermLists
   readonly #seek: Seek | undefined
   readonly #sign: 1 | -1
@@ -91,11 +88,11 @@ export class FilteredPositions {
   /** The next rank to look at. */
   #rank: number
   #steps = 0
-  #allowedSteps = freeSteps
+  #turnAt = turnSteps
 
-  constructor({ postings, budget, filter, range, stepsMax }: FilteredPositionsOptions) {
+  constructor({ postings, scheduler, filter, range, stepsMax }: FilteredPositionsOptions) {
     const { from, to, backward } = range
-    this.#budget = budget
+    this.#scheduler = scheduler
     this.#lists = new TermLists(postings, range)
     this.#seek = seekOf(filter, this.#lists)
     this.#sign = backward ? -1 : 1
@@ -134,7 +131,7 @@ export class FilteredPositions {
         this.#rank = result.at
         if (result.isHit) found.push(this.#rank++ * this.#sign)
       }
-      if (this.#steps >= this.#allowedSteps) await this.#reserveSteps()
+      if (this.#steps >= this.#turnAt) await this.#turn()
     }
     return found
   }
@@ -148,10 +145,9 @@ export class FilteredPositions {
     return this.#seek.seek(this.#rank)
   }
 
-  #reserveSteps(): Promise<void> | undefined {
-    const reserved = Math.min(this.#steps, reservedStepsMax)
-    this.#allowedSteps = this.#steps + reserved
-    return this.#budget.spend(reserved)
+  #turn(): Promise<void> {
+    this.#turnAt = this.#steps + turnSteps
+    return nextTurn(this.#scheduler)
   }
 }
 
