@@ -108,3 +108,14 @@ test('questions that come while two calls of the read side run share the next ca
   expect(await Promise.all(answers)).toEqual(answers.map(() => [[]]))
   expect(calls).toEqual([1, 1, 4])
 })
+
+test('an answer has no more positions than the question asks for, even if they are all in memory', async () => {
+  const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5))
+  const record = encodeRecord({ type: 'A', data: Uint8Array.of(1) }, drawUuid(), 0)
+  for (let position = 1; position <= 9; position++) index.addEvent(position, new StreamState('s'), record, recordTagsAt(record))
+  const questions = [false, true].map((backward) => ({ term: termOf('type', 'A'), from: 2, to: 8, backward, limit: 2 }))
+  expect(await index.findAll(questions)).toEqual([
+    [2, 3],
+    [8, 7],
+  ])
+})

@@ -142,10 +142,10 @@ export class PostingsIndex {
   async findAll(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
     const cut = this.#flushed
     // @fault filtered-page-loses-what-is-flushed
-    const above = questions.map(({ term, from, to, backward }) => {
+    const above = questions.map(({ term, from, to, backward, limit }) => {
       const recent = this.#recent.get(term)?.positions ?? none
-      const found = recent.slice(countUpTo(recent, from - 1), countUpTo(recent, to))
-      return backward ? found.reverse() : found
+      const [start, end] = [countUpTo(recent, from - 1), countUpTo(recent, to)]
+      return backward ? recent.slice(Math.max(start, end - limit), end).reverse() : recent.slice(start, Math.min(end, start + limit))
     })
     const asked: PostingsQuestion[] = []
     const places = questions.map((question, at) => {
@@ -160,7 +160,7 @@ export class PostingsIndex {
       if (place === undefined) return above[at]!
       const lower = below[place]!
       if (backward) return above[at]!.concat(lower)
-      return lower.length >= limit ? lower : lower.concat(above[at]!)
+      return lower.concat(above[at]!).slice(0, limit)
     })
   }
 
