@@ -112,3 +112,7 @@ export function unknownRevision(stream: string, revision: number, last: number):
 export function tombstoned(stream: string): EventStoreError {
   return new EventStoreError('stream_tombstoned', `stream ${JSON.stringify(stream)} was permanently deleted: use another name`)
 }
+
+export function abortedInQueue(): EventStoreError {
+  return new EventStoreError('aborted', 'the request was aborted while it waited behind other requests: try again')
+}

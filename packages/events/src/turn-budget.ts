@@ -1,6 +1,6 @@
 import type { StoredRecord } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
-import { EventStoreError } from './event-store-error.ts'
+import { abortedInQueue } from './event-store-error.ts'
 
 /**
  * How much work all subscriptions together may do in one turn of the event loop. The unit is the cost of one small
@@ -46,8 +46,7 @@ export class TurnBudget {
     const wasAborted = signal?.aborted === true
     return new Promise((resolve, reject) =>
       this.#waiting.push(() => {
-        if (signal?.aborted === true && !wasAborted)
-          return reject(new EventStoreError('aborted', 'the request was aborted while it waited behind other requests: try again'))
+        if (signal?.aborted === true && !wasAborted) return reject(abortedInQueue())
         this.#left -= cost
         resolve()
       }),

@@ -4,6 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { EventReader } from '../src/read/event-reader.ts'
 import { FilteredPositions } from '../src/read/filtered-positions.ts'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
+import { StoreSubjects } from '../src/subjects/store-subjects.ts'
 import { appendEvents, event, eventsOf, openNode, take, toRequest } from './node.ts'
 import { isCaughtUp, turns } from './subscribing.ts'
 
@@ -196,14 +197,80 @@ test('many conditions are looked up over several turns, even if all their events
   await Promise.all(appends)
 })
 
+const hidden = 12_000
+
+async function openWithHiddenEvents() {
+  const store = await openStore()
+  for (let part = 0; part < 3; part++)
+    await appendEvents(store, { stream: 'deleted', events: Array.from({ length: hidden / 3 }, () => event('A')) })
+  await store.retention.delete('deleted', { isHard: false })
+  return store
+}
+
+test.for(['readAll', 'query'] as const)('many callers of %s skip hidden events over several turns', async (method) => {
+  const store = await openWithHiddenEvents()
+  const readers = 96
+  let answered = 0
+  const options = { filter: { items: [{ types: ['A'] }] }, limit: 1, consistency: 'local' } as const
+  for (let reader = 0; reader < readers; reader++) void store[method](options).then(() => answered++)
+  await setImmediate()
+  await setImmediate()
+  expect(answered).toBe(0)
+  expect(await largestShare(() => answered, readers)).toBeLessThan(0.25)
+})
+
+describe.for([
+  { kind: 'many', count: 300, data: 1 },
+  { kind: 'large', count: 3, data: 'x'.repeat(100_000) },
+])('reads of $kind events', ({ count, data }) => {
+  /** Begins 40 reads, whose pages are not returned until `gate` settles. */
+  async function beginReads(method: 'readStream' | 'readAll' | 'query') {
+    const store = await openStore()
+    await appendEvents(store, { stream: 's', events: Array.from({ length: count }, () => event('A', data)) })
+    await appendEvents(store, { stream: 'small', events: [event('B')] })
+    const gate = Promise.withResolvers<void>()
+    const pages = vi.spyOn(StoreSubjects.prototype, 'decryptPage')
+    pages.mockImplementation((events) => (events.length === count ? gate.promise.then(() => events) : events))
+    onTestFinished(() => pages.mockRestore())
+    const read = (more: { signal?: AbortSignal } = {}): Promise<unknown> => {
+      const options = { filter: {}, limit: count, consistency: 'local', ...more } as const
+      return method === 'readStream' ? store.readStream('s', options) : store[method](options)
+    }
+    const reads = Array.from({ length: 40 }, () => read())
+    await turns()
+    return { store, gate, pages, read, reads }
+  }
+
+  test.for(['readStream', 'readAll', 'query'] as const)('hold at most 16 pages, and do not hold up small reads: %s', async (method) => {
+    const { store, gate, pages, reads } = await beginReads(method)
+    expect(pages.mock.calls.length).toBe(16)
+    const options = { limit: 4096, consistency: 'local' } as const
+    expect(await store.readStream('small', options)).toHaveLength(1)
+    expect(await store.readAll({ ...options, from: count + 1 })).toHaveLength(1)
+    expect((await store.query({ ...options, filter: { items: [{ types: ['B'] }] } })).events).toHaveLength(1)
+    gate.resolve()
+    await Promise.all(reads)
+  })
+
+  test('can be aborted while they wait, and make room for others when they fail', async () => {
+    const { gate, pages, read, reads } = await beginReads('readAll')
+    const leaving = new AbortController()
+    const aborted = Array.from({ length: 20 }, () => read({ signal: leaving.signal }).catch(({ code }: { code: string }) => code))
+    await turns()
+    leaving.abort()
+    expect(await Promise.race([Promise.all(aborted), turns()])).toEqual(aborted.map(() => 'aborted'))
+    gate.reject(new Error('a planted failure'))
+    await Promise.allSettled(reads)
+    pages.mockRestore()
+    expect(await read()).toHaveLength(count)
+  })
+})
+
 describe('many conditions that match only hidden events', () => {
-  const [hidden, conditions] = [12_000, 48]
+  const conditions = 48
 
   async function beginAppends(options: { signal?: AbortSignal } = {}) {
-    const store = await openStore()
-    for (let part = 0; part < 3; part++)
-      await appendEvents(store, { stream: 'deleted', events: Array.from({ length: hidden / 3 }, () => event('A')) })
-    await store.retention.delete('deleted', { isHard: false })
+    const store = await openWithHiddenEvents()
     const taking = vi.spyOn(FilteredPositions.prototype, 'take')
     onTestFinished(() => taking.mockRestore())
     const scanned = (): number =>

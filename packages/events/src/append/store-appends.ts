@@ -17,7 +17,7 @@ import { streamsMax } from '../machine/stream-table.ts'
 import { termCount } from '../read/event-filter.ts'
 import { checkAborted } from '../read/event-reader.ts'
 import { eventLimits } from '../limits/event-limits.ts'
-import { Semaphore } from './semaphore.ts'
+import { Semaphore } from '../semaphore.ts'
 
 /** The maximum number of times that the condition of one append is looked up. */
 const lookupsMax = 5
@@ -136,10 +136,10 @@ class ConditionLookup {
     const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, terms / eventLimits.conditionTermsMax)
     const shortScanMax = Math.min(scanMax, terms * shortStepsPerTerm)
     try {
-      const result = await this.#short.run(() => this.#lookUp(condition, shortScanMax, signal))
+      const result = await this.#short.run(() => this.#lookUp(condition, shortScanMax, signal), signal)
       if (result.found !== 'tooBroad' || shortScanMax === scanMax) return result
       // The lookup has turned out to be long, so it starts again with the full limit.
-      return await this.#long.run(() => this.#lookUp(condition, scanMax, signal))
+      return await this.#long.run(() => this.#lookUp(condition, scanMax, signal), signal)
     } catch (error) {
       if (error instanceof EventStoreError && error.code === 'aborted')
         throw new EventStoreError('aborted', 'the append was aborted while its condition was looked up: nothing was written')

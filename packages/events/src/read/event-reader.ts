@@ -10,6 +10,7 @@
  */
 import { fingerprintedBytes, fingerprintOf, prefixMatcher, type EventFilter, type StoredRecord } from '@synod/event-record'
 import { StoreError, type OrderedLog } from '@synod/log'
+import { nextTurn } from '@synod/scheduler'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { withRecords, type LocatedEvent } from './event-payloads.ts'
 import { EventStoreError } from '../event-store-error.ts'
@@ -32,6 +33,11 @@ interface Page {
    * event loop.
    */
   readonly signal?: AbortSignal | undefined
+  /**
+   * Called before events are located, with their number, and before records are loaded, with their size in KiB. If it
+   * returns a promise, that work waits for the promise.
+   */
+  readonly beforeWork?: (cost: number) => Promise<void> | undefined
 }
 
 /** A request for a page whose range is given in positions rather than revisions. */
@@ -81,6 +87,7 @@ export class EventReader {
    */
   async stream(state: StreamState, page: Page): Promise<ScanResult> {
     const { from, to, backward } = page
+    if (page.beforeWork !== undefined) await page.beforeWork(to - from + 1)
     const first = state.firstRecentRevision
     const upper = this.#fromTail(page, Math.max(from, first), (revision) => state.recentPosition(revision))
     const isEnough = from >= first || (backward && fills(upper, page))
@@ -119,11 +126,12 @@ export class EventReader {
   async all(page: ScanPage): Promise<ScanResult> {
     const { from, to, backward, limit, bytesMax, scanMax } = page
     let found: LocatedEvent[] = []
-    for (let [left, next, least] = [scanMax, backward ? to : from, 1]; ; least = 1024) {
+    for (let [left, next, least] = [scanMax, backward ? to : from, 1]; ; least = Math.min(1024, least * 64)) {
       const count = Math.min(left, chunkEvents, Math.max(limit - found.length, least))
       const chunk = backward
         ? { from: Math.max(from, next - count + 1), to: next, backward, bytesMax }
         : { from: next, to: Math.min(to, next + count - 1), backward, bytesMax }
+      if (page.beforeWork !== undefined) await page.beforeWork(chunk.to - chunk.from + 1)
       const range = this.#range(chunk)
       const ascending = Array.isArray(range) ? range : await range
       next = backward ? (ascending[0]?.position ?? chunk.from) - 1 : (ascending.at(-1)?.position ?? chunk.to) + 1
@@ -135,6 +143,8 @@ export class EventReader {
       left -= count
       if (found.length >= limit || (found.length > 0 && fills(found, page)) || left <= 0 || next < from || next > to)
         return this.#cut(found, next, page)
+      // Let other work run, because skipping hidden events in memory never waits for I/O.
+      await nextTurn(this.#index.scheduler)
     }
   }
 
@@ -152,7 +162,9 @@ export class EventReader {
     const passes = filter.prefixes === undefined ? undefined : prefixMatcher(filter.prefixes)
     let found: LocatedEvent[] = []
     for (let wanted = limit; ;) {
-      const places = await this.#places(await positions.take(wanted), backward)
+      const taken = await positions.take(wanted)
+      if (page.beforeWork !== undefined) await page.beforeWork(taken.length)
+      const places = await this.#places(taken, backward)
       const shown = await this.#visible(passes === undefined ? places : places.filter(({ stream }) => passes(stream)))
       checkAborted(page)
       found = found.length === 0 ? shown : found.concat(shown)
@@ -286,7 +298,9 @@ export class EventReader {
     const last = kept.at(-1)
     const isCut = kept.length < found.length && last !== undefined
     const end = isCut ? placeOf(last) + (backward ? -1 : 1) : next
-    const turn = this.#filling.spend(kept.reduce((sum, { length }) => sum + length, 0) >> 10, page.signal)
+    const kibibytes = kept.reduce((sum, { length }) => sum + length, 0) >> 10
+    const spend = (): Promise<void> | undefined => this.#filling.spend(kibibytes, page.signal)
+    const turn = page.beforeWork?.(kibibytes)?.then(spend) ?? spend()
     return turn?.then(() => this.#fill(kept, end)) ?? this.#fill(kept, end)
   }
 

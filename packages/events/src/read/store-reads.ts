@@ -6,12 +6,13 @@ import { defaultStreamOrder, directions, streamOrders, type StoredRecord } from 
 import { checkConsistency, checkCount, checkInteger, checkStreamName, checkText, readEventsMax } from '../check-arguments.ts'
 import { EventStoreError, invalid, failRead, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { checkFilter } from './event-filter.ts'
-import type { ScanPage } from './event-reader.ts'
+import type { ScanPage, ScanResult } from './event-reader.ts'
 import type { ListStreamsOptions, QueryOptions, QueryPage, ReadOptions, StreamInfo, StreamInfoOptions, StreamPage } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { parseChangeCursor, StreamList } from './stream-list.ts'
+import { Semaphore } from '../semaphore.ts'
 import { sizeCost, TurnBudget } from '../turn-budget.ts'
 
 /** The maximum number of streams in a page of the stream list. Each stream's last event has to be looked up. */
@@ -26,23 +27,34 @@ const requestedEventsPerTurn = 65_536
  * JSON, which is slow.
  */
 const readEventsPerTurn = 4096
+/**
+ * The maximum number of large reads that run at the same time. This limits the memory of their pages. Also, if hundreds
+ * of them shared the processor, they could all time out.
+ */
+const largeReadsAtOnceMax = 16
+/** A read is large if it costs more than this. Each event that it looks at costs 1, and so does each KiB of its page. */
+const smallReadCostMax = 256
+
+type PageOptions = Omit<ScanPage, 'from' | 'to' | 'scanMax'>
 
 export class StoreReads {
   readonly #parts: StoreParts
   readonly #list: StreamList
   readonly #building: TurnBudget
   readonly #answering: TurnBudget
+  readonly #large: Semaphore
 
   constructor(parts: StoreParts) {
     this.#parts = parts
     this.#list = new StreamList(parts.machine.index, parts.log, parts.reader)
     this.#building = new TurnBudget(parts.machine.index.scheduler, requestedEventsPerTurn)
     this.#answering = new TurnBudget(parts.machine.index.scheduler, readEventsPerTurn)
+    this.#large = new Semaphore(parts.machine.index.scheduler, largeReadsAtOnceMax)
   }
 
   async readStream(stream: string, options: ReadOptions): Promise<readonly StoredRecord[]> {
     checkStreamName(stream, this.#parts.limits)
-    const isBackward = this.#checkRead(options)
+    this.#checkRead(options)
     await this.#waitForState(options)
     await this.#turnToBuild(options)
     const { from = 0, signal } = options
@@ -54,7 +66,7 @@ export class StoreReads {
         await this.#parts.barrier.requireRevisionBefore(stream, from, signal)
         state = await this.#stream(stream)
       }
-      return await this.#answer(await this.#streamPage(state, isBackward, options), options)
+      return (await this.#readPage(options, (page) => this.#streamPage(state, options.from, page))).events
     } catch (error) {
       return failRead(error)
     }
@@ -65,13 +77,13 @@ export class StoreReads {
     await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
     let range = allRange(this.#parts.machine.position(), backward, options)
-    const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
+    const scanMax = Math.max(options.limit, this.#parts.limits.scanEventsMax)
     let considered: number | undefined
     try {
       while (range.from <= range.to) {
-        const { events, next } = await this.#parts.reader.all({ ...range, ...page })
+        const { events, next } = await this.#readPage(options, (page) => this.#parts.reader.all({ ...range, ...page, scanMax }))
         // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (events.length > 0) return await this.#answer(events, options)
+        if (events.length > 0) return events
         range = backward ? { ...range, to: next } : { ...range, from: next }
         considered = backward ? next + 1 : next - 1
       }
@@ -92,13 +104,11 @@ export class StoreReads {
     const head = this.#parts.machine.position()
     const range = allRange(head, backward, options)
     if (range.from > range.to) return { events: [], considered: backward ? Math.min(1, head) : head, isEnd: true }
-    const page = { ...range, ...this.#page(backward, options), scanMax: this.#parts.limits.scanEventsMax }
-    const { events, next } = await this.#parts.reader.filtered(filter, page).catch(failRead)
-    return {
-      events: await this.#answer(events, options),
-      considered: backward ? next + 1 : next - 1,
-      isEnd: next < range.from || next > range.to,
-    }
+    const scan = { ...range, scanMax: this.#parts.limits.scanEventsMax }
+    const { events, next } = await this.#readPage(options, (page) =>
+      this.#parts.reader.filtered(filter, { ...scan, ...page }).catch(failRead),
+    )
+    return { events, considered: backward ? next + 1 : next - 1, isEnd: next < range.from || next > range.to }
   }
 
   async streamInfo(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
@@ -130,7 +140,8 @@ export class StoreReads {
   async #info(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
     const state = await this.#stream(stream)
     const lastRevision = state.revision
-    const [lastEvent] = await this.#streamPage(state, true, { ...options, from: lastRevision, limit: 1 })
+    const page = { backward: true, limit: 1, bytesMax: Infinity, signal: options.signal }
+    const [lastEvent] = (await this.#streamPage(state, lastRevision, page)).events
     // An append may have hidden the last event in the meantime (`maxCount`). The stream then has a new last event.
     if (lastEvent === undefined && (await this.#stream(stream)).revision > lastRevision) return this.#info(stream, options)
     const firstRevision = await this.#parts.reader.firstVisible(state)
@@ -147,16 +158,15 @@ export class StoreReads {
     return state
   }
 
-  async #streamPage(state: StreamState, backward: boolean, options: ReadOptions): Promise<readonly StoredRecord[]> {
-    const { bytesMax, signal } = this.#page(backward, options)
+  async #streamPage(state: StreamState, from: number | undefined, page: PageOptions): Promise<Pick<ScanResult, 'events'>> {
     for (let before = -1; ;) {
       const first = await this.#parts.reader.firstVisible(state)
-      const range = pageRange(first, state.revision, backward, options)
-      if (range === undefined || first === before) return []
-      const { events } = await this.#parts.reader.stream(state, { ...range, backward, bytesMax, signal })
+      const range = pageRange(first, state.revision, from, page)
+      if (range === undefined || first === before) return { events: [] }
+      const { events } = await this.#parts.reader.stream(state, { ...range, ...page })
       // Return the page unless it is empty. An empty page means that all its events were hidden in the meantime. There
       // may be more events, so try again.
-      if (events.length > 0) return events
+      if (events.length > 0) return { events }
       before = first
       // Look up the stream's state again. The old `state` may be a temporary object, which does not reflect the change
       // that hid the events.
@@ -168,14 +178,28 @@ export class StoreReads {
     return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
   }
 
-  /** Waits for this read's turn to answer, and returns the events with their personal data decrypted. */
-  async #answer(events: readonly StoredRecord[], { signal }: ReadOptions): Promise<readonly StoredRecord[]> {
-    await this.#answering.spend(events.length + sizeCost(events), signal)
-    return this.#parts.subjects.decryptPage(events, signal)
-  }
-
-  #page(backward: boolean, { limit, bytesMax = Infinity, signal }: ReadOptions): Omit<ScanPage, 'from' | 'to' | 'scanMax'> {
-    return { backward, limit, bytesMax: Math.min(bytesMax, this.#parts.limits.pageBytesMax), signal }
+  /**
+   * Builds a page, waits for this read's turn to answer, and decrypts personal data. If the read turns out to be large,
+   * it needs a permit from then on. Small reads never wait for a permit.
+   */
+  async #readPage<R extends Pick<ScanResult, 'events'>>(options: ReadOptions, build: (page: PageOptions) => Promise<R>): Promise<R> {
+    const { direction, limit, signal } = options
+    const bytesMax = Math.min(options.bytesMax ?? Infinity, this.#parts.limits.pageBytesMax)
+    let [total, hasPermit] = [0, false]
+    const acquire = async (): Promise<void> => {
+      await this.#large.acquire(signal)
+      hasPermit = true
+      this.#parts.proposer.checkOpen()
+    }
+    const beforeWork = (cost: number): Promise<void> | undefined =>
+      (total += cost) > smallReadCostMax && !hasPermit ? acquire() : undefined
+    try {
+      const page = await build({ backward: direction === 'backward', limit, bytesMax, signal, beforeWork })
+      await this.#answering.spend(page.events.length + sizeCost(page.events), signal)
+      return { ...page, events: await this.#parts.subjects.decryptPage(page.events, signal) }
+    } finally {
+      if (hasPermit) this.#large.release()
+    }
   }
 
   /** Throws if an option is invalid. Returns true if the read goes backward. */
@@ -214,8 +238,8 @@ function allRange(head: number, backward: boolean, { from }: ReadOptions): { rea
 function pageRange(
   first: number,
   last: number,
-  backward: boolean,
-  { from, limit }: ReadOptions,
+  from: number | undefined,
+  { backward, limit }: PageOptions,
 ): { readonly from: number; readonly to: number } | undefined {
   const start = backward ? Math.min(last, from ?? last) : Math.max(first, from ?? first)
   const range = backward ? { from: Math.max(first, start - limit + 1), to: start } : { from: start, to: Math.min(last, start + limit - 1) }
