@@ -197,6 +197,30 @@ test('many conditions are looked up over several turns, even if all their events
   await Promise.all(appends)
 })
 
+test('many conditions with dozens of types do not hold up a simple one', async () => {
+  const store = await openStore()
+  await appendEvents(store, { stream: 's', events: [event('A')] })
+  using find = vi.spyOn(EventReader.prototype, 'find')
+  const append = (types: string[]) =>
+    appendEvents(store, { stream: 's', events: [event('A')], condition: { failIfEventsMatch: { items: [{ types }] } } })
+  const types = Array.from({ length: 40 }, (_, at) => `T${at}`)
+  await Promise.all([...Array.from({ length: 100 }, () => append(types)), append(['B'])])
+  expect(find.mock.calls.findIndex(([{ items }]) => items?.[0]?.types?.[0] === 'B')).toBe(16)
+})
+
+test('many lists of streams are built over several turns', async () => {
+  const { store, machine } = await openNode()
+  onTestFinished(() => store.close())
+  await Promise.all(Array.from({ length: 2000 }, (_, at) => appendEvents(store, { stream: `s${at}`, events: [event('A')] })))
+  await store.retention.delete('s0', { isHard: false })
+  // Each list checks the streams in four chunks, and finds at least one with its prefixes in each of them.
+  using chunks = vi.spyOn(machine.index.streams, 'findRetained')
+  const prefixes = ['s19', 's12', 's7', 's2']
+  const lists = Array.from({ length: 64 }, () => store.listStreams({ prefixes, order: 'lastChange', limit: 1000, consistency: 'local' }))
+  expect(await largestShare(() => chunks.mock.calls.length, 64 * 4)).toBeLessThan(0.2)
+  expect(new Set((await Promise.all(lists)).map(({ streams }) => streams.length))).toEqual(new Set([444]))
+})
+
 const hidden = 12_000
 
 async function openWithHiddenEvents() {

@@ -43,6 +43,8 @@ const lookupsAtOnceMax = 256
 const longLookupsAtOnceMax = 16
 /** A lookup is long if it needs more than this many steps (filtered-positions.ts) per type or tag of its condition. */
 const shortStepsPerTerm = 256
+/** A lookup is also long if its condition has more than this many types and tags. */
+const shortTermsMax = 32
 
 interface AppendOptions {
   readonly signal?: AbortSignal
@@ -136,9 +138,11 @@ class ConditionLookup {
     const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, terms / eventLimits.conditionTermsMax)
     const shortScanMax = Math.min(scanMax, terms * shortStepsPerTerm)
     try {
-      const result = await this.#short.run(() => this.#lookUp(condition, shortScanMax, signal), signal)
-      if (result.found !== 'tooBroad' || shortScanMax === scanMax) return result
-      // The lookup has turned out to be long, so it starts again with the full limit.
+      if (terms <= shortTermsMax) {
+        const result = await this.#short.run(() => this.#lookUp(condition, shortScanMax, signal), signal)
+        if (result.found !== 'tooBroad' || shortScanMax === scanMax) return result
+        // The lookup has turned out to be long, so it starts again with the full limit.
+      }
       return await this.#long.run(() => this.#lookUp(condition, scanMax, signal), signal)
     } catch (error) {
       if (error instanceof EventStoreError && error.code === 'aborted')

@@ -32,7 +32,10 @@ const readEventsPerTurn = 4096
  * of them shared the processor, they could all time out.
  */
 const largeReadsAtOnceMax = 16
-/** A read is large if it costs more than this. Each event that it looks at costs 1, and so does each KiB of its page. */
+/**
+ * A read is large if it costs more than this. Each event that it looks at costs 1, and so does each KiB of its page.
+ * Listing streams always counts as a large read.
+ */
 const smallReadCostMax = 256
 
 type PageOptions = Omit<ScanPage, 'from' | 'to' | 'scanMax'>
@@ -130,11 +133,11 @@ export class StoreReads {
     const page = { prefixes: prefixes.length === 0 ? [''] : prefixes, limit, ...(signal !== undefined && { signal }) }
     if (order === 'name') {
       await this.#waitForState(options)
-      return this.#list.byName(cursor ?? '', page).catch(failRead)
+      return this.#large.run(() => this.#list.byName(cursor ?? '', page), signal).catch(failRead)
     }
     const place = cursor === undefined ? undefined : parseChangeCursor(cursor)
     await this.#waitForState({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
-    return this.#list.byLastChange(place, page).catch(failRead)
+    return this.#large.run(() => this.#list.byLastChange(place, page), signal).catch(failRead)
   }
 
   async #info(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {

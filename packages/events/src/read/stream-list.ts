@@ -9,6 +9,7 @@
 import { unlessMalformed } from '@synod/codec'
 import { prefixMatcher, recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
+import { nextTurn } from '@synod/scheduler'
 import { invalid } from '../event-store-error.ts'
 import type { ListStreamsOptions, StreamPage } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
@@ -76,6 +77,8 @@ export class StreamList {
       next = last === undefined ? changes.next : last.position - 1
       left -= last === undefined ? events.length : events.filter(({ position }) => position > next).length
       if (last !== undefined || left <= 0) break
+      // Let other work run, because walking over the events in memory never waits for I/O.
+      await nextTurn(this.#index.scheduler)
     }
     return this.#toPage(found.slice(0, limit), next > 0 && left > 0 ? `${head}.${next}.${left}` : undefined)
   }
