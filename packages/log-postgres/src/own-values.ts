@@ -13,8 +13,12 @@ export function isOwnValue(epoch: Epoch, key: string): boolean {
 }
 
 export async function readOwnValue(client: ClientBase, schema: string, key: OwnKey): Promise<string | undefined> {
-  const { rows } = await client.query<{ value: Buffer }>(`select value from "${schema}".meta where epoch = 0 and key = $1`, [key])
-  return rows[0]?.value.toString()
+  const { rows } = await client.query<{ key: string; value: Buffer }>(
+    `select key, value from "${schema}".meta where epoch = 0 and key = $1`,
+    [key],
+  )
+  // The index entry of a lost row may point to another row (slot-reader.ts).
+  return rows.find((row) => row.key === key)?.value.toString()
 }
 
 export async function writeOwnValue(client: ClientBase, schema: string, key: OwnKey, text: string): Promise<void> {

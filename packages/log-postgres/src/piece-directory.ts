@@ -45,6 +45,14 @@ export class PieceDirectory {
     return [...this.#epochs.values()].flat().reduce((sum, { from, to, slots }) => (slots === undefined ? sum + to - from + 1 : sum), 0)
   }
 
+  /** The names of the tables of all pieces. */
+  get tables(): readonly string[] {
+    return [...this.#epochs.values()].flat().flatMap(({ slots, kept }) => {
+      if (slots !== undefined) return [`slots_${slots}`]
+      return kept === undefined ? [] : [`kept_${kept}`]
+    })
+  }
+
   of(epoch: Epoch): readonly KnownPiece[] {
     return this.#epochs.get(epoch) ?? []
   }

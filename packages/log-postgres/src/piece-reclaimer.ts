@@ -20,7 +20,6 @@ import { JobQueue } from '@synod/scheduler'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
-import { lostRowsError } from './row-counts.ts'
 import type { SlotReader } from './slot-reader.ts'
 import { withConnection } from './write-connection.ts'
 import { beginOwned, requireBoot } from './fence-row.ts'
@@ -236,18 +235,17 @@ export class PieceReclaimer {
  */
 export async function dropUnnamedTables(client: ClientBase, { settings, boot, directory }: OwnedStore): Promise<readonly string[]> {
   const { schema } = settings
-  const pieces = directory.epochs.flatMap((epoch) => directory.of(epoch))
-  const named = new Set(pieces.flatMap(({ slots, kept }) => [`slots_${slots}`, `kept_${kept}`]))
+  const named = directory.tables
   const { rows } = await client.query<{ name: string }>(
     `select c.relname as name from pg_class c join pg_namespace n on n.oid = c.relnamespace
       where n.nspname = $1 and c.relkind = 'r' and c.relname ~ '^(slots|kept)_[0-9]+$'
         and (select boot from "${schema}".fence) = $2::bigint`,
     [schema, boot],
   )
-  // If `slots_<number>` tables exist but the table `pieces` is empty, its rows have been lost. This check works even if
-  // the saved count of pieces is lost too.
-  if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostRowsError(schema, 'pieces')
+  const unnamed = new Set(rows.map(({ name }) => name))
+  // If a piece has no table of its own, its row may be damaged. A table that looks unused may then hold its slots.
+  if (!named.every((name) => unnamed.delete(name))) return []
   const locked: string[] = []
-  for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)
+  for (const name of unnamed) if (!(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)
   return locked
 }

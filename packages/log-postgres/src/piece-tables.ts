@@ -68,18 +68,16 @@ export async function readPieces(client: ClientBase, schema: string): Promise<re
 }
 
 /**
- * Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than the saved count. Without the
- * count, a lost piece would seem to have been merged into the previous one, and its table would be dropped as unused.
+ * Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than the saved count, or if the count
+ * is lost. Otherwise, a lost piece would seem to have been merged into the previous one, and its table would be dropped.
  * Unlike the other row counts, this one is not stored in the fence row, because a reclaim would then block writes.
  */
 export async function readCheckedPieces(client: ClientBase, schema: string): Promise<readonly PieceRow[]> {
   const pieces = await readPieces(client, schema)
-  if (pieces.length < (await readPieceCount(client, schema))) throw lostRowsError(schema, 'pieces')
+  const count = await readOwnValue(client, schema, 'piece_count')
+  if (count === undefined) throw lostRowsError(schema, 'meta')
+  if (pieces.length < Number(count)) throw lostRowsError(schema, 'pieces')
   return pieces
-}
-
-async function readPieceCount(client: ClientBase, schema: string): Promise<number> {
-  return Number((await readOwnValue(client, schema, 'piece_count')) ?? 0)
 }
 
 /** The caller must have locked the fence row. */
@@ -117,8 +115,9 @@ export async function replacePieces(
     )
   }
   // Adjust the saved count instead of recounting the rows. If rows have been lost, a recount would hide that.
-  const before = await readPieceCount(client, schema)
-  await savePieceCount(client, schema, before - former.length + now.length)
+  // For the same reason, a lost count is not written again.
+  const before = await readOwnValue(client, schema, 'piece_count')
+  if (before !== undefined) await savePieceCount(client, schema, Number(before) - former.length + now.length)
 }
 
 /** Inserts parts of entries into a table of kept parts (see `createKeptTable`). */

@@ -61,15 +61,14 @@ export async function takeOver(
     const counts = parseRowCounts(fence.rowCounts)
     const boot = fence.boot + 1
     await client.query(`update "${schema}".fence set boot = $1`, [boot])
-    const pieces = await readCheckedPieces(client, schema)
-    directory.load(pieces)
+    if (fence.boot === 0) await savePieceCount(client, schema, 0)
+    directory.load(await readCheckedPieces(client, schema))
     const epochs: RecoveredEpoch[] = []
     const decided = await readDecided(client, schema)
     if (decided.size < counts.epochs) throw lostRowsError(schema, 'epochs')
     const metaByEpoch = new Map<Epoch, ReadonlyMap<string, Bytes>>()
     for (const epoch of await readEpochs(client, schema, directory, decided)) metaByEpoch.set(epoch, await readMeta(client, schema, epoch))
     if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < counts.meta) throw lostRowsError(schema, 'meta')
-    await savePieceCount(client, schema, pieces.length) // the count itself may have been lost
     for (const [epoch, meta] of metaByEpoch) {
       const decidedThrough = decided.get(epoch) ?? 0
       const window = await readSlots({ epoch, from: decidedThrough + 1, count: counts.undecided[epoch] ?? 0 })

@@ -32,6 +32,7 @@ it.each([
   ['a reclaimed piece', lose(2)],
   ['the piece after a reclaimed one', lose(3)],
   ['the last piece', lose(5)],
+  ['a piece and the count', `${lose(3)}; delete from synod_log.meta`],
 ])('a store that has lost %s does not open, and drops no table', async (_, damage) => {
   await using database = await testDatabase()
   const { connectionString } = database
@@ -43,14 +44,29 @@ it.each([
   expect(await tables()).toEqual(before)
 })
 
-it('a new piece does not hide the loss of another one', async () => {
+it.each([
+  ['another one', lose(2)],
+  ['all others and their count', 'delete from synod_log.pieces; delete from synod_log.meta'],
+])('a new piece does not hide the loss of %s', async (_, damage) => {
   await using database = await testDatabase()
   const { connectionString } = database
   const store = postgresLogStore({ connectionString, pieceBytes: 1 })
   await store.open('n1')
   await store.write([slot(1), slot(2), slot(3)])
-  await run(connectionString, lose(2))
+  await run(connectionString, damage)
   await store.write([slot(4)])
   await store.close()
   await expect(reopen(connectionString)).rejects.toMatchObject({ code: 'damaged' })
+})
+
+it.each([
+  ['a table that does not exist', 67],
+  ['the table of another piece', 4],
+])('the table of a piece is not dropped if its damaged row names %s', async (_, number) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  await fill(connectionString)
+  await run(connectionString, `update synod_log.pieces set slots = ${number} where slots = 3`)
+  await reopen(connectionString)
+  expect(await run(connectionString, 'select from synod_log.slots_3')).toHaveLength(1)
 })
