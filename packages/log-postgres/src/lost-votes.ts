@@ -8,7 +8,7 @@ import { type Epoch, type Index, type StoredSlot, StoreError } from '@synod/log'
 import type { ClientBase } from 'pg'
 import { writeOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
-import { replaceTable, salvagePiece } from './salvage-piece.ts'
+import { deleteDamagedRows, replaceTable, salvagePiece } from './salvage-piece.ts'
 import { readFence } from './fence-row.ts'
 
 /** The undecided slots of an epoch: their first index, and how many there were when the store was last written. */
@@ -35,10 +35,10 @@ export async function readUndecided(
   for (const piece of directory.of(epoch).filter(({ slots, to }) => slots !== undefined && to >= from)) {
     await client.query('begin')
     const slots = await salvagePiece(client, schema, piece)
+    await deleteDamagedRows(client, `"${schema}".slots_${slots}`, epoch, from)
     await rememberLoss(client, schema)
     await client.query('commit')
     await replaceTable(client, schema, directory, piece, { ...piece, slots })
-    await deleteUnreadable(client, `"${schema}".slots_${slots}`, from, read)
   }
   return read(from, Number.MAX_SAFE_INTEGER)
 }
@@ -50,19 +50,6 @@ export async function readUndecided(
 async function rememberLoss(client: ClientBase, schema: string): Promise<void> {
   const { sequence } = await readFence(client, schema)
   await writeOwnValue(client, schema, 'lost_votes', String(sequence))
-}
-
-/** Deletes rows that Postgres can read, but whose contents have a wrong checksum. */
-async function deleteUnreadable(
-  client: ClientBase,
-  table: string,
-  from: Index,
-  read: (from: Index, to: Index) => Promise<StoredSlot[]>,
-): Promise<void> {
-  const { rows } = await client.query<{ index: string }>(`select index from ${table} where index >= $1::bigint order by index`, [from])
-  for (const { index } of rows)
-    if ((await unlessUnreadable(() => read(Number(index), Number(index)))) === undefined)
-      await client.query(`delete from ${table} where index = $1::bigint`, [index])
 }
 
 async function unlessUnreadable(read: () => Promise<StoredSlot[]>): Promise<StoredSlot[] | undefined> {

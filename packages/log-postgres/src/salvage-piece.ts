@@ -5,9 +5,10 @@
  * The rows are read page by page and not through the index, because the index itself may be damaged. If a range of
  * pages cannot be read, it is split in half and each half is retried, down to individual rows.
  */
-import { StoreError } from '@synod/log'
+import { StoreError, type Epoch, type Index } from '@synod/log'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
+import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { createSlotsTable, nextNumber, slotColumns } from './piece-tables.ts'
 import { isSlotDamage } from './postgres-failure.ts'
@@ -53,6 +54,19 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
     slots,
   ])
   return slots
+}
+
+/**
+ * Deletes the rows at or after the index `from` that fail their checksum, in a table that `salvagePiece` has just filled.
+ * The caller must deal with any votes that are missing afterwards.
+ */
+export async function deleteDamagedRows(client: ClientBase, table: string, epoch: Epoch, from: Index): Promise<void> {
+  const { rows } = await client.query<{ index: string; checksum: number; header: Buffer; entry: Buffer }>(
+    `select index, checksum, header, entry from ${table} where epoch = ${epoch} and index >= ${from}`,
+  )
+  for (const { index, checksum, header, entry } of rows)
+    if (slotChecksum(epoch, Number(index), header, entry) !== checksum)
+      await client.query(`delete from ${table} where epoch = ${epoch} and index = ${index}`)
 }
 
 /** Makes readers use the new table, and drops the old one. */

@@ -10,7 +10,7 @@ import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { slotColumns, slotValues } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
-import { replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
+import { deleteDamagedRows, replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
 import { withConnection } from './write-connection.ts'
 import { replaceSlot } from './write-statement.ts'
 import { beginOwned } from './fence-row.ts'
@@ -86,13 +86,15 @@ export class SlotRepairer {
 
 /**
  * Throws if the new table would lack a slot that is accepted but not yet decided. Such slots are votes of this node,
- * and a store that forgets votes must begin a new incarnation.
+ * and a store that forgets votes must begin a new incarnation. Damaged rows that look like votes are first deleted from
+ * the new table, because a decided slot looks like a vote if a flipped bit has raised its `index`.
  */
 async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slots }: KnownPiece, now: number): Promise<void> {
   const { rows: epochs } = await client.query<{ decided: string }>(
     `select decided_through as decided from "${schema}".epochs where epoch = ${epoch}`,
   )
   const decided = Number(epochs[0]?.decided ?? 0)
+  await deleteDamagedRows(client, `"${schema}".slots_${now}`, epoch, decided + 1)
   const undecided = (table: number): string =>
     `(select count(*) from (select index from "${schema}".slots_${table} where epoch = ${epoch} and index > ${decided} order by index) open)`
   let isKept = false

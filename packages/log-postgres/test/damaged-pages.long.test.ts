@@ -5,7 +5,7 @@
 import type { LogStore, StoredSlot, StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { damageTable, testDatabase } from '@synod/local-servers'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { run, toastTable } from './store-fixture.ts'
 
 const total = 300
@@ -87,4 +87,41 @@ it('a vote is lost if its bytes have changed and Postgres has no checksums', asy
   const { setBack, epochs } = await postgresLogStore({ connectionString }).open('n1')
   expect(setBack).toMatch(/damaged/)
   expect(epochs[0]?.window.map(({ index }) => index)).toEqual([4, 6])
+})
+
+/** Opens a store with three decided slots and a vote for slot 6, and flips a bit in the column `index` of slot 2. */
+async function withFlippedIndex(connectionString: string, bit: number): Promise<LogStore> {
+  const store = postgresLogStore({ connectionString })
+  onTestFinished(() => store.close())
+  await store.open('n1')
+  await store.write([...[1, 2, 3].flatMap(write), write(6)[0]!])
+  // The primary key is switched off during the update, so that it still finds the row under the old value.
+  const setLive = (isLive: boolean): string => `update pg_index set indislive = ${isLive} where indrelid = 'synod_log.slots_1'::regclass`
+  const flip = `update synod_log.slots_1 set index = index # (1::bigint << ${bit}) where index = 2`
+  for (const statement of [setLive(false), flip, setLive(true)]) await run(connectionString, statement)
+  await expect(Array.fromAsync(store.read(1, 2, 2))).rejects.toMatchObject({ code: 'damaged' })
+  return store
+}
+
+it.each([20, 62, 63])('a slot is repaired after bit %i of its index has flipped, and no vote is lost', async (bit) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const store = await withFlippedIndex(connectionString, bit)
+  await store.repair(1, [peers(2)])
+  expect(await readable(store, 6)).toEqual([1, 2, 3, 6])
+  const next = postgresLogStore({ connectionString })
+  onTestFinished(() => next.close())
+  expect((await next.open('n1')).setBack).toBeUndefined()
+})
+
+it('a repair does not replace a vote with a damaged row that has the same index', async () => {
+  await using database = await testDatabase()
+  const store = await withFlippedIndex(database.connectionString, 2)
+  // A new header moves the vote behind the damaged row, so the damaged row is copied first.
+  await store.write([{ op: 'slot', epoch: 1, ...peers(6), header: Uint8Array.of(8) }])
+  await expect(store.repair(1, [peers(2)])).rejects.toThrow(/not decided yet/)
+  expect(await readable(store, 6)).toEqual([1, 3, 6])
+  await store.write([4, 5, 6].flatMap(write))
+  for (const index of [2, 6]) await store.repair(1, [peers(index)])
+  expect(await readable(store, 6)).toEqual([1, 2, 3, 4, 5, 6])
 })
