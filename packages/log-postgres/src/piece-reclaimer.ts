@@ -8,8 +8,7 @@
  * reclaimed for the first time: if the previous piece is reclaimed and still small, the parts are copied into the
  * previous piece's table. If this copy is interrupted, it leaves extra rows in that table, with indexes past the end of
  * the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any
- * piece are dropped by the next reclaim. The exception is the new table of a reclaim whose last commit has failed: that
- * table stays until the store is opened again.
+ * piece are dropped by the next reclaim.
  */
 import { StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import { checkKept, reclaimedError } from '@synod/log/store-parts'
@@ -17,13 +16,12 @@ import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked, splitIntoBatches } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { JobQueue } from '@synod/scheduler'
-import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
+import type { KnownPiece, PieceRow } from './piece-directory.ts'
 import { createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
-import type { StoreSettings } from './postgres-log-store-options.ts'
 import type { SlotReader } from './slot-reader.ts'
 import { withConnection } from './write-connection.ts'
 import { beginOwned, requireBoot } from './fence-row.ts'
-import type { OwnedStore } from './fenced-writer.ts'
+import type { FencedWriter, OwnedStore } from './fenced-writer.ts'
 
 /** The maximum number of parts and bytes that one transaction copies, unless a single part is larger. */
 const copyPartsMax = 2048
@@ -38,25 +36,17 @@ interface PartRow {
 }
 
 export class PieceReclaimer {
-  readonly #settings: StoreSettings
-  readonly #boot: number
-  readonly #directory: PieceDirectory
+  readonly #owned: OwnedStore
   readonly #reader: SlotReader
-  /** The tables that belong to no piece, but could not be dropped yet. The newest one comes first. */
-  #unused: string[]
-  /** Brings the directory up to date after a commit that was not answered. */
-  readonly #reloadPieces: () => Promise<void>
+  readonly #writer: FencedWriter
   readonly #jobs = new JobQueue()
   #closed = false
   readonly #counters = { pieces_reclaimed: 0, parts_kept: 0, bytes_kept: 0 }
 
-  constructor({ settings, boot, directory }: OwnedStore, reader: SlotReader, unused: readonly string[], reloadPieces: () => Promise<void>) {
-    this.#settings = settings
-    this.#boot = boot
-    this.#directory = directory
+  constructor(owned: OwnedStore, reader: SlotReader, writer: FencedWriter) {
+    this.#owned = owned
     this.#reader = reader
-    this.#unused = [...unused]
-    this.#reloadPieces = reloadPieces
+    this.#writer = writer
   }
 
   /** Reclaims a piece. Concurrent calls run one after another. Rejects with a StoreError or a RangeError. */
@@ -81,13 +71,13 @@ export class PieceReclaimer {
 
   async #reclaim(epoch: Epoch, { from, to }: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void> {
     this.#refuseClosed()
-    const pieces = this.#directory.of(epoch)
+    const pieces = this.#owned.directory.of(epoch)
     const at = pieces.findIndex((piece) => piece.from === from && piece.to === to)
     const piece = pieces[at]
     if (piece === undefined) throw new RangeError(`there is no piece from ${from} to ${to} in epoch ${epoch}`)
     let isCommitSent = false
     try {
-      await withConnection(this.#settings, async (client) => {
+      await withConnection(this.#owned.settings, async (client) => {
         // Limit how long a transaction may be idle. If the connection is lost and Postgres does not notice, the open
         // transaction can block writes until Postgres ends it.
         await client.query(`set synchronous_commit = off; set lock_timeout = '2s'; set idle_in_transaction_session_timeout = '2s'`)
@@ -95,22 +85,16 @@ export class PieceReclaimer {
         const { former, now } = await this.#prepare(client, piece, pieces[at - 1], keep)
         isCommitSent = true
         await client.query('commit')
-        this.#directory.replace(former, [now])
-        this.#onReclaimed(piece)
+        this.#owned.directory.replace(former, [now])
         await this.#dropUnused(client)
       })
     } catch (error) {
       if (!isCommitSent) throw error
-      await this.#reloadPieces()
-      const { slots, kept } = this.#directory.holding(epoch, from) ?? piece
+      await this.#writer.commits.alone(() => this.#writer.reloadPieces())
+      const { slots, kept } = this.#owned.directory.holding(epoch, from) ?? piece
       if (slots === piece.slots && kept === piece.kept) throw error
-      this.#onReclaimed(piece)
     }
-  }
-
-  #onReclaimed({ slots, kept }: PieceRow): void {
     this.#counters.pieces_reclaimed++
-    this.#unused.unshift(slots === undefined ? `kept_${kept}` : `slots_${slots}`)
   }
 
   /** Copies the parts to be kept, and then replaces the piece in a transaction that the caller must commit. */
@@ -122,7 +106,7 @@ export class PieceReclaimer {
   ): Promise<{ readonly former: readonly PieceRow[]; readonly now: PieceRow }> {
     const isWhole = piece.slots !== undefined
     const joined =
-      below !== undefined && below.slots === undefined && isWhole && below.keptBytes < this.#settings.pieceBytes ? below : undefined
+      below !== undefined && below.slots === undefined && isWhole && below.keptBytes < this.#owned.settings.pieceBytes ? below : undefined
     const copied = await this.#copy(client, piece, joined, keep)
     const { epoch } = piece
     const kept = copied.table ?? joined?.kept
@@ -132,13 +116,10 @@ export class PieceReclaimer {
       ...(kept !== undefined && { kept }),
       keptBytes: copied.bytes + (joined?.keptBytes ?? 0),
     }
-    const { schema } = this.#settings
+    const { schema } = this.#owned.settings
     const former = joined === undefined ? [piece] : [joined, piece]
-    await beginOwned(client, schema, this.#boot, 'key share')
+    await beginOwned(client, schema, this.#owned.boot, 'key share')
     await replacePieces(client, schema, former, [now])
-    // Stop treating the new table as unused. The commit may take effect even if its answer is lost, and then the table
-    // must not be dropped.
-    this.#unused = this.#unused.filter((table) => table !== `kept_${kept}`)
     return { former, now }
   }
 
@@ -152,7 +133,7 @@ export class PieceReclaimer {
     joined: KnownPiece | undefined,
     keep: AsyncIterable<readonly KeptSlot[]>,
   ): Promise<{ readonly table: number | undefined; readonly bytes: number }> {
-    const { schema } = this.#settings
+    const { schema } = this.#owned.settings
     let table = joined?.kept
     let bytes = 0
     let last = 0
@@ -170,7 +151,6 @@ export class PieceReclaimer {
         const parts = await this.#withBytes(piece.epoch, chunk)
         if (table === undefined) {
           table = await nextNumber(client, schema)
-          this.#unused.unshift(`kept_${table}`)
           await client.query(createKeptTable(schema, table))
         }
         if (shared !== undefined) await this.#beginCopy(client, shared)
@@ -191,9 +171,9 @@ export class PieceReclaimer {
    * until the earlier transaction has ended.
    */
   async #beginCopy(client: ClientBase, { epoch, from }: KnownPiece): Promise<void> {
-    const { schema } = this.#settings
+    const { schema } = this.#owned.settings
     await client.query(`begin; select from "${schema}".pieces where epoch = ${epoch} and from_index = ${from} for update`)
-    await requireBoot(client, schema, this.#boot)
+    await requireBoot(client, schema, this.#owned.boot)
   }
 
   /** Reads the bytes of the parts that did not come from a peer. Reading also checks them for damage. */
@@ -208,15 +188,21 @@ export class PieceReclaimer {
   }
 
   /**
-   * Drops the tables that belong to no piece. Gives up if a reader or `pg_dump` is still using a table after two
-   * seconds.
+   * Drops the tables that belong to no piece. Must not be called while the outcome of a reclaim's commit is unknown,
+   * because the reclaim's new table would look unused.
    */
   async #dropUnused(client: ClientBase): Promise<void> {
+    const { commits } = this.#writer
     try {
-      while (this.#unused.length > 0) {
-        await client.query(`drop table if exists "${this.#settings.schema}".${this.#unused[0]}`)
-        this.#unused.shift()
-      }
+      const unnamed = await findUnnamedTables(client, this.#owned)
+      if (unnamed.length === 0) return
+      // A running write may have committed a table that is not in the directory yet, so wait for that write. If the
+      // store has failed, the directory may never learn of the table.
+      await commits.alone(() => Promise.resolve())
+      if (commits.failure !== undefined) return
+      const named = new Set(this.#owned.directory.tables)
+      const unused = unnamed.filter((name) => !named.has(name))
+      await dropTables(client, this.#owned.settings.schema, unused, 2000)
     } catch {
       // The remaining tables are dropped by the next reclaim, or the next time the store is opened.
     }
@@ -228,24 +214,27 @@ export class PieceReclaimer {
 }
 
 /**
- * Drops the tables that do not belong to any piece. An interrupted reclaim may have left them. Returns the names of the
- * tables that could not be dropped because another session has locked them. If another process has taken over the
- * store, no table is dropped. That process may have added tables that are missing from our directory, and they would
- * look unused.
+ * Returns the tables that are not in the directory, newest first. A reclaim or a repair may have left them. Returns
+ * none if another process has taken over the store, because the tables that it has added would look unused.
  */
-export async function dropUnnamedTables(client: ClientBase, { settings, boot, directory }: OwnedStore): Promise<readonly string[]> {
+export async function findUnnamedTables(client: ClientBase, { settings, boot, directory }: OwnedStore): Promise<readonly string[]> {
   const { schema } = settings
   const named = directory.tables
   const { rows } = await client.query<{ name: string }>(
     `select c.relname as name from pg_class c join pg_namespace n on n.oid = c.relnamespace
       where n.nspname = $1 and c.relkind = 'r' and c.relname ~ '^(slots|kept)_[0-9]+$'
-        and (select boot from "${schema}".fence) = $2::bigint`,
+        and (select boot from "${schema}".fence) = $2::bigint order by c.oid desc`,
     [schema, boot],
   )
   const unnamed = new Set(rows.map(({ name }) => name))
   // If a piece has no table of its own, its row may be damaged. A table that looks unused may then hold its slots.
-  if (!named.every((name) => unnamed.delete(name))) return []
-  const locked: string[] = []
-  for (const name of unnamed) if (!(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)
-  return locked
+  return named.every((name) => unnamed.delete(name)) ? [...unnamed] : []
+}
+
+/**
+ * Drops tables in the given order. Gives up if a reader or `pg_dump` is still using one after `waitMs`, because a dump
+ * has locked all older tables too.
+ */
+export async function dropTables(client: ClientBase, schema: string, names: readonly string[], waitMs?: number): Promise<void> {
+  for (const name of names) if (!(await dropUnlessLocked(client, `"${schema}".${name}`, waitMs))) return
 }

@@ -28,7 +28,7 @@ import { firstUseOfSchema, migrate } from '@synod/postgres-schema'
 import { FencedWriter } from './fenced-writer.ts'
 import { readUndecided } from './lost-votes.ts'
 import { PieceDirectory } from './piece-directory.ts'
-import { dropUnnamedTables, PieceReclaimer } from './piece-reclaimer.ts'
+import { dropTables, findUnnamedTables, PieceReclaimer } from './piece-reclaimer.ts'
 import type { PieceFill } from './piece-filler.ts'
 import { storeErrorOf } from './postgres-failure.ts'
 import { checkOptions, type CheckedOptions, type PostgresLogStoreOptions, type StoreSettings } from './postgres-log-store-options.ts'
@@ -223,7 +223,7 @@ class PostgresLogStore implements LogStore {
           ),
       )
       const owned = { settings: this.#settings, boot: recovered.boot, directory: this.#directory, rowCounter: new RowCounter(recovered) }
-      const unused = await dropUnnamedTables(connection, owned)
+      await dropTables(connection, this.#settings.schema, await findUnnamedTables(connection, owned))
       const repairer = new SlotRepairer(owned)
       const writer = new FencedWriter({
         ...owned,
@@ -235,7 +235,7 @@ class PostgresLogStore implements LogStore {
       })
       await Promise.all([this.#measureStorage(), this.#disk.measure()])
       this.#refuseClosed()
-      const reclaimer = new PieceReclaimer(owned, this.#reader, unused, () => writer.commits.alone(() => writer.reloadPieces()))
+      const reclaimer = new PieceReclaimer(owned, this.#reader, writer)
       this.#opened = { writer, repairer, reclaimer, checker: new StoreOperationChecker(recovered.epochs) }
       return recovered
     } catch (error) {

@@ -78,8 +78,8 @@ export async function replaceTable(
   now: KnownPiece,
 ): Promise<void> {
   directory.replace([former], [now])
-  // If a reader is still using the old table, this times out, and the table is dropped the next time the store is
-  // opened.
+  // If a reader is still using the old table, this times out, and the table is dropped by the next reclaim, or the
+  // next time the store is opened.
   await dropUnlessLocked(client, `"${schema}".slots_${former.slots}`, 2000).catch(() => {})
 }
 

@@ -38,6 +38,9 @@ async function* keep({ from, to }: Piece, which: (event: number) => boolean): As
   }
 }
 
+const firstSlot: Piece = { from: 1, to: 1 }
+const keepFirstSlot = (): AsyncIterable<readonly KeptSlot[]> => keep(firstSlot, () => true)
+
 /**
  * Checks that a reclaim kept exactly the events that `which` selects. Some requests cover one slot and some cover
  * several, because the store reads small and large amounts of data in different ways.
@@ -144,6 +147,38 @@ it('tables that a dump has kept from being dropped are dropped after the next re
   expect(await run(connectionString, left)).toHaveLength(2)
   await reclaimNext()
   expect(await run(connectionString, left)).toHaveLength(0)
+  await store.close()
+})
+
+it('the table that a repair has left during a dump is dropped by the next reclaim', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const store = postgresLogStore({ connectionString, pieceBytes: 1 })
+  onTestFinished(() => store.close())
+  await store.open('n1')
+  await fill(store, 2)
+  const dump = new pg.Client({ connectionString })
+  await dump.connect()
+  await dump.query('begin; lock table synod_log.slots_2 in access share mode')
+  await store.repair(epoch, [{ index: 2, header: Buffer.from('ballot'), entry: entryOf(2) }])
+  await dump.end()
+  await store.reclaim(epoch, firstSlot, keepFirstSlot())
+  expect(await run(connectionString, `select tablename from pg_tables where tablename like 'slots_%'`)).toEqual([{ tablename: 'slots_3' }])
+})
+
+it('a reclaim does not drop the table of a new piece whose commit has not been answered', async () => {
+  await using database = await testDatabase()
+  const proxy = await postgresProxy(database.port)
+  using _proxy = { [Symbol.dispose]: () => proxy.close() }
+  const connectionString = database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
+  const store = postgresLogStore({ connectionString, pieceBytes: 1, statementTimeoutMs: 3000 })
+  await store.open('n1')
+  await fill(store, 2)
+  proxy.arm({ fault: 'noAnswer', text: 'commit\0' })
+  const writing = store.write([slot(3)])
+  await expect.poll(() => run(connectionString, `select from pg_tables where tablename = 'slots_3'`)).toHaveLength(1)
+  await Promise.all([writing, store.reclaim(epoch, firstSlot, keepFirstSlot())])
+  await expectKept(store, 3, () => true)
   await store.close()
 })
 
@@ -256,6 +291,24 @@ describe('an interrupted reclaim', () => {
       piece!,
       keep(piece!, () => true),
     )
+    await expectKept(store, 1, () => true)
+    await store.close()
+    expect(await run(connectionString, `select from pg_tables where tablename like 'kept_%'`)).toHaveLength(1)
+  })
+
+  it.each(['lostStatement', 'lateStatement'] as const)('leaves exactly one copy after a retry if its commit is a %s', async (fault) => {
+    await using database = await testDatabase()
+    const proxy = await postgresProxy(database.port)
+    using _proxy = { [Symbol.dispose]: () => proxy.close() }
+    const connectionString = database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
+    const store = postgresLogStore({ connectionString, pieceBytes: 1 })
+    await store.open('n1')
+    await fill(store, 2)
+    proxy.arm({ fault, text: 'commit\0' })
+    const attempts = Promise.allSettled([1, 2].map(() => store.reclaim(epoch, firstSlot, keepFirstSlot())))
+    await expect.poll(() => proxy.armed()).toBe(0)
+    await proxy.deliverLate()
+    expect((await attempts)[1]).toMatchObject({ status: 'fulfilled' })
     await expectKept(store, 1, () => true)
     await store.close()
     expect(await run(connectionString, `select from pg_tables where tablename like 'kept_%'`)).toHaveLength(1)
