@@ -99,13 +99,24 @@ export async function findNode(
 
 /**
  * Returns a version of `findNode` for commands that must not guess which cluster is meant. It throws a UsageError once
- * two clusters have answered, even if they answered different calls. Its first successful call waits for all nodes.
+ * two clusters have answered, even if they answered different calls, or if the cluster is not the `expected` one. Its
+ * first successful call waits for all nodes.
  */
-export function clusterFinder(signal: AbortSignal, ask: Ask): (urls: readonly string[], search: Search) => ReturnType<typeof findNode> {
+export function clusterFinder(
+  signal: AbortSignal,
+  ask: Ask,
+  expected: string | undefined,
+): (urls: readonly string[], search: Search) => ReturnType<typeof findNode> {
   const urlOfCluster = new Map<string, string>()
   return async (urls, search) => {
     const result = await findNode(urls, signal, ask, urlOfCluster.size === 0 ? { ...search, waitsForAll: true } : search)
-    for (const { answer, url } of result.found) urlOfCluster.set(answer.cluster, url)
+    for (const { answer, url } of result.found) {
+      if (expected !== undefined && answer.cluster !== expected)
+        throw new UsageError(
+          `${url} belongs to cluster ${answer.cluster}, but the config is for cluster ${expected}: correct --config, or name the right nodes with --nodes`,
+        )
+      urlOfCluster.set(answer.cluster, url)
+    }
     if (urlOfCluster.size === 1) return result
     const places = [...urlOfCluster].map(([cluster, url]) => `${cluster} at ${url}`).join(', ')
     throw new UsageError(`nodes of different clusters have answered (${places}): correct --nodes, so that it names only one cluster`)

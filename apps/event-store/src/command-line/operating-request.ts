@@ -47,7 +47,7 @@ export interface ChangeOptions extends ClusterOptions {
  * @throws CommandError `not_done` if the change takes longer than `--wait`, `operated_elsewhere` if no operating
  * address can be reached from this machine, or the code with which a node refused the request
  * @throws NoNodeError if no node has answered during the last `--timeout` seconds
- * @throws UsageError if nodes of different clusters answer
+ * @throws UsageError if nodes of different clusters answer, or a node that is not in the cluster of `--config`
  */
 export async function requestOperation(
   wanted: OperatingRequest,
@@ -60,7 +60,7 @@ export async function requestOperation(
   let heardAt = performance.now()
   let isChangeSent = false
   let reported = ''
-  const findInCluster = clusterFinder(over, ask)
+  const findInCluster = clusterFinder(over, ask, options.cluster)
   const report = (text: string): void => {
     if (text !== reported) note(text)
     reported = text

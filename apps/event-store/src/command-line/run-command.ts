@@ -20,6 +20,8 @@ import { watchRequestErrors, withTlsProblem } from './tls-problem.ts'
 
 export interface ClusterOptions extends CredentialOptions {
   readonly nodes: readonly string[]
+  /** The id of the cluster that the user means. It is known only with `--config`. */
+  readonly cluster?: string
   /** How long to keep trying if no node answers, in seconds. 0 means that the nodes are asked only once. */
   readonly timeout: number
   readonly json?: boolean

@@ -8,7 +8,7 @@ import { nodeUrl } from './option-values.ts'
 
 /**
  * Gives a command what it needs to reach the cluster that a config file describes: the nodes' URLs (unless `--nodes` is
- * given) and the authority that signed their certificates.
+ * given), the cluster's id, and the authority that signed the nodes' certificates.
  * @throws UsageError
  */
 export function useConfig(command: Command, file: string): void {
@@ -16,6 +16,7 @@ export function useConfig(command: Command, file: string): void {
     const config = readClusterConfig(file)
     const urls = Object.values(config.peers).map(({ url }) => nodeUrl(url))
     if (command.getOptionValueSource('nodes') !== 'cli') command.setOptionValueWithSource('nodes', urls, 'config')
+    command.setOptionValueWithSource('cluster', config.cluster, 'config')
     if (config.http.tls === true) trustAuthority(readAuthority(config, file))
   } catch (error) {
     throw error instanceof ConfigError ? new UsageError(error.message) : error

@@ -1,11 +1,17 @@
+import { mkdtempDisposableSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { nodesToAsk } from '../../src/command-line/backup/backup.ts'
 import { describeCluster } from '../../src/command-line/describe-cluster.ts'
 import { requestOperation, type OperatingRequest } from '../../src/command-line/operating-request.ts'
 import type { CommandRun } from '../../src/command-line/run-command.ts'
+import { soloCluster, soloPeer } from '../fixtures/solo-config.ts'
+import { writeSoloConfig } from '../fixtures/write-solo-config.ts'
+import { runSynodHere } from './run-synod-here.ts'
 
 const place = {
   url: 'http://127.0.0.1:1',
@@ -144,6 +150,21 @@ test('if the operating addresses cannot be reached from here, the error says so'
   })
 })
 
+test.for(['members remove n2', 'switch --consensus raft', 'limits reset'])('%s only changes the cluster of --config', async (command) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-cluster-'))
+  onTestFinished(() => void (part.cluster = cluster.cluster))
+  part.cluster = soloCluster
+  described = { ...cluster, cluster: soloCluster, nodes: [{ ...cluster.nodes[0]!, state: 'serving', url, operating: url }] }
+  const runFor = async (id: string, ...more: string[]) => {
+    const { file } = await writeSoloConfig(folder.path, { cluster: id, peers: { n1: { ...soloPeer, url } } })
+    return runSynodHere([...command.split(' '), '--config', file, ...more], [url])
+  }
+  expect((await runFor(soloCluster)).err).toContain('nobody would be left')
+  const refused = { code: 2, err: expect.stringContaining(`${url} belongs to cluster ${soloCluster}`) as string }
+  expect(await runFor('ab'.repeat(16))).toMatchObject(refused)
+  expect(await runFor('ab'.repeat(16), '--nodes', url)).toMatchObject(refused)
+})
+
 describe('if --nodes names a serving node of another cluster', () => {
   const own = { ...cluster, cluster: '11' }
   const other = () => ({ ...cluster, nodes: [{ ...cluster.nodes[0]!, state: 'serving', url, operating: url }] })
@@ -173,6 +194,13 @@ describe('if --nodes names a serving node of another cluster', () => {
   test.each(nodes)('no backup is taken when %s answers last', async (last) => {
     const run = runWith({ ask: answeringLast(last) })
     await expect(nodesToAsk({ nodes, timeout: 5 }, undefined, run)).rejects.toThrow(/different clusters/)
+  })
+
+  test('no backup is taken when only that node answers, and the config names the cluster', async () => {
+    const run = runWith({ ask: answeringLast('http://own') })
+    await expect(nodesToAsk({ nodes: ['http://other'], timeout: 5, cluster: '11' }, undefined, run)).rejects.toThrow(
+      'belongs to cluster 00',
+    )
   })
 
   test('its later answer does not hide an outage', async () => {

@@ -85,14 +85,14 @@ async function backUpToArchive(archive: BackupArchive, options: Omit<Parameters<
 /**
  * Returns the nodes to back up from, in the order in which they are tried. The node that the last backup came from is
  * first, because that node's pages are already in the folder. Among the other nodes, the leader is last.
- * @throws NoNodeError if no node is serving, UsageError if several clusters answer, CommandError `operated_elsewhere`
+ * @throws NoNodeError if no node is serving, UsageError if another cluster answers, CommandError `operated_elsewhere`
  */
 export async function nodesToAsk(
-  { nodes: urls, timeout }: ClusterOptions,
+  { nodes: urls, timeout, cluster: expected }: ClusterOptions,
   last: string | undefined,
   run: CommandRun,
 ): Promise<OperableNode[]> {
-  const findInCluster = clusterFinder(run.signal, run.ask)
+  const findInCluster = clusterFinder(run.signal, run.ask, expected)
   const { cluster, serving, leader } = await keepTrying(timeout, run, async () => {
     const { answer } = (await findInCluster(urls, { waitsForAll: true })).best
     const serving = answer.nodes.filter(({ state }) => state === 'serving')
