@@ -13,6 +13,7 @@ import { brotliCompressSync, gzipSync, zstdCompressSync } from 'node:zlib'
 import { hexToBytes } from '@synod/codec'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { MemoryDisk } from '@synod/log/memory'
+import { Header, type HeaderData } from 'tar'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { BackupArchive, withBackups } from '../../src/command-line/backup/backup-archive.ts'
 import { openSoloNode } from '../fixtures/solo-node.ts'
@@ -132,6 +133,7 @@ test.for([
 test.for([
   { how: 'writes too little', write: () => Promise.resolve({ bytesWritten: 0, buffer: '' }) },
   { how: 'refuses to write', write: () => Promise.reject(Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' })) },
+  { how: 'exceeds a quota', write: () => Promise.reject(Object.assign(new Error('EDQUOT'), { code: 'EDQUOT' })) },
 ])('if a full temporary folder $how, the error blames that folder and not the archive', async ({ write }) => {
   const archive = await archiveOf(Buffer.from('intact'))
   await using anyFile = await open(import.meta.filename)
@@ -148,4 +150,32 @@ test('the file of one backup is not mistaken for a damaged archive', async () =>
 
 test('an archive is read however well it was compressed', async () => {
   expect(await backupsIn('a.tar.zst', zstdCompressSync(await archiveOf(Buffer.alloc(1024 * 1024, 'x'))))).toBe(1)
+})
+
+/** Returns an archive that has these entries, followed by one backup. */
+async function archiveWith(...entries: readonly HeaderData[]): Promise<Buffer> {
+  const blocks = entries.map(({ size = 0, ...entry }) => {
+    const bytes = Buffer.alloc(512 + size)
+    new Header({ mode: 0o644, size, ...entry }).encode(bytes)
+    return bytes
+  })
+  return Buffer.concat([...blocks, await archiveOf(Buffer.from('intact'))])
+}
+
+test('an archive may list a file twice, which GNU tar stores as a link from the file to itself', async () => {
+  const archive = await archiveWith({ type: 'File', path: './a', size: 512 }, { type: 'Link', path: 'a', linkpath: './a' })
+  expect(await backupsIn('a.tar', archive)).toBe(1)
+})
+
+test('a link that replaces a longer file is not mistaken for a full disk', async () => {
+  const archive = await archiveWith(
+    { type: 'File', path: 'short' },
+    { type: 'File', path: 'long', size: 512 },
+    { type: 'Link', path: 'long', linkpath: 'short' },
+  )
+  expect(await backupsIn('a.tar', archive)).toBe(1)
+})
+
+test('the error for a sparse file says how to read the archive', async () => {
+  await expect(backupsIn('a.tar', await archiveWith({ type: 'SparseFile', path: 'a' }))).rejects.toThrow(/sparse.*use the folder/)
 })

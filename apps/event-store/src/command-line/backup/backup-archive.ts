@@ -112,10 +112,14 @@ async function unpack(path: string, cwd: string): Promise<void> {
     strict: true,
     preserveOwner: false,
     noMtime: true,
+    // GNU tar stores a file that is listed twice as a link to itself. Unpacking that link would delete the file.
+    filter: (name, { type, linkpath = '' }) => type !== 'Link' || join(cwd, name) !== join(cwd, linkpath),
     // A link may replace an earlier file of the same name.
     onEntry: ({ type, path: name, size }) => (type === 'File' ? sizes.set(join(cwd, name), size) : sizes.delete(join(cwd, name))),
   }).catch((error: NodeJS.ErrnoException) => {
-    throw error.code === 'ENOSPC' ? new InputError(noRoom) : error
+    if (error.code === 'TAR_ENTRY_UNSUPPORTED')
+      throw new InputError('the archive has a sparse or special file, which Synod cannot unpack: unpack it with tar, and use the folder')
+    throw error.code === 'ENOSPC' || error.code === 'EDQUOT' ? new InputError(noRoom) : error
   })
   // If the disk fills up during a write, tar does not notice that the file is too short. The backup would look damaged.
   for (const [file, size] of sizes) if ((await stat(file)).size < size) throw new InputError(noRoom)
