@@ -179,3 +179,10 @@ test('a link that replaces a longer file is not mistaken for a full disk', async
 test('the error for a sparse file says how to read the archive', async () => {
   await expect(backupsIn('a.tar', await archiveWith({ type: 'SparseFile', path: 'a' }))).rejects.toThrow(/sparse.*use the folder/)
 })
+
+test('an archive whose newer backup was overwritten with zeros is refused, but the padding of tar is not', async () => {
+  const older = Buffer.from('older')
+  const [first, both] = await Promise.all([archiveOf(older), archiveOf(older, Buffer.alloc(20 * 512, 'x'))])
+  expect(await backupsIn('a.tar', Buffer.concat([first, Buffer.alloc(19 * 512)]))).toBe(1)
+  await expect(backupsIn('a.tar', both.fill(0, first.length - 1024))).rejects.toThrow('newest backups may have been overwritten')
+})

@@ -126,6 +126,8 @@ async function unpack(path: string, cwd: string): Promise<void> {
 }
 
 const blockBytes = 512
+/** An archive ends with two blocks of zeros. By default, tar then pads it to a multiple of 20 blocks. */
+const endBytesMax = (2 + 19) * blockBytes
 
 /** Lets an archive that is not compressed pass through `withEndChecked` too. */
 const uncompressed: Codec = {
@@ -146,7 +148,7 @@ function withEndChecked(codec: Codec): Codec {
 }
 
 /**
- * Passes an archive on, and throws unless its last file is followed by zeros and nothing else. Without this check, tar
+ * Passes an archive on, and throws unless its last file is followed only by the usual zeros. Without this check, tar
  * would silently stop at the first block of zeros, or where the archive was cut off between two files. An older backup
  * from the part that tar did read would then be mistaken for the newest one.
  */
@@ -166,5 +168,9 @@ async function* checkEnd(chunks: AsyncIterable<Bytes>): AsyncIterable<Bytes> {
     length += chunk.length
   }
   if (last === undefined) throw new InputError('the archive is incomplete: was it cut off?')
+  if (length - parser.offset > endBytesMax)
+    throw new InputError(
+      'the archive ends with more zeros than usual, so its newest backups may have been overwritten. To use the backups that it still has, unpack it with tar, and use the folder',
+    )
   yield last
 }
