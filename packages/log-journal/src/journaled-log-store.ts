@@ -227,6 +227,7 @@ class JournaledLogStore implements LogStore {
       ...this.#commits.counters(),
       copies: this.#copies,
       journal_bytes: this.#opened?.releaser.bytes ?? 0,
+      journal_gone: Number(this.#opened?.writer.isGone ?? false),
       journal_release_failures: this.#opened?.releaser.failures ?? 0,
       outstanding_bytes: this.#unsaved.bytes + this.#commits.outstandingBytes,
       outstanding_bytes_max: unsavedBytesMax,

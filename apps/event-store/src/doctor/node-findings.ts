@@ -172,7 +172,7 @@ function store({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
       steps: [
         site.on(
           id,
-          'make sure that the database is running, and that it accepts the connection string of the node. If the read side has its own database, check that one too. If the journal folder is gone, see storeDown in docs/troubleshooting.md instead.',
+          'make sure that the database is running, and that it accepts the connection string of the node. If the read side has its own database, check that one too. If the journal folder is gone or was replaced, see storeDown in docs/troubleshooting.md instead.',
         ),
       ],
     },

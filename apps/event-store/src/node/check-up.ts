@@ -12,8 +12,8 @@ const probeMilliseconds = 2_000
  * undefined until the node's components have been opened.
  */
 export async function checkUp(config: NodeConfig, node: ComposedNode | undefined, backup: Checkup['backup']): Promise<Checkup> {
-  const storeProblem = node?.events && (await findStoreProblem(node))
   const { store = {}, machine = {}, peers = new Map<string, Readonly<Record<string, number>>>() } = node?.counters() ?? {}
+  const storeProblem = node?.events && (await findStoreProblem(node, store['journal_gone'] === 1))
   const voters = node?.log.configuration()?.voters ?? []
   const refusals = node?.refusals() ?? new Map<string, string>()
   const addressesOf = (id: string): string[] => {
@@ -50,9 +50,10 @@ export async function checkUp(config: NodeConfig, node: ComposedNode | undefined
 }
 
 /** An idle node does not notice by itself that its database is down, or that its journal is gone. */
-async function findStoreProblem(node: ComposedNode): Promise<string | undefined> {
+async function findStoreProblem(node: ComposedNode, isJournalGone: boolean): Promise<string | undefined> {
   const { journalFolder } = node
   if (journalFolder !== undefined && !existsSync(journalFolder)) return `its journal folder ${journalFolder} is gone`
+  if (isJournalGone) return `its journal folder ${journalFolder} was emptied or replaced by a copy`
   return atMost(systemScheduler, probeMilliseconds, node.probeStore()).then(
     (answer) => (answer === undefined ? `it has not answered within ${probeMilliseconds / 1000} s` : undefined),
     // Prefer the cause, because the store's own message advises a restart, which an idle node does not need.

@@ -1,10 +1,11 @@
-import { mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { cpSync, mkdtempDisposableSync, readFileSync, renameSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BackupFolder } from '@synod/log/backup'
 import { composeNode } from 'synod'
 import { expect, test } from 'vitest'
 import { readNodeConfig } from '../../src/config/read-node-config.ts'
+import { checkUp } from '../../src/node/check-up.ts'
 import { adapters } from '../fixtures/solo-config.ts'
 import { writeSoloConfig } from '../fixtures/write-solo-config.ts'
 import { runSynodHere } from './run-synod-here.ts'
@@ -50,4 +51,26 @@ test('init accepts the journal of a node that was started too early, because tha
   await runUntil('wiped', file)
   expect(await runSynodHere(['init', '--config', file], [])).toMatchObject({ code: 0 })
   await runUntil('serving', file)
+})
+
+test('an idle node tells the doctor that its journal folder was replaced by a copy', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
+  const file = await configIn(folder.path)
+  await runSynodHere(['init', '--config', file], [])
+  const config = readNodeConfig(file)
+  const node = await composeNode(config, file, { onFailure: () => {}, warn: () => {} })
+  try {
+    await expect.poll(() => node.log.status().state, { timeout: 20_000 }).toBe('serving')
+    expect((await checkUp(config, node, undefined)).storeProblem).toBeUndefined()
+    const [journal, moved] = [join(folder.path, 'journal'), join(folder.path, 'moved')]
+    renameSync(journal, moved)
+    cpSync(moved, journal, { recursive: true })
+    const { storeProblem } = await checkUp(config, node, undefined)
+    // Put the folder back, because the node writes when it closes.
+    renameSync(journal, join(folder.path, 'copy'))
+    renameSync(moved, journal)
+    expect(storeProblem).toMatch(/journal folder .* replaced by a copy/)
+  } finally {
+    await node.close()
+  }
 })
