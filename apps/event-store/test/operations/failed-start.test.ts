@@ -22,3 +22,26 @@ test('a node with a wrong password exits with 70, and its error names the cause 
   expect(err.message.match(/password authentication failed/g)).toHaveLength(1)
   expect(err).toMatchObject({ message: msg, stack: expect.stringContaining('caused by') as string })
 })
+
+const failLookups = `import dns from 'node:dns'
+const { lookup } = dns
+dns.lookup = (hostname, ...rest) => hostname === '127.0.0.1' ? lookup(hostname, ...rest) :
+  rest.at(-1)(Object.assign(new Error('getaddrinfo ENOTFOUND ' + hostname), { code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname }))`
+const atLocalhost = { connectionString: 'postgres://localhost/synod' }
+
+// A node needs no lookup to listen on `localhost`, so with that host only the lookup for the database fails.
+test.for([
+  { of: 'store', host: 'localhost', more: { store: { package: '@synod/log-postgres', options: atLocalhost } } },
+  { of: 'readSide', host: 'localhost', more: { readSide: { package: '@synod/events-postgres', options: atLocalhost } } },
+  { of: 'http', host: 'n1.invalid', more: { insecure: true } },
+])('a failed DNS lookup for $of names http.host only if the listener has failed', async ({ of, host, more }) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-failed-'))
+  const { file } = await writeSoloConfig(folder.path, more)
+  const given = [join(import.meta.dirname, '../../src/main.ts'), 'node', '--found', '--config', file, '--http-host', host]
+  const node = spawn(process.execPath, ['--import', `data:text/javascript,${encodeURIComponent(failLookups)}`, ...given], {
+    timeout: 20_000,
+  })
+  const [log] = await Promise.all([text(node.stderr), once(node, 'exit')])
+  expect(log).toMatch(/"failed".*ENOTFOUND/)
+  expect(log.includes('set http.host')).toBe(of === 'http')
+})
