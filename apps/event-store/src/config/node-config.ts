@@ -202,3 +202,8 @@ export const nodeConfigSchema = z.strictObject({
 
 export type NodeConfig = z.infer<typeof nodeConfigSchema>
 export type HttpLimits = NodeConfig['limits']
+
+/** Returns the journal folder of a node whose config names none. It is relative to the config file. */
+export function defaultJournalFolder(id: string): string {
+  return `journal-${id}`
+}

@@ -10,7 +10,7 @@ import { hasJournalRecords } from '@synod/log-journal'
 import { ConfigError } from '../config/config-error.ts'
 import { isPlaceholderId } from '../config/random-id.ts'
 import { loadPackage } from '../config/load-package.ts'
-import type { NodeConfig } from '../config/node-config.ts'
+import { defaultJournalFolder, type NodeConfig } from '../config/node-config.ts'
 
 type Founding = Pick<Genesis['configuration'], 'protocol' | 'protocolOptions'>
 
@@ -45,7 +45,7 @@ export async function refuseUsedJournal(store: LogStore, config: NodeConfig, con
   )
 }
 
-export function journalFolder({ id, journal = { folder: `journal-${id}` } }: NodeConfig, configFile: string): string | undefined {
+export function journalFolder({ id, journal = { folder: defaultJournalFolder(id) } }: NodeConfig, configFile: string): string | undefined {
   return journal === 'none' ? undefined : resolve(dirname(configFile), journal.folder)
 }
 

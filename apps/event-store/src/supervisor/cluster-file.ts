@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { isMissing, writeWhole } from '@synod/durable-files'
 import { z } from 'zod'
 import { counted } from '../counted.ts'
+import { defaultJournalFolder } from '../config/node-config.ts'
 import { randomId } from '../config/random-id.ts'
 import { StartError } from './start-error.ts'
 
@@ -63,7 +64,7 @@ export function openClusterFile(data: string, wanted: WantedCluster): ClusterFil
   // Refuse to start if there is a database or a journal but no cluster.json. Founding a new cluster on top of them
   // could make the node forget what it has promised.
   const orphan = Array.from({ length: 15 }, (_, index) => `n${index + 1}`)
-    .flatMap((id) => [join(data, id, 'postgres'), join(data, id, `journal-${id}`)])
+    .flatMap((id) => [join(data, id, 'postgres'), join(data, id, defaultJournalFolder(id))])
     .find((folder) => !isMissing(folder))
   if (orphan !== undefined) {
     throw new StartError(`${orphan} exists but ${path} does not: restore that file, or choose another folder with SYNOD_DATA`)
