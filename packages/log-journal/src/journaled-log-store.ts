@@ -27,10 +27,11 @@ import {
 import { DiskSpace, GroupCommit, missingSlice, payloadBytes, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
 import { makeFolder } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
-import { JournalFolder } from './journal-folder.ts'
+import { JournalFolder, segmentsIn } from './journal-folder.ts'
 import { linkKey, linkOperation } from './journal-link.ts'
 import type { JournalOperation } from './journal-record.ts'
 import { JournalWriter } from './journal-writer.ts'
+import { lastBoot } from './recover-journal.ts'
 import { replayJournal } from './replay-journal.ts'
 import type { SegmentFile } from './segment-file.ts'
 import { SegmentReleaser } from './segment-releaser.ts'
@@ -115,7 +116,7 @@ class JournaledLogStore implements LogStore {
     return this.#inner.genesis()
   }
 
-  async open(self: Genesis['node'], cluster?: string): Promise<Recovered> {
+  async open(self: Genesis['node'], cluster?: string, usedBoot = 0): Promise<Recovered> {
     const { folder, lock } = this.#options
     try {
       await makeFolder(folder)
@@ -124,7 +125,10 @@ class JournaledLogStore implements LogStore {
       // process fails here, before it can take the store away from the first process.
       this.#lock = lock?.(join(folder, 'lock'))
       await this.#disk.measure()
-      return await this.#openJournal(await this.#inner.open(self, cluster))
+      // If the database is an older copy, its next boot number may already have been used. The peers would then mistake
+      // this process for an old copy of the node. The database saves the higher number, so it outlasts the journal.
+      const found = await this.#inner.open(self, cluster, Math.max(usedBoot, lastBoot(segmentsIn(folder))))
+      return await this.#openJournal(found)
     } catch (error) {
       throw journalError(error, folder)
     }
@@ -136,10 +140,8 @@ class JournaledLogStore implements LogStore {
     const segments = folder.segments()
     const { recovered, link } = await replayJournal(this.#inner, found, segments)
     const journal = link?.journal ?? randomBytes(16).toString('hex')
-    // If the database is an older copy, its boot number may already have been used. The peers would then mistake this
-    // process for a second copy of the node. So the new boot number is also higher than every boot number in the
-    // journal.
-    const boot = Math.max(found.boot, ...segments.map(({ header }) => header.boot + 1))
+    // Without a lock, another process may have begun a boot since `open` looked at the segments.
+    const boot = Math.max(found.boot, lastBoot(segments) + 1)
     const former = segments.map(({ path }) => path)
     const releaser = new SegmentReleaser(this.#inner, folder, this.#options.bytesMax ?? 1024 ** 3, former)
     const writer = await JournalWriter.begin({

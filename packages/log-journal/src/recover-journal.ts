@@ -78,6 +78,10 @@ function hasSuccessor({ path, header }: FoundSegment): boolean {
   return isEndAt(segment, end, salt)
 }
 
+export function lastBoot(segments: readonly FoundSegment[]): number {
+  return Math.max(0, ...segments.map(({ header }) => header.boot))
+}
+
 export function ordered(segments: readonly FoundSegment[]): readonly FoundSegment[] {
   return segments.toSorted((one, other) => one.header.boot - other.header.boot || one.header.number - other.header.number)
 }

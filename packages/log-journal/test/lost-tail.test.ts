@@ -90,6 +90,16 @@ describe('the database forgot its last commits', () => {
     expect(indexes(again.recovered)).toEqual(upTo(61))
   })
 
+  it.for(['deleted', 'turned off'])('repeats no boot number if it is an older copy, and its journal is later %s', async (how) => {
+    for (const index of [1, 2, 3]) await writeAndDie(index, index)
+    database.setBack(1, 1)
+    const { boot } = (await open()).recovered
+    await Promise.all(stores.splice(0).map((store) => store.close()))
+    await rm(folder, { recursive: true })
+    const next = how === 'deleted' ? (await open()).recovered : await database.store().open('n1')
+    expect(next.boot).toBeGreaterThan(boot)
+  })
+
   it('is set back if the journal is gone, or is another one', async () => {
     await writeAndDie(1, 20)
     await Promise.all(stores.splice(0).map((store) => store.close()))

@@ -24,9 +24,10 @@ export class StoreWithHistory {
     const store = memoryLogStore(this.#disk)
     const open = store.open.bind(store)
     const write = store.write.bind(store)
-    store.open = (...owner) => {
-      this.#boots++
-      return open(...owner)
+    store.open = async (...owner) => {
+      const recovered = await open(...owner)
+      this.#boots = recovered.boot
+      return recovered
     }
     store.write = async (operations) => {
       await write(operations)

@@ -50,6 +50,7 @@ export async function takeOver(
   schema: string,
   self: Genesis['node'],
   cluster: string | undefined,
+  usedBoot: number,
   directory: PieceDirectory,
   readSlots: (undecided: Undecided) => Promise<StoredSlot[]>,
 ): Promise<{ readonly recovered: Recovered; readonly sequence: number }> {
@@ -59,7 +60,7 @@ export async function takeOver(
     const genesis = await readGenesis(client, schema)
     requireOwner(genesis, self, cluster)
     const counts = parseRowCounts(fence.rowCounts)
-    const boot = fence.boot + 1
+    const boot = Math.max(fence.boot, usedBoot) + 1
     await client.query(`update "${schema}".fence set boot = $1`, [boot])
     if (fence.boot === 0) await savePieceCount(client, schema, 0)
     directory.load(await readCheckedPieces(client, schema))

@@ -89,8 +89,11 @@ export interface LogStore {
    * Takes over the store. This increases `boot`, so that the next write by any other process fails. Throws a
    * StoreError: `wrong_node` or `wrong_cluster` (in which case nothing was changed), `unsafe_settings`,
    * `unknown_version`, `damaged`, or `unavailable`.
+   *
+   * The new `boot` is also higher than `usedBoot`. A journal passes the highest boot number that it knows, because the
+   * store may be an older copy.
    */
-  open(self: NodeId, cluster?: string): Promise<Recovered>
+  open(self: NodeId, cluster?: string, usedBoot?: number): Promise<Recovered>
   /**
    * Writes the genesis record into an empty store. Does nothing if the store already has the same record. Throws a
    * StoreError `already_founded` if the store contains anything else. A process that has the store open sees the record
@@ -221,7 +224,7 @@ export interface RecoveredEpoch {
 }
 
 export interface Recovered {
-  /** How many times the store has been opened. This number is durable. */
+  /** A durable number that increases each time the store is opened. */
   readonly boot: number
   /** Absent in a store that was wiped or never founded. Such a store must not vote. */
   readonly genesis?: Genesis

@@ -14,6 +14,12 @@ export function openingCases({ newDisk, newStore, opened }: StoreFixture): void 
       expect((await opened(disk)).recovered.boot).toBe(3)
     })
 
+    it('skips the boot numbers that the caller has used, and never goes back', async () => {
+      const disk = await newDisk()
+      expect((await (await newStore(disk)).open(genesis.node, undefined, 7)).boot).toBe(8)
+      expect((await (await newStore(disk)).open(genesis.node, undefined, 3)).boot).toBe(9)
+    })
+
     it('is founded once: writing the same record again has no effect, and a different one is refused', async () => {
       const disk = await newDisk()
       const store = await newStore(disk)

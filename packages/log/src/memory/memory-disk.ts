@@ -145,7 +145,7 @@ export class MemoryDisk {
     this.#genesis = structuredClone(genesis)
   }
 
-  takeOver(self: NodeId, cluster: string | undefined): Recovered {
+  takeOver(self: NodeId, cluster: string | undefined, usedBoot = 0): Recovered {
     requireOwner(this.#genesis, self, cluster)
     const epochs = [...this.#epochs.keys()]
       .toSorted((left, right) => left - right)
@@ -157,7 +157,7 @@ export class MemoryDisk {
         const isEmpty = meta.size === 0 && decidedThrough === 0 && window.length === 0
         return isEmpty ? [] : [{ epoch, meta: new Map(meta), decidedThrough, window, ...(reclaimedThrough > 0 && { reclaimedThrough }) }]
       })
-    this.#boot++
+    this.#boot = Math.max(this.#boot, usedBoot) + 1
     return {
       boot: this.#boot,
       ...(this.#genesis && { genesis: structuredClone(this.#genesis) }),
