@@ -91,6 +91,19 @@ test('a slot that no peer can provide is refused, and can be read once a peer is
   expect(cluster.node('n1').log.counters()).toMatchObject({ damagedSlots: 1, repairedSlots: 1 })
 })
 
+test('a damaged slot is reported while the search for it continues, and not again by later searches', async () => {
+  await filled()
+  for (const id of ['n2', 'n3']) await cluster.crash(id)
+  damage('n1', [11])
+  const reading = Promise.allSettled([read('n1')])
+  await cluster.scheduler.run(5_000)
+  expect(cluster.warnings).toEqual([expect.stringMatching(/slot 11 of epoch 1 is damaged, and no peer has sent a copy yet/)])
+  await cluster.wait(reading)
+  await cluster.scheduler.run(5_000)
+  await expect(cluster.wait(read('n1'))).rejects.toMatchObject({ code: 'damaged' })
+  expect(cluster.warnings.slice(1)).toEqual([expect.stringMatching(/no peer has it/)])
+})
+
 test('a node waits at its start for a slot that its epoch needs, if only a peer that is down has it', async () => {
   await filled()
   for (const id of cluster.members) await cluster.crash(id)

@@ -105,7 +105,7 @@ export class Repairer {
     const isIntact = (): Promise<boolean> => this.#isIntact(epoch, index)
     if (index > decidedThrough(epoch)) throw why
     if (await isIntact()) return
-    const fetched = await source.fetch(chain(), epoch, index, isIntact)
+    const fetched = await source.fetch(chain(), epoch, index, isIntact, this.#slowWarning(slotPart(epoch, index), why))
     if (typeof fetched === 'object') return this.#replaceSlots(epoch, index, fetched, why)
     if (await isIntact()) return
     const piece = pieceAt(this.#options.store, epoch, index)
@@ -143,7 +143,7 @@ export class Repairer {
   async #replacePiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
     const { store, damage, warn } = this.#options
     try {
-      await store.reclaim(epoch, piece, this.#keptByPeers(epoch, piece))
+      await store.reclaim(epoch, piece, this.#keptByPeers(epoch, piece, why))
     } catch (error) {
       const { code, cause } = error as StoreError
       if (code === 'closed') throw error
@@ -158,10 +158,20 @@ export class Repairer {
     )
   }
 
-  async *#keptByPeers(epoch: Epoch, piece: Piece): AsyncIterable<readonly KeptSlot[]> {
+  async *#keptByPeers(epoch: Epoch, piece: Piece, why: StoreError): AsyncIterable<readonly KeptSlot[]> {
     const { source, chain, onReplacing } = this.#options
-    yield* source.kept(chain(), epoch, piece)
+    yield* source.kept(chain(), epoch, piece, this.#slowWarning(keptPart(epoch, piece), why))
     onReplacing()
+  }
+
+  /** Returns a function that warns of a slow repair. It warns at most once, although a piece needs many searches. */
+  #slowWarning(part: DamagedPart, why: Error): () => void {
+    const { damage, warn } = this.#options
+    let isReported = damage.isLost(part)
+    return () => {
+      if (!isReported) warn?.(`${part.name} is damaged, and no peer has sent a copy yet (${why.message})`)
+      isReported = true
+    }
   }
 
   #reportLost(part: DamagedPart, why: Error, reason = 'no peer has it at the moment'): void {

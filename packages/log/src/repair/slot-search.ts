@@ -26,6 +26,8 @@ export interface SlotQuestion<T> {
   readonly decode: (answer: Bytes) => T | undefined
   /** Resolves with true if the slots are no longer needed. */
   readonly isOver: () => Promise<boolean>
+  /** Called once if the search has had no result for `slowTurns` turns. */
+  readonly onSlow: (() => void) | undefined
 }
 
 export interface PeerAnswer<T> {
@@ -41,6 +43,7 @@ const firstAnswerMs = 1_500
  * to each peer that has failed to send the slots.
  */
 const turnMs = 300
+const slowTurns = 10
 
 export class SlotSearch<T> {
   readonly #options: SlotPeers & SlotQuestion<T>
@@ -67,13 +70,14 @@ export class SlotSearch<T> {
    * waits for the open questions.
    */
   async run(searchMsMax: number): Promise<PeerAnswer<T> | 'failed' | undefined> {
-    const { scheduler, peers } = this.#options
+    const { scheduler, peers, onSlow } = this.#options
     const startedAt = scheduler.now()
     for (let turn = 1, searchedMs = 0; ; turn++) {
       if (searchedMs < searchMsMax || turn <= peers().length) this.#askPeers(turn, Math.min(firstAnswerMs + searchedMs, answerMs))
       else if (this.#open.size === 0) return 'failed'
       const hasEnded = await Promise.race([this.#outcome.promise.then(() => true), pause(scheduler, turnMs)])
       if (hasEnded) return this.#outcome.promise
+      if (turn === slowTurns) onSlow?.()
       this.#checkIfOver()
       searchedMs = scheduler.now() - startedAt
     }

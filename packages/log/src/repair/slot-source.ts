@@ -56,6 +56,7 @@ export class SlotSource {
     epoch: Epoch,
     from: Index,
     isOver: () => Promise<boolean>,
+    onSlow?: () => void,
   ): Promise<FetchedSlots | 'reclaimed' | undefined> {
     const asked = chain.of(epoch)
     if (asked === undefined) return undefined
@@ -65,7 +66,7 @@ export class SlotSource {
       const slots = entriesAnswerCodec.decode(answer)
       return typeof slots !== 'string' && slots[0]?.index !== from ? undefined : slots
     }
-    const found = await this.#search({ chain, topic: 'entries', question, decode, isOver })
+    const found = await this.#search({ chain, topic: 'entries', question, decode, isOver, onSlow })
     if (found === undefined) return undefined
     return typeof found.answer === 'string' ? 'reclaimed' : { peer: found.peer, slots: found.answer }
   }
@@ -74,7 +75,7 @@ export class SlotSource {
    * Fetches what is left of these slots after a peer has reclaimed them. The result is the input for `reclaim`. Throws
    * a LogError `unavailable` if no peer sends them within half a minute.
    */
-  async *kept(chain: EpochChain, epoch: Epoch, { from, to }: Piece): AsyncIterable<readonly KeptSlot[]> {
+  async *kept(chain: EpochChain, epoch: Epoch, { from, to }: Piece, onSlow?: () => void): AsyncIterable<readonly KeptSlot[]> {
     const epochHash = chain.of(epoch)!.hash
     for (let next = from; next <= to;) {
       const question = encode(keptShape, { epoch, epochHash, from: next, to })
@@ -82,7 +83,7 @@ export class SlotSource {
         const page = decodeLogPage(answer)
         return page.epoch === epoch && page.from === next && page.to >= next && page.to <= to ? page : undefined
       }
-      const found = await this.#search({ chain, topic: 'kept', question, decode, isOver: () => Promise.resolve(false) })
+      const found = await this.#search({ chain, topic: 'kept', question, decode, isOver: () => Promise.resolve(false), onSlow })
       if (found === undefined)
         throw new LogError('unavailable', `no peer has the kept parts of slots ${next} to ${to} of epoch ${epoch} at the moment`)
       const slots = keptOf(found.answer)
