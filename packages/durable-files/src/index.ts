@@ -1,5 +1,5 @@
 /** Makes changes to files survive a power failure. */
-import { lstatSync, readSync } from 'node:fs'
+import { closeSync, lstatSync, openSync, readSync } from 'node:fs'
 import { mkdir, open, realpath, rename, rm, stat, type FileHandle } from 'node:fs/promises'
 import { dirname } from 'node:path'
 
@@ -58,6 +58,18 @@ export function readFully(file: number, bytes: Uint8Array, at: number): void {
     if (count === 0) return
     done += count
   }
+}
+
+/** Reads `length` bytes from the file that has this path now. Bytes beyond the end of the file are zeros. */
+export function readAt(path: string, at: number, length: number): Buffer {
+  const bytes = Buffer.alloc(length)
+  const file = openSync(path, 'r')
+  try {
+    readFully(file, bytes, at)
+  } finally {
+    closeSync(file)
+  }
+  return bytes
 }
 
 export interface WriteOptions {

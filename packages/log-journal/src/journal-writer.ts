@@ -4,11 +4,12 @@
  */
 import { statSync } from 'node:fs'
 import type { Bytes } from '@synod/codec'
+import { readAt } from '@synod/durable-files'
 import { StoreError } from '@synod/log'
 import { journalError } from './journal-error.ts'
 import { encodeEnd, encodeRecord, endBytes, headBytes, type JournalOperation } from './journal-record.ts'
 import type { Demand, JournalFolder, OpenSegment } from './journal-folder.ts'
-import { headerBytes, readAt, type SegmentHeader } from './segment-file.ts'
+import { headerBytes, type SegmentHeader } from './segment-file.ts'
 
 interface JournalWriterOptions {
   readonly folder: JournalFolder

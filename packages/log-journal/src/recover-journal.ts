@@ -4,8 +4,9 @@
  * record is written only after the previous one is durable.
  */
 import { readFileSync, statSync } from 'node:fs'
+import { readAt } from '@synod/durable-files'
 import { isEndAt, nextRecord, recordAt, type FoundRecord } from './journal-record.ts'
-import { decodeHeader, headerBytes, readAt, saltOf, type SegmentHeader } from './segment-file.ts'
+import { decodeHeader, headerBytes, saltOf, type SegmentHeader } from './segment-file.ts'
 
 export interface FoundSegment {
   readonly path: string

@@ -12,7 +12,6 @@ import { closeSync, constants, fdatasync, openSync, write } from 'node:fs'
 import { promisify } from 'node:util'
 import { crc32 } from 'node:zlib'
 import { ByteReader, ByteWriter, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
-import { readFully } from '@synod/durable-files'
 
 export interface SegmentHeader {
   /** The name of the journal: 32 hexadecimal digits. */
@@ -54,18 +53,6 @@ export function openSegment(path: string): SegmentFile {
     },
     close: () => closeSync(file),
   }
-}
-
-/** Reads `length` bytes from the file that has this path now. Bytes beyond the end of the file are zeros. */
-export function readAt(path: string, at: number, length: number): Buffer {
-  const bytes = Buffer.alloc(length)
-  const file = openSync(path, 'r')
-  try {
-    readFully(file, bytes, at)
-  } finally {
-    closeSync(file)
-  }
-  return bytes
 }
 
 export function encodeHeader({ journal, boot, number, startsAfter, bytes }: SegmentHeader): Bytes {

@@ -1,11 +1,10 @@
 /** Where a node keeps the keys of subjects on disk: small files, separate from the log and its database. */
 import { hash } from 'node:crypto'
-import { closeSync, openSync } from 'node:fs'
 import { open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Bytes } from '@synod/codec'
-import { makeFolder, readFully, syncFolder } from '@synod/durable-files'
+import { makeFolder, readAt, syncFolder } from '@synod/durable-files'
 import { StoreError } from '@synod/log'
 
 /**
@@ -119,16 +118,10 @@ function checksumsOf(bytes: Bytes): readonly number[] {
 
 /** If the file is too short, the result ends with zeros. */
 function readRange(path: string, offset: number, length: number): Bytes {
-  const bytes = Buffer.alloc(length)
-  let file: number | undefined
   try {
-    file = openSync(path, 'r')
-    readFully(file, bytes, offset)
-    return bytes
+    return readAt(path, offset, length)
   } catch (error) {
     throw isUnreadable(error) ? damaged(path, error.message) : error
-  } finally {
-    if (file !== undefined) closeSync(file)
   }
 }
 
