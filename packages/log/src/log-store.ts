@@ -296,6 +296,16 @@ export async function readSlot(store: Pick<LogStore, 'read'>, epoch: Epoch, inde
   return undefined
 }
 
+/** Reads slots like `read`, but throws a StoreError `missing` unless every slot in the range exists. */
+export async function* readWithoutGaps(store: Pick<LogStore, 'read'>, epoch: Epoch, from: Index, to: Index): ReturnType<LogStore['read']> {
+  let next = from
+  for await (const slots of store.read(epoch, from, to)) {
+    for (const { index } of slots) if (index !== next++) throw missingSlot(epoch, next - 1)
+    if (slots.length > 0) yield slots
+  }
+  if (next <= to) throw missingSlot(epoch, next)
+}
+
 /** Returns the piece that contains a slot, or undefined if the slot is in the last piece, which is never reclaimed. */
 export function pieceAt(store: Pick<LogStore, 'pieces'>, epoch: Epoch, index: Index): Piece | undefined {
   return store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)

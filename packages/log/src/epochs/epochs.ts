@@ -14,7 +14,7 @@ import type { Entry } from '../entries/entry.ts'
 import type { EpochChain, EpochRecord } from './epoch-chain.ts'
 import { firstFormats, formatsText, isKnown } from '../formats.ts'
 import { FollowedLoglet } from './followed-loglet.ts'
-import { missingSlot, type RecoveredEpoch, type StoreOperation } from '../log-store.ts'
+import { readWithoutGaps, type RecoveredEpoch, type StoreOperation } from '../log-store.ts'
 import { chainKey } from '../store/log-values.ts'
 import type { Loglet, LogletFactory } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
@@ -168,14 +168,9 @@ export class Epochs {
 
   /** Reads the slots from `from` to `to`, both inclusive, from this node's own store. */
   async *stored(from: Slot, to: Slot): AsyncIterable<readonly SlotEntry[]> {
-    let next = from
-    for (const { epoch, base, from: first, to: last } of this.#chain.ranges(from, to)) {
-      for await (const batch of this.#options.store.read(epoch, first, last)) {
-        for (const { index } of batch) if (base + index !== next++) throw missingSlot(epoch, next - 1 - base)
+    for (const { epoch, base, from: first, to: last } of this.#chain.ranges(from, to))
+      for await (const batch of readWithoutGaps(this.#options.store, epoch, first, last))
         yield batch.map(({ index, entry }) => ({ slot: base + index, entry }))
-      }
-      if (next <= base + last) throw missingSlot(epoch, next - base)
-    }
   }
 
   /**

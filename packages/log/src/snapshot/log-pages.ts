@@ -4,7 +4,7 @@
  * may have a different header. To detect this, the sender checks each page against its hash in the manifest before
  * sending it.
  */
-import { isReclaimed, missingSlot, pieceAt, type LogStore } from '../log-store.ts'
+import { isReclaimed, pieceAt, readWithoutGaps, type LogStore } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 import type { LogPage, PageRange } from './log-page.ts'
 import type { LogPageDigest } from './manifest.ts'
@@ -53,14 +53,8 @@ export async function readLogPage(store: ReadableStore, { epoch, from, to }: Log
 }
 
 async function* wholePages(store: ReadableStore, { epoch, from, to }: PageRange): AsyncIterable<LogPage> {
-  let next = from
-  for await (const slots of store.read(epoch, from, to)) {
-    const last = next + slots.length - 1
-    if (slots[0]?.index !== next || slots.at(-1)?.index !== last) throw missingSlot(epoch, next)
-    yield { kind: 'whole', epoch, from: next, to: last, slots }
-    next = last + 1
-  }
-  if (next <= to) throw missingSlot(epoch, next)
+  for await (const slots of readWithoutGaps(store, epoch, from, to))
+    yield { kind: 'whole', epoch, from: slots[0]!.index, to: slots.at(-1)!.index, slots }
 }
 
 async function* reclaimedPages(store: ReadableStore, { epoch, from, to }: PageRange): AsyncIterable<LogPage> {

@@ -4,7 +4,7 @@
  * that is further behind reads from the store.
  */
 import type { Bytes } from '@synod/codec'
-import { missingSlot, readSlot, StoreError, type LogStore } from '../log-store.ts'
+import { missingSlot, readSlot, readWithoutGaps, StoreError, type LogStore } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import type { Epoch, Index } from '../slot.ts'
 
@@ -112,16 +112,13 @@ export class DurableEntries {
         yield recent
         continue
       }
-      const oldest = this.#oldest
       const before = next
       // @fault catch-up-serves-the-accepted-stored
-      for await (const batch of this.#store.read(this.#epoch, next, Math.min(last, oldest - 1))) {
-        for (const { index } of batch) {
-          if (index !== next) throw missingSlot(this.#epoch, next)
-          next++
-        }
+      for await (const batch of readWithoutGaps(this.#store, this.#epoch, next, Math.min(last, this.#oldest - 1))) {
+        next += batch.length
         yield batch
       }
+      // The loop would never end if an entry had been released without being added.
       if (next === before) throw missingSlot(this.#epoch, next)
     }
   }
