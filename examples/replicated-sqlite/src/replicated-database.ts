@@ -52,8 +52,8 @@ export class ReplicatedDatabase {
    */
   async execute(sql: string, ...parameters: Value[]): Promise<readonly Row[]> {
     const outcome = await this.log.propose(encodeCommand(sql, parameters), { signal: AbortSignal.timeout(10_000) })
-    if (outcome.fate !== 'answered')
-      throw new Error(`the statement ${outcome.fate === 'never' ? 'was not' : 'may have been'} executed (${outcome.why})`)
+    if (outcome.kind !== 'answered')
+      throw new Error(`the statement ${outcome.kind === 'never' ? 'was not' : 'may have been'} executed (${outcome.why})`)
     if ('error' in outcome.output) throw new StatementError(outcome.output.error)
     return outcome.output.rows
   }

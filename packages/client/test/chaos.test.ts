@@ -4,7 +4,7 @@
  * same seed gives the same failures, but the timing of the network differs.
  */
 import { expect, vi } from 'vitest'
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
 import { decodeRecord } from '@synod/event-record'
 import type { ScriptedConnection, ScriptedNode } from './scripted/scripted-node.ts'
@@ -22,7 +22,7 @@ it.for([1, 2])(
   async (seed, { world }) => {
     const nodes = await world.nodes(3)
     const { store } = nodes[0]
-    const dice = seededDice(seed)
+    const random = seededIntegers(seed)
     const carryOut = (message: Append): NodeMessage => store.append(message)
     const restart = async (node: ScriptedNode): Promise<void> => {
       node.kill()
@@ -41,15 +41,15 @@ it.for([1, 2])(
       ({ request }, connection) => connection.refuse(request, 'unavailable'),
       ({ request }, connection) => connection.refuse(request, 'busy'),
       // The node refuses the append but carries it out later.
-      (message, connection) => (connection.refuse(message.request, 'unavailable'), void setTimeout(() => carryOut(message), dice(50))),
-      (message, connection) => void setTimeout(() => connection.send(carryOut(message)), dice(50)),
+      (message, connection) => (connection.refuse(message.request, 'unavailable'), void setTimeout(() => carryOut(message), random(50))),
+      (message, connection) => void setTimeout(() => connection.send(carryOut(message)), random(50)),
       (message, connection) => (carryOut(message), connection.socket.terminate()),
       (message, connection) => (carryOut(message), connection.socket.send(Buffer.from([1, 2, 3]))),
     ]
     for (const node of nodes) {
       node.intercept = (message, connection) => {
-        if (message.kind !== 'append' || dice(100) >= 4) return false
-        faults[dice(faults.length)]?.(message, connection)
+        if (message.kind !== 'append' || random(100) >= 4) return false
+        faults[random(faults.length)]?.(message, connection)
         return true
       }
     }

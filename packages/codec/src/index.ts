@@ -6,7 +6,7 @@ export { isNodeId, nodeIdBytesMax, type NodeId } from './node-id.ts'
 export { MalformedError, unlessMalformed } from './malformed-error.ts'
 export { parseJsonExactly } from './parse-json-exactly.ts'
 export { bytesEqual, bytesToHex, fnv1a, hasAt, hexToBytes, nativeBytes, plainBytes, type Bytes } from './bytes.ts'
-export { drawRandom, seededDice, seededRandom, type RandomState } from './random.ts'
+export { drawRandom, seededIntegers, seededRandom, type RandomState } from './random.ts'
 export {
   bool,
   bytes,

@@ -28,8 +28,8 @@ export function seededRandom(seed: string): () => number {
   return () => drawRandom(random)
 }
 
-/** Returns a function that generates random integers from 0 to `sides` - 1. */
-export function seededDice(seed: number): (sides: number) => number {
+/** Returns a function that generates random integers from 0 to `count` - 1. */
+export function seededIntegers(seed: number): (count: number) => number {
   const random = seededRandom(String(seed))
-  return (sides) => Math.floor(random() * sides)
+  return (count) => Math.floor(random() * count)
 }

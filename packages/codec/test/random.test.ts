@@ -1,4 +1,4 @@
-import { drawRandom, seededDice, seededRandom } from '@synod/codec'
+import { drawRandom, seededIntegers, seededRandom } from '@synod/codec'
 import { expect, test } from 'vitest'
 
 test('a seed always gives the same numbers, because simulator seeds and transcripts depend on them', () => {
@@ -21,7 +21,7 @@ test('a seed always gives the same numbers, because simulator seeds and transcri
   expect(drawRandom(copy)).toBe(drawRandom(state))
 })
 
-test('dice show every side and no other number', () => {
-  const roll = seededDice(1)
-  expect(new Set(Array.from({ length: 200 }, () => roll(6)))).toEqual(new Set([0, 1, 2, 3, 4, 5]))
+test('seeded integers cover their whole range, and stay inside it', () => {
+  const random = seededIntegers(1)
+  expect(new Set(Array.from({ length: 200 }, () => random(6)))).toEqual(new Set([0, 1, 2, 3, 4, 5]))
 })

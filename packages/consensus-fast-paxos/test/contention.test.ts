@@ -21,9 +21,9 @@ function contend(seed: number, down?: string): { latencies: number[]; collisions
     for (const node of world.up) {
       for (let place = 0; place < offersMax; place++) {
         const last = open.get(`${node.id} ${place}`)
-        const fate = last === undefined ? 'offered' : node.offers.get(last.id)
-        if (fate === 'open') continue
-        expect(fate).toBe('offered')
+        const outcome = last === undefined ? 'offered' : node.offers.get(last.id)
+        if (outcome === 'open') continue
+        expect(outcome).toBe('offered')
         if (last !== undefined) latencies.push(world.now - last.at)
         open.set(`${node.id} ${place}`, { node: node.id, id: node.offer(value(`v${++count}`)), at: world.now })
       }

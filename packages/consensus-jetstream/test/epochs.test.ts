@@ -129,7 +129,7 @@ test('the streams follow each other while commands are proposed: each command is
   const logs = new Logs()
   for (const id of members) await logs.start(id)
   await logs.until(() => [...logs.logs.values()].every((log) => log.status().state === 'serving'))
-  const proposed: Promise<{ readonly fate: string }>[] = []
+  const proposed: Promise<{ readonly kind: string }>[] = []
   const propose = async (): Promise<void> => {
     proposed.push(logs.logs.get('n1')!.propose(command(`${proposed.length + 1}`)))
     await logs.scheduler.run(2)
@@ -143,7 +143,7 @@ test('the streams follow each other while commands are proposed: each command is
   }
   await logs.start('n3')
   const outcomes = await logs.wait(Promise.all(proposed))
-  expect(new Set(outcomes.map(({ fate }) => fate))).toEqual(new Set(['answered']))
+  expect(new Set(outcomes.map(({ kind }) => kind))).toEqual(new Set(['answered']))
   await logs.until(() => members.every((id) => logs.lists.get(id)!.length === proposed.length))
   expect(new Set(logs.lists.get('n1')).size).toBe(proposed.length)
   for (const id of members) {
@@ -175,7 +175,7 @@ test('after a forced end, the next epoch with the same number takes nothing from
   await logs.start('n2')
   await logs.change('n1', { kind: 'add', node: 'n2', address: 'n2', url: 'http://n2' })
   expect(logs.logs.get('n1')!.status().epoch).toBe(3)
-  expect(await logs.wait(logs.logs.get('n1')!.propose(command('goes on')))).toMatchObject({ fate: 'answered' })
+  expect(await logs.wait(logs.logs.get('n1')!.propose(command('goes on')))).toMatchObject({ kind: 'answered' })
   await logs.until(() => logs.lists.get('n2')!.length > 0)
   for (const id of ['n1', 'n2']) expect(logs.lists.get(id)).toEqual(['goes on'])
   for (const id of ['n1', 'n2']) await logs.crash(id)
@@ -193,7 +193,7 @@ test.each(['n1', 'n3'])(
     const [stream] = [...logs.streams.values()].filter(({ length }) => length > 0)
     stream!.sync()
     stream!.cut('n3')
-    expect(await logs.wait(logs.logs.get('n1')!.propose(command('kept')))).toMatchObject({ fate: 'answered' })
+    expect(await logs.wait(logs.logs.get('n1')!.propose(command('kept')))).toMatchObject({ kind: 'answered' })
     // Power fails everywhere. The stream loses the entry, and the nodes forget that it was decided.
     for (const id of members) await logs.crash(id)
     stream!.losePower()
@@ -218,7 +218,7 @@ test('if the stream is lost for good, another protocol continues with the entrie
   const logs = new Logs()
   for (const id of members) await logs.start(id)
   await logs.until(() => [...logs.logs.values()].every((log) => log.status().state === 'serving'))
-  expect(await logs.wait(logs.logs.get('n1')!.propose(command('kept')))).toMatchObject({ fate: 'answered' })
+  expect(await logs.wait(logs.logs.get('n1')!.propose(command('kept')))).toMatchObject({ kind: 'answered' })
   for (const stream of logs.streams.values()) stream.stop()
   await logs.until(() => members.every((id) => logs.logs.get(id)!.status().state === 'unavailable'))
   const to = { protocol: 'external' }
@@ -230,7 +230,7 @@ test('if the stream is lost for good, another protocol continues with the entrie
   await logs.change('n2', { kind: 'force', to: { ...to, acceptDurability: 'external' } })
   expect(logs.logs.get('n2')!.configuration()).toMatchObject({ epoch: 2, protocol: 'external' })
   await logs.until(() => members.every((id) => logs.logs.get(id)!.status().state === 'serving'))
-  expect(await logs.wait(logs.logs.get('n1')!.propose(command('goes on')))).toMatchObject({ fate: 'answered' })
+  expect(await logs.wait(logs.logs.get('n1')!.propose(command('goes on')))).toMatchObject({ kind: 'answered' })
   await logs.until(() => members.every((id) => logs.lists.get(id)!.join() === 'kept,goes on'))
   for (const id of members) await logs.crash(id)
   expect(logs.failures).toEqual([])

@@ -436,7 +436,7 @@ describe('one NATS server', () => {
     await nodes.close()
     expect(performance.now() - startedAt).toBeLessThan(3000)
     one.signal(0, 'SIGCONT')
-    for (const fate of await Promise.all(offers)) expect(fate).toBe('abandoned')
+    for (const outcome of await Promise.all(offers)) expect(outcome).toBe('abandoned')
   })
 })
 

@@ -47,7 +47,7 @@ describe('a node seals an epoch, begins the next one, and dies before any other 
   ])('after %i ms, answers arrive: %s', async (hearingMs, answers) => {
     const { others } = await sealedByOne(hearingMs, answers)
     await cluster.until(() => others.every((id) => cluster.node(id).log.status().epoch === 2), 5000)
-    expect(await cluster.propose(others[0]!, 'on')).toMatchObject({ fate: 'answered', output: 1 })
+    expect(await cluster.propose(others[0]!, 'on')).toMatchObject({ kind: 'answered', output: 1 })
   })
 })
 
@@ -72,7 +72,7 @@ test('a member whose config omits a founding member can communicate with the oth
   await cluster.startEmpty('n4', ['n1', 'n2', 'n4'])
   await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' }))
   await cluster.until(() => cluster.node('n4').log.status().state === 'serving')
-  expect(await cluster.propose('n4', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n4', 'on')).toMatchObject({ kind: 'answered' })
   expect(cluster.node('n4').failures).toEqual([])
 })
 
@@ -126,7 +126,7 @@ test('an epoch that continues elsewhere is not ended by force, and keeps what it
   forced.catch(() => undefined)
   // The other nodes have reported their state, but n1 has not received the reports yet.
   await cluster.scheduler.run(10)
-  expect(await cluster.propose('n2', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n2', 'on')).toMatchObject({ kind: 'answered' })
   await expect(cluster.wait(forced)).rejects.toMatchObject({ code: 'refused', message: expect.stringMatching(/accepts appends/) as string })
   await cluster.converge()
   for (const id of cluster.members) expect(cluster.node(id).list).toEqual(['on'])
@@ -165,7 +165,7 @@ test('a node that crashes at any moment while it ends an epoch by force can star
     await cluster.start('n1')
     await cluster.until(() => cluster.node('n1').log.status().state === 'unavailable' || cluster.node('n1').log.status().role === 'leader')
     await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: ['n2', 'n3'] }))
-    expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered', output: 1 })
+    expect(await cluster.propose('n1', 'on')).toMatchObject({ kind: 'answered', output: 1 })
     await cluster.close()
   }
 })
@@ -184,7 +184,7 @@ test('a node that has applied abandoned entries reports this, and does not get i
   await cluster.until(() => /without n2.*empty database/.test(cluster.node('n2').log.status().why ?? ''))
   await cluster.wipe('n2')
   await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'add', node: 'n2', address: 'n2', url: 'http://n2' }))
-  expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n1', 'on')).toMatchObject({ kind: 'answered' })
   await cluster.until(() => cluster.node('n2').list.join() === 'on')
 })
 
@@ -199,7 +199,7 @@ test('if the last survivor was restarted, it ends the epoch after everything tha
   await cluster.until(() => cluster.node('n1').log.status().state === 'unavailable')
   await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: ['n2', 'n3'] }))
   expect(cluster.node('n1').list).toEqual(bodies)
-  expect(await cluster.propose('n1', '10')).toMatchObject({ fate: 'answered', output: 10 })
+  expect(await cluster.propose('n1', '10')).toMatchObject({ kind: 'answered', output: 10 })
 })
 
 test('if the last survivor had begun a round without an answer, an entry that it only promised is not in the log', async () => {
@@ -209,7 +209,7 @@ test('if the last survivor had begun a round without an answer, an entry that it
   const waiting = cluster.node('n1').log.propose(command('on'))
   await cluster.until(() => cluster.node('n1').log.status().state === 'unavailable')
   await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: ['n2', 'n3'] }))
-  expect(await cluster.wait(waiting)).toMatchObject({ fate: 'answered', output: 1 })
+  expect(await cluster.wait(waiting)).toMatchObject({ kind: 'answered', output: 1 })
 })
 
 test('two nodes that are asked to end an epoch by force at the same time do not begin two different epochs', async () => {
@@ -224,7 +224,7 @@ test('two nodes that are asked to end an epoch by force at the same time do not 
   expect(forced.map((outcome) => outcome.status === 'rejected' && (outcome.reason as LogError).code)).toContain('refused')
   if (forced.every(({ status }) => status === 'rejected')) await force('n1')
   expect(cluster.node('n1').log.status().epoch).toBe(2)
-  expect(await cluster.propose('n3', 'on')).toMatchObject({ fate: 'answered', output: 1 })
+  expect(await cluster.propose('n3', 'on')).toMatchObject({ kind: 'answered', output: 1 })
   await cluster.converge()
 })
 
@@ -239,7 +239,7 @@ test('a node with a slow disk can end an epoch by force, and no other node begin
   await expect(cluster.wait(cluster.node('n2').log.reconfigure({ kind: 'force' }))).rejects.toMatchObject({ code: 'refused' })
   cluster.writeMs.clear()
   await cluster.wait(forced)
-  expect(await cluster.propose('n3', 'on')).toMatchObject({ fate: 'answered', output: 1 })
+  expect(await cluster.propose('n3', 'on')).toMatchObject({ kind: 'answered', output: 1 })
   await cluster.converge()
 })
 
@@ -269,11 +269,11 @@ test('an epoch is not ended by force during an election, so nothing that the dea
   const leader = cluster.node('n1').log.status().leader!
   const [one, other] = cluster.members.filter((id) => id !== leader)
   cluster.faults.cut(leader, one)
-  expect(await cluster.propose(leader, 'acknowledged')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose(leader, 'acknowledged')).toMatchObject({ kind: 'answered' })
   await cluster.crash(leader)
   await cluster.until(() => cluster.node(one!).log.status().leader === undefined && cluster.node(other!).log.status().leader === undefined)
   await expect(cluster.wait(cluster.node(one!).log.reconfigure({ kind: 'force', without: [leader] }))).rejects.toThrow('nothing was forced')
-  expect(await cluster.propose(one!, 'on')).toMatchObject({ fate: 'answered', output: 2 })
+  expect(await cluster.propose(one!, 'on')).toMatchObject({ kind: 'answered', output: 2 })
 })
 
 test('an epoch is not ended by force during an election that a restarted node has not seen yet', async () => {
@@ -293,7 +293,7 @@ test('an epoch is not ended by force during an election that a restarted node ha
   await cluster.crash(former)
   cluster.faults.heal()
   await cluster.propose(leader, 'before')
-  expect(await cluster.propose(leader, 'acknowledged')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose(leader, 'acknowledged')).toMatchObject({ kind: 'answered' })
   for (const id of others) await cluster.crash(id)
   // The messages that are still on their way are lost, because all nodes are down.
   await cluster.scheduler.run(50)
@@ -301,7 +301,7 @@ test('an epoch is not ended by force during an election that a restarted node ha
   await expect(cluster.wait(cluster.node(former).log.reconfigure({ kind: 'force', without: [leader] }))).rejects.toThrow(
     'nothing was forced',
   )
-  expect(await cluster.propose(follower, 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose(follower, 'on')).toMatchObject({ kind: 'answered' })
   expect(cluster.node(follower).list).toContain('acknowledged')
 })
 
@@ -316,7 +316,7 @@ test('a protocol that does not support this number of members is never started w
   await cluster.wait(cluster.node('n1').log.reconfigure(to('multi')))
   await cluster.wait(cluster.node('n1').log.reconfigure(add))
   await expect(cluster.wait(cluster.node('n1').log.reconfigure(trio))).rejects.toMatchObject(refused)
-  expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n1', 'on')).toMatchObject({ kind: 'answered' })
 })
 
 test('a node that follows an epoch without a vote counts the entries that it fetches', async () => {

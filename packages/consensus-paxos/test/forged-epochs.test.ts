@@ -29,7 +29,7 @@ const learners = (): string[] => cluster.members.filter((id) => cluster.node(id)
 test('a node stays in an epoch until a member shows the seal', async () => {
   await forge()
   expect(learners()).toEqual([])
-  expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n1', 'on')).toMatchObject({ kind: 'answered' })
   expect(epochs()).toEqual([1, 1, 1])
 })
 
@@ -40,7 +40,7 @@ test('a node stays in an epoch even if it hears of a later one while it starts',
   await starting
   expect(learners()).toEqual([])
   await cluster.crash('n2')
-  expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n1', 'on')).toMatchObject({ kind: 'answered' })
 })
 
 test('a node ignores frames of an earlier epoch from a node that only its transport knows', async () => {
@@ -52,7 +52,7 @@ test('a node ignores frames of an earlier epoch from a node that only its transp
   cluster.node('n1').transport.connect('n3', ['n3'])
   await cluster.wait(cluster.start('n3'))
   await cluster.scheduler.run(5000)
-  expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n1', 'on')).toMatchObject({ kind: 'answered' })
 })
 
 test('a node that was told of an epoch that does not exist still follows the others into the real one', async () => {
@@ -62,5 +62,5 @@ test('a node that was told of an epoch that does not exist still follows the oth
   await forge()
   await cluster.until(() => cluster.node('n3').log.status().state === 'serving' && cluster.node('n3').log.status().epoch === 2, 2000)
   await cluster.crash('n1')
-  expect(await cluster.propose('n2', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n2', 'on')).toMatchObject({ kind: 'answered' })
 })

@@ -26,7 +26,7 @@ describe('bug 16: a command that is offered again is executed once, in whichever
     await cluster.scheduler.run(ms)
     await cluster.change('n2', to('basic'))
     await cluster.change('n3', to('multi'))
-    for (const outcome of await cluster.wait(Promise.all(proposed))) expect(outcome).toMatchObject({ fate: 'answered' })
+    for (const outcome of await cluster.wait(Promise.all(proposed))) expect(outcome).toMatchObject({ kind: 'answered' })
     await cluster.propose('n1', 'after')
     await cluster.converge()
     for (const id of cluster.members) {
@@ -43,7 +43,7 @@ describe('bug 16: a command that is offered again is executed once, in whichever
     await cluster.wipe('n3')
     await cluster.change('n1', { kind: 'replace', node: 'n3' })
     await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
-    for (const id of cluster.members) expect(await cluster.propose(id, id)).toMatchObject({ fate: 'answered' })
+    for (const id of cluster.members) expect(await cluster.propose(id, id)).toMatchObject({ kind: 'answered' })
     await cluster.converge()
     for (const id of cluster.members) expect(cluster.node(id).list).toEqual([...numbers(30), 'n1', 'n2', 'n3'])
   })
@@ -58,7 +58,7 @@ describe('bug 16: a command that is offered again is executed once, in whichever
     await cluster.wipe('n3')
     await cluster.change('n1', { kind: 'replace', node: 'n3' })
     await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
-    expect(await cluster.wait(cluster.node('n3').log.propose(command('5')))).toMatchObject({ fate: 'answered', output: 5 })
+    expect(await cluster.wait(cluster.node('n3').log.propose(command('5')))).toMatchObject({ kind: 'answered', output: 5 })
   })
 })
 
@@ -110,7 +110,7 @@ test.each(modes)(
     await early
     // In the meantime, n3 may have started again from a snapshot.
     await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
-    expect(await cluster.propose('n3', '31')).toMatchObject({ fate: 'answered' })
+    expect(await cluster.propose('n3', '31')).toMatchObject({ kind: 'answered' })
     await cluster.start('n1')
     await cluster.converge()
     for (const id of cluster.members) expect(cluster.node(id).list.filter((body) => body !== 'early')).toEqual(numbers(31))

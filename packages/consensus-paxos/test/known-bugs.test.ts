@@ -14,8 +14,8 @@ function offered(world: PaxosWorld, id: string, entry: string, ms = 8_000): void
   const node = world.node(id)
   let offer = 0
   const isOffered = (): boolean => {
-    const fate = node.offers.get(offer)
-    if (fate === undefined || fate === 'refused' || fate === 'abandoned') offer = node.offer(value(entry))
+    const outcome = node.offers.get(offer)
+    if (outcome === undefined || outcome === 'refused' || outcome === 'abandoned') offer = node.offer(value(entry))
     return node.offers.get(offer) === 'offered'
   }
   expect(world.run(ms, isOffered), `${entry} at ${id}`).toBe(true)
@@ -303,10 +303,10 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('bug 21: proposers do not duel forever even 
   const first = lab.node('n1').offer(value('n1'))
   lab.flow(({ message }) => message.kind !== 'accept')
   const second = lab.node('n2').offer(value('n2'))
-  const fates = (): unknown[] => [lab.node('n1').offers.get(first), lab.node('n2').offers.get(second)]
+  const outcomes = (): unknown[] => [lab.node('n1').offers.get(first), lab.node('n2').offers.get(second)]
   // A node whose ballot was refused may prepare again before the other node's accept message arrives. Without random
   // waits, this could go on forever.
-  for (let turn = 0; turn < 300 && fates().includes('open'); turn++) {
+  for (let turn = 0; turn < 300 && outcomes().includes('open'); turn++) {
     lab.flow(({ message }) => message.kind !== 'accept')
     const [oldest] = lab.packets('accept')
     lab.flow(
@@ -315,7 +315,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('bug 21: proposers do not duel forever even 
     lab.serve()
     lab.tick(5)
   }
-  expect(fates()).toEqual(['offered', 'offered'])
+  expect(outcomes()).toEqual(['offered', 'offered'])
 })
 
 describe('bug 22: partial connectivity', () => {

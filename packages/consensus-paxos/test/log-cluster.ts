@@ -291,7 +291,7 @@ export class LogCluster {
   async propose(id: string, body: string): Promise<Outcome<number>> {
     for (;;) {
       const outcome = await this.wait(this.node(id).log.propose(command(body)))
-      if (outcome.fate !== 'never') return outcome
+      if (outcome.kind !== 'never') return outcome
       await this.scheduler.run(50)
     }
   }

@@ -78,7 +78,7 @@ describe('switching the protocol', () => {
       expect(await changed).toMatchObject({ protocolOptions: mode })
     }
     const outcomes = await cluster.wait(Promise.all(proposed))
-    expect(new Set(outcomes.map((outcome) => (outcome as { fate: string }).fate))).toEqual(new Set(['answered']))
+    expect(new Set(outcomes.map((outcome) => (outcome as { kind: string }).kind))).toEqual(new Set(['answered']))
     await cluster.converge()
     const { list, log } = cluster.node('n1')
     expect(log.status()).toMatchObject({ epoch: 5, mode: 'multi' })
@@ -126,7 +126,7 @@ describe('switching the protocol', () => {
     await cluster.converge()
     expect(cluster.node('n3').list).toEqual(cluster.node('n1').list)
     await cluster.crash('n1')
-    expect(await cluster.propose('n2', '23')).toMatchObject({ fate: 'answered' })
+    expect(await cluster.propose('n2', '23')).toMatchObject({ kind: 'answered' })
     await cluster.converge()
     expect(cluster.node('n3').list.at(-1)).toBe('23')
   })
@@ -157,7 +157,7 @@ describe('switching the protocol', () => {
       for (let step = 0; step < 10; step++) {
         const sequence = round * 10 + step
         const proposed = await cluster.propose('n1', `${sequence}`)
-        if (proposed.fate !== 'answered') throw new Error('not answered')
+        if (proposed.kind !== 'answered') throw new Error('not answered')
         const slot = await cluster.wait(
           cluster
             .node('n3')
@@ -180,7 +180,7 @@ describe('changing the members', () => {
     expect(changed.voters.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3'])
     await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
     await cluster.crash('n2')
-    expect(await cluster.propose('n1', '31')).toMatchObject({ fate: 'answered' })
+    expect(await cluster.propose('n1', '31')).toMatchObject({ kind: 'answered' })
     await cluster.converge()
     expect(cluster.node('n3').list.length).toBe(31)
     expect(await change('n1', { kind: 'replace', node: 'n3' })).toMatchObject({ epoch: 2 })
@@ -251,7 +251,7 @@ describe('changing the members', () => {
     // The founding members are no longer needed, even when the new members restart.
     for (const id of ['n4', 'n5', 'n6']) await cluster.crash(id)
     for (const id of ['n4', 'n5', 'n6']) await cluster.start(id)
-    expect(await cluster.propose('n6', '7')).toMatchObject({ fate: 'answered' })
+    expect(await cluster.propose('n6', '7')).toMatchObject({ kind: 'answered' })
   })
 
   test.each(['n1', 'n3'])('adding a member again changes its address, and it remains one member, asked at %s', async (at) => {
@@ -277,7 +277,7 @@ describe('changing the members', () => {
     await expect(cluster.wait(changed)).rejects.toMatchObject({ message: expect.stringMatching(/is its address right/) as string })
     await cluster.crash(other!)
     await cluster.until(() => cluster.node(one!).log.status().state === 'serving', 5000)
-    expect(await cluster.propose(one!, 'on')).toMatchObject({ fate: 'answered' })
+    expect(await cluster.propose(one!, 'on')).toMatchObject({ kind: 'answered' })
   })
 
   test('a node that never answered is no longer a peer after the last request to add it has ended', async () => {
@@ -388,7 +388,7 @@ describe('changing the members', () => {
     const refusal = await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'remove', node: 'n2' })).catch((error: unknown) => error)
     expect(cluster.node('n1').log.configuration()).toMatchObject({ epoch: 1 })
     expect(refusal).toMatchObject({ code: 'unavailable', message: expect.stringMatching(/no quorum.*n3/) as string })
-    expect(await cluster.propose('n1', 'after')).toMatchObject({ fate: 'answered' })
+    expect(await cluster.propose('n1', 'after')).toMatchObject({ kind: 'answered' })
     expect(await change('n1', { kind: 'remove', node: 'n3' })).toMatchObject({ epoch: 2 })
   })
 
@@ -469,10 +469,10 @@ describe('changing the members', () => {
     const hasNoLog = { code: 'refused', message: expect.stringContaining('a member that still has its store') as string }
     await expect(force('n2', ['n1', 'n3'])).rejects.toMatchObject(hasNoLog)
     expect(await force('n1', ['n2', 'n3'])).toMatchObject({ epoch: 2, voters: [{ node: 'n1' }] })
-    expect(await cluster.propose('n1', '6')).toMatchObject({ fate: 'answered', output: 6 })
+    expect(await cluster.propose('n1', '6')).toMatchObject({ kind: 'answered', output: 6 })
     for (const node of ['n2', 'n3']) await change('n1', { kind: 'add', node, address: node, url: `http://${node}` })
     await cluster.crash('n1')
-    expect(await cluster.propose('n2', '7')).toMatchObject({ fate: 'answered', output: 7 })
+    expect(await cluster.propose('n2', '7')).toMatchObject({ kind: 'answered', output: 7 })
   })
 
   test('an end forced with the current protocol keeps its options', async () => {

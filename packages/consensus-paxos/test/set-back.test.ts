@@ -150,7 +150,7 @@ test('if nothing reveals it, the different histories are found, and that of the 
   await cluster.until(() => cluster.node('n1').log.status().state === 'diverged', 120_000)
   expect(cluster.node('n1').log.status().why).toMatch(/n1 and n[23] have applied different entries at or before slot \d+/)
   expect(cluster.node('n2').log.status().state).not.toBe('diverged')
-  expect(await cluster.propose('n3', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n3', 'on')).toMatchObject({ kind: 'answered' })
 })
 
 /**

@@ -27,7 +27,7 @@ test('a forced end keeps an entry that only a slow survivor has, and does not ad
   cluster = await LogCluster.open()
   await slowDown(['n2'], 6000)
   cluster.faults.set({ to: 'n1' }, { cut: true })
-  expect(await cluster.propose('n2', 'acknowledged')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n2', 'acknowledged')).toMatchObject({ kind: 'answered' })
   await cluster.crash('n3')
   cluster.faults.heal()
   cluster.faults.set({ kind: '1' }, { cut: true })

@@ -7,15 +7,15 @@ test('entries that are just small enough to stay in their messages are decided o
   await cluster.propose('n1', 'first')
   const { log } = cluster.node(cluster.node('n1').log.status().leader!)
   cluster.faults.set({}, { bytesPerSecond: 1_200_000 })
-  const fates: string[] = []
+  const outcomes: string[] = []
   for (const payload of 'abcd') {
-    void log.propose(command(payload.repeat(1000 * 1024))).then(({ fate }) => fates.push(fate))
+    void log.propose(command(payload.repeat(1000 * 1024))).then(({ kind }) => outcomes.push(kind))
     // Commands proposed in the same turn would become one large entry.
     await cluster.scheduler.run(1)
   }
   // The link needs 3.4 s to send all four entries once.
-  await cluster.scheduler.runUntil(() => fates.length === 4, 10_000)
-  expect(fates).toEqual(['answered', 'answered', 'answered', 'answered'])
+  await cluster.scheduler.runUntil(() => outcomes.length === 4, 10_000)
+  expect(outcomes).toEqual(['answered', 'answered', 'answered', 'answered'])
 })
 
 test('a small entry is decided on links that need a second for each copy of it', async () => {
@@ -24,5 +24,5 @@ test('a small entry is decided on links that need a second for each copy of it',
   await cluster.propose('n1', 'first')
   const { log } = cluster.node(cluster.node('n1').log.status().leader!)
   cluster.faults.set({}, { bytesPerSecond: 50_000, delayMsMin: 5, delayMsMax: 5 })
-  expect(await cluster.wait(log.propose(command('a'.repeat(50_000))), 30_000)).toMatchObject({ fate: 'answered' })
+  expect(await cluster.wait(log.propose(command('a'.repeat(50_000))), 30_000)).toMatchObject({ kind: 'answered' })
 })

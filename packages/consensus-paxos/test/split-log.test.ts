@@ -31,10 +31,10 @@ const majority = ['n2', 'n3']
  */
 async function forceTheOneThatWasCutOff(): Promise<void> {
   cluster.faults.isolate('n1')
-  expect(await cluster.propose('n2', 'majority')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n2', 'majority')).toMatchObject({ kind: 'answered' })
   await cluster.until(() => status('n1').state === 'unavailable')
   await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: majority }))
-  expect(await cluster.propose('n1', 'forced')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n1', 'forced')).toMatchObject({ kind: 'answered' })
 }
 
 const bothSidesTell = (): Promise<void> =>
@@ -50,7 +50,7 @@ test('a majority that still serves refuses the forced epoch and continues; both 
   expect(status('n1')).toMatchObject({ epoch: 2, state: 'unavailable', why: expect.stringMatching(/continues at n2 and n3/) as string })
   for (const id of majority)
     expect(status(id)).toMatchObject({ epoch: 1, state: 'serving', split: expect.stringMatching(/synod members replace n1/) as string })
-  expect(await cluster.propose('n3', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n3', 'on')).toMatchObject({ kind: 'answered' })
   for (const id of majority) await cluster.until(() => cluster.node(id).list.join() === 'common,majority,on')
   expect(cluster.node('n1').list).toEqual(['common', 'forced'])
 })
@@ -124,7 +124,7 @@ test('two epochs with the same number never mix', async () => {
   cluster.faults.heal()
   await bothSidesTell()
   expect(cluster.members.map((id) => status(id).epoch)).toEqual([2, 2, 2])
-  expect(await cluster.propose('n2', 'on')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n2', 'on')).toMatchObject({ kind: 'answered' })
   await cluster.scheduler.run(3000)
   expect(cluster.node('n1').list).toEqual(['common', 'forced'])
   for (const id of majority) expect(cluster.node(id).list).toEqual(['common', 'majority', 'on'])
@@ -140,7 +140,7 @@ test('members that find each other while one of them ends the epoch by force kee
   forced.catch(() => undefined)
   await cluster.scheduler.run(100)
   cluster.faults.heal()
-  expect(await cluster.propose('n2', 'acknowledged')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n2', 'acknowledged')).toMatchObject({ kind: 'answered' })
   cluster.writeMs.clear()
   await bothSidesTell()
   await cluster.scheduler.run(5000)

@@ -26,12 +26,12 @@ test('a new version of commands is used when every voter knows it, and not befor
   for (const id of ['n1', 'n2']) {
     await upgrade(id)
     await cluster.scheduler.run(10_000)
-    expect(await proposeNew(id)).toEqual({ fate: 'never', why: 'newFormat' })
-    expect(await cluster.propose(id, id)).toMatchObject({ fate: 'answered' })
+    expect(await proposeNew(id)).toEqual({ kind: 'never', why: 'newFormat' })
+    expect(await cluster.propose(id, id)).toMatchObject({ kind: 'answered' })
   }
   await upgrade('n3')
   await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.configuration()?.formats?.commands === 2), 10_000)
-  expect(await proposeNew('n3')).toMatchObject({ fate: 'answered' })
+  expect(await proposeNew('n3')).toMatchObject({ kind: 'answered' })
   await cluster.converge()
   for (const id of cluster.members) expect(cluster.node(id)).toMatchObject({ list: ['n1', 'n2', 'new'], failures: [] })
 })
@@ -52,9 +52,9 @@ test('the cluster waits for a voter that does not answer', async () => {
   for (const id of ['n1', 'n2']) await upgrade(id)
   await cluster.crash('n3')
   await cluster.scheduler.run(30_000)
-  expect(await proposeNew('n1')).toEqual({ fate: 'never', why: 'newFormat' })
+  expect(await proposeNew('n1')).toEqual({ kind: 'never', why: 'newFormat' })
   await cluster.start('n3')
-  expect(await cluster.propose('n3', 'old')).toMatchObject({ fate: 'answered' })
+  expect(await cluster.propose('n3', 'old')).toMatchObject({ kind: 'answered' })
 })
 
 test('the cluster waits for a voter that cannot finish its start, so that it can return to the previous build', async () => {
@@ -65,7 +65,7 @@ test('the cluster waits for a voter that cannot finish its start, so that it can
   cluster.loadMs.set('n3', 20_000)
   const starting = cluster.start('n3')
   await cluster.scheduler.run(15_000)
-  expect(await proposeNew('n1')).toEqual({ fate: 'never', why: 'newFormat' })
+  expect(await proposeNew('n1')).toEqual({ kind: 'never', why: 'newFormat' })
   await cluster.wait(starting)
   await cluster.until(() => cluster.node('n1').log.configuration()?.formats?.commands === 2, 10_000)
 })

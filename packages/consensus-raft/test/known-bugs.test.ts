@@ -245,8 +245,8 @@ describe('bug 22: partial connectivity', () => {
     const node = world.node(id)
     let offer = 0
     const isOffered = (): boolean => {
-      const fate = node.offers.get(offer)
-      if (fate === undefined || fate === 'refused' || fate === 'abandoned') offer = node.offer(value(entry))
+      const outcome = node.offers.get(offer)
+      if (outcome === undefined || outcome === 'refused' || outcome === 'abandoned') offer = node.offer(value(entry))
       return node.offers.get(offer) === 'offered'
     }
     expect(world.run(3_000, isOffered), `${entry} at ${id}`).toBe(true)

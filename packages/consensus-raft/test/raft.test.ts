@@ -232,12 +232,12 @@ test('a leader refuses offers that exceed its window, and a forwarded offer is s
   const lab = new Lab({ windowMax: 4, windowBytesMax: 100 })
   lab.elect('n1')
   lab.flow()
-  const fates = (): (string | undefined)[] => [...lab.node('n2').offers.values()]
+  const outcomes = (): (string | undefined)[] => [...lab.node('n2').offers.values()]
   for (let at = 0; at < 6; at++) lab.node('n2').offer(value(`v${at}`))
   lab.flow(({ message }) => message.kind === 'request' || message.kind === 'answer')
-  expect(fates()).toEqual(['open', 'open', 'open', 'open', 'abandoned', 'abandoned'])
+  expect(outcomes()).toEqual(['open', 'open', 'open', 'open', 'abandoned', 'abandoned'])
   lab.flow()
-  expect(fates()).toEqual(['offered', 'offered', 'offered', 'offered', 'abandoned', 'abandoned'])
+  expect(outcomes()).toEqual(['offered', 'offered', 'offered', 'offered', 'abandoned', 'abandoned'])
   const large = lab.node('n1').offer(new Uint8Array(200))
   const next = lab.node('n1').offer(value('x'))
   expect([lab.node('n1').offers.get(large), lab.node('n1').offers.get(next)]).toEqual(['open', 'refused'])

@@ -33,13 +33,13 @@ export class Proposer {
   async propose(command: Envelope, options: { readonly signal?: AbortSignal }): Promise<Verdict> {
     this.checkOpen()
     const outcome = await this.#log.propose(command, options)
-    if (outcome.fate !== 'answered') throw outcomeError(outcome)
+    if (outcome.kind !== 'answered') throw outcomeError(outcome)
     return outcome.output
   }
 }
 
-function outcomeError(outcome: Exclude<Outcome<Verdict>, { fate: 'answered' }>): EventStoreError {
-  if (outcome.fate === 'unknown') {
+function outcomeError(outcome: Exclude<Outcome<Verdict>, { kind: 'answered' }>): EventStoreError {
+  if (outcome.kind === 'unknown') {
     return new EventStoreError(
       'unavailable',
       `the outcome is unknown (${outcome.why}): the request may have been carried out; an append is safe to repeat with the same event ids or the same idempotency key`,

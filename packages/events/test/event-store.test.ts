@@ -123,13 +123,13 @@ describe('append', () => {
     const { store, log } = await openNode()
     await appendEvents(store, { stream: 'a', events: [event('x')], expected: 'any' })
     const append = (): Promise<unknown> => appendEvents(store, { stream: 'a', events: [event('x')], expected: 'any' })
-    log.refusal = { fate: 'never', why: 'busy' }
+    log.refusal = { kind: 'never', why: 'busy' }
     await expect(append()).rejects.toMatchObject({ code: 'busy' })
-    log.refusal = { fate: 'never', why: 'notServing' }
+    log.refusal = { kind: 'never', why: 'notServing' }
     await expect(append()).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining('nothing was written') })
-    log.refusal = { fate: 'unknown', why: 'timeout' }
+    log.refusal = { kind: 'unknown', why: 'timeout' }
     await expect(append()).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining('unknown') })
-    log.refusal = { fate: 'never', why: 'tooLarge' }
+    log.refusal = { kind: 'never', why: 'tooLarge' }
     await expect(append()).rejects.toMatchObject({ code: 'too_large' })
   })
 })

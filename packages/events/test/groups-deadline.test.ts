@@ -220,7 +220,7 @@ test('a consumer joins and leaves while another one on its node always has somet
 
 test('every consumer that cannot join gives up, even while an earlier one is still trying to leave', async () => {
   const world = await World.open({}, [])
-  world.log.refusal = { fate: 'unknown', why: 'timeout' }
+  world.log.refusal = { kind: 'unknown', why: 'timeout' }
   for (let at = 0; at < 2; at++) {
     const first = world.groups.consume('g', {}).messages()[Symbol.asyncIterator]().next()
     await expect(world.ask(first)).rejects.toMatchObject({ code: 'unavailable' })

@@ -182,11 +182,11 @@ test.each([1, 2, 3])(
     const world = await World.open(seed)
     const { roll } = world
     const choose = (): Answer => {
-      const dice = roll()
-      if (dice < 0.86) return 'acknowledge'
-      if (dice < 0.94) return 'retry'
-      if (dice < 0.96) return 'silence'
-      return dice < 0.98 ? 'skip' : 'park'
+      const random = roll()
+      if (random < 0.86) return 'acknowledge'
+      if (random < 0.94) return 'retry'
+      if (random < 0.96) return 'silence'
+      return random < 0.98 ? 'skip' : 'park'
     }
     const home = world.node()
     await world.ask(home.store.groups.put('g', definition))

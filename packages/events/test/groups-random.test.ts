@@ -128,9 +128,9 @@ class History {
     await this.#sleep(this.#latencyMs)
     const outcome = await log.propose(command)
     await this.#sleep(this.#latencyMs)
-    const isSettlement = outcome.fate === 'answered' && outcome.output.kind === 'group' && outcome.output.group.result === 'settled'
+    const isSettlement = outcome.kind === 'answered' && outcome.output.kind === 'group' && outcome.output.group.result === 'settled'
     if (isSettlement && this.#happens('racingSettings')) await this.#changeSettings()
-    return isSettlement && this.#happens('unknown') ? { fate: 'unknown', why: 'timeout' } : outcome
+    return isSettlement && this.#happens('unknown') ? { kind: 'unknown', why: 'timeout' } : outcome
   }
 
   /**

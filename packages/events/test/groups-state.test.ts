@@ -130,17 +130,17 @@ class Model {
  * Returns a report that a correct node could send. Some open events are answered. Some parked events are reported as
  * settled, as if they had been acknowledged late or hidden.
  */
-function honestPart(model: Model, partition: number, number: number, dice: () => number): PartitionReport {
+function honestPart(model: Model, partition: number, number: number, random: () => number): PartitionReport {
   const open = positionsOf(partition).filter((position) => model.places.get(position) === 'open')
   const settled: number[] = []
   const failures: Failure[] = []
   let through = 0
   let isWhole = true
   for (const position of positionsOf(partition)) {
-    const answer = open.includes(position) ? dice() : 0
+    const answer = open.includes(position) ? random() : 0
     if (!open.includes(position)) {
       if (isWhole) through = position
-      if (model.places.get(position) === 'parked' && dice() < 0.2) settled.push(position)
+      if (model.places.get(position) === 'parked' && random() < 0.2) settled.push(position)
     } else if (answer < 0.5) {
       settled.push(position)
       if (isWhole && !model.replayed.has(position)) through = position
@@ -216,7 +216,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('expire' as const), instance: fc.nat(2), late: fc.boolean() }) },
   {
     weight: 6,
-    arbitrary: fc.record({ do: fc.constant('settle' as const), dice: fc.integer(), stale: fc.boolean(), foreign: fc.boolean() }),
+    arbitrary: fc.record({ do: fc.constant('settle' as const), random: fc.integer(), stale: fc.boolean(), foreign: fc.boolean() }),
   },
   { weight: 2, arbitrary: fc.record({ do: fc.constant('repeat' as const) }) },
   {
@@ -267,11 +267,11 @@ test('groups say what the model says, through every command, repetition, flush a
             break
           }
           case 'settle': {
-            const dice = seededRandom(String(next.dice))
-            const partition = Math.floor(dice() * partitions)
+            const random = seededRandom(String(next.random))
+            const partition = Math.floor(random() * partitions)
             const owner = view.consumers.get(owners[partition] ?? '')
             const instance = owner?.instance ?? 'i0'
-            const part = honestPart(model, partition, next.foreign ? 9 : (owner?.number ?? 9), dice)
+            const part = honestPart(model, partition, next.foreign ? 9 : (owner?.number ?? 9), random)
             const command: GroupCommand = {
               kind: 'settle',
               group,

@@ -603,7 +603,7 @@ describe('a consumer', () => {
       if (report === 1) {
         await append(store, 'a')
         await turns()
-        if (outcome === 'unknown') return { fate: 'unknown', why: 'timeout' }
+        if (outcome === 'unknown') return { kind: 'unknown', why: 'timeout' }
       }
       if (report === 2) await makeRoom()
       return propose(command)
@@ -694,7 +694,7 @@ describe('a consumer', () => {
     await reader.next()
     log.isolated = true
     const reading = store.readAll({ limit: 1, consistency: 'local', atLeast: 5 })
-    log.refusal = { fate: 'never', why: 'notServing' }
+    log.refusal = { kind: 'never', why: 'notServing' }
     // Detect a busy loop in the read. Such a loop would block everything else, even the timeout of this test.
     let looks = 0
     vi.spyOn(machine, 'position').mockImplementation(() => {
@@ -726,7 +726,7 @@ describe('a consumer', () => {
     const { store, log } = await open()
     const joined = new Reader(store)
     await joined.assigned(4)
-    log.refusal = { fate: 'never', why: 'notServing' }
+    log.refusal = { kind: 'never', why: 'notServing' }
     await expect(new Reader(store).next()).rejects.toMatchObject({ code: 'unavailable' })
     log.refusal = undefined
     await joined.end()
@@ -737,7 +737,7 @@ describe('a consumer', () => {
     const { store, log } = await open({}, { limits: { groupHeartbeatMs: 20, groupNodeSilenceMs: 60 } })
     const reader = new Reader(store)
     await reader.assigned(4)
-    log.refusal = { fate: 'never', why: 'notServing' }
+    log.refusal = { kind: 'never', why: 'notServing' }
     await expect(reader.next()).rejects.toMatchObject({
       code: 'unavailable',
       message: expect.stringContaining('been cut off from the others'),
@@ -772,7 +772,7 @@ describe('a consumer', () => {
     const propose = log.propose.bind(log)
     vi.spyOn(log, 'propose').mockImplementationOnce(async (command) => {
       await propose(command)
-      return { fate: 'unknown', why: 'timeout' }
+      return { kind: 'unknown', why: 'timeout' }
     })
     const second = new Reader(store)
     const assigned = await second.next()
@@ -790,7 +790,7 @@ describe('a consumer', () => {
     const expire = async (at: number): Promise<unknown> => {
       const body = encodeGroupCommand({ kind: 'expire', instance, seen: at })
       const outcome = await log.propose({ version: 1, principal: '', body, blobs: [] })
-      return outcome.fate === 'answered' && outcome.output.kind === 'group' ? outcome.output.group.result : outcome.fate
+      return outcome.kind === 'answered' && outcome.output.kind === 'group' ? outcome.output.group.result : outcome.kind
     }
     expect(await expire(seen - 1)).toBe('stale')
     expect(await expire(seen)).toBe('done')

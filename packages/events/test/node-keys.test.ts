@@ -16,7 +16,7 @@ interface Member {
 /** A set of nodes that call each other directly, without a network. */
 class Members {
   readonly #members = new Map<string, Member>()
-  readonly #answerers = new Map<string, Parameters<MachinePeers['answer']>[0]>()
+  readonly #handlers = new Map<string, Parameters<MachinePeers['answer']>[0]>()
   /** The nodes that were removed from the cluster. The other nodes still know them. */
   readonly removed = new Set<string>()
   scheduler: Scheduler = systemScheduler
@@ -33,14 +33,14 @@ class Members {
       nodes: () => [...this.#members.keys()].filter((other) => other !== name),
       isRemoved: (node) => this.removed.has(node),
       ask: async (node, question) => {
-        const answerer = this.#members.get(node)?.isDown === false ? this.#answerers.get(node) : undefined
-        const answer = await Promise.resolve(answerer?.(question)).catch((error: Error) => {
+        const handler = this.#members.get(node)?.isDown === false ? this.#handlers.get(node) : undefined
+        const answer = await Promise.resolve(handler?.(question)).catch((error: Error) => {
           throw new LogError('refused', error.message)
         })
         if (answer === undefined) throw new LogError('unavailable', `${node} did not answer`)
         return answer
       },
-      answer: (answerer) => this.#answerers.set(name, answerer),
+      answer: (handler) => this.#handlers.set(name, handler),
     })
     await member.keys.open(used)
     return member

@@ -3,7 +3,7 @@
  * answer includes all changes that were applied when the read began.
  */
 import { expect, test, vi } from 'vitest'
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import type { ReadSide } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import { appendEvents, event, openNode } from './node.ts'
@@ -16,12 +16,12 @@ async function turns(count: number): Promise<void> {
 }
 
 /** Delays the answers of a read side, some of them for a long time. So an answer may be out of date when it arrives. */
-function slow(readSide: ReadSide, roll: (sides: number) => number): ReadSide {
+function slow(readSide: ReadSide, random: (sides: number) => number): ReadSide {
   const late =
     <A, T>(read: (asked: A) => Promise<T>) =>
     async (asked: A): Promise<T> => {
       const answer = await read(asked)
-      await turns(roll(6) === 0 ? 120 : roll(2))
+      await turns(random(6) === 0 ? 120 : random(2))
       return answer
     }
   const [streamsNamed, cellsNamed] = [readSide.streamsNamed.bind(readSide), readSide.cellsNamed.bind(readSide)]
@@ -29,9 +29,9 @@ function slow(readSide: ReadSide, roll: (sides: number) => number): ReadSide {
 }
 
 test('an answer about a stream is never older than the question', async () => {
-  const roll = seededDice(7)
+  const random = seededIntegers(7)
   const { store, machine } = await openNode({
-    readSide: slow(memoryReadSide(), roll),
+    readSide: slow(memoryReadSide(), random),
     machine: { streamCacheMax: 1, tailBytesMax: 1, flushDelayMs: 1_000_000 },
   })
   for (const stream of names) await appendEvents(store, { stream, events: Array.from({ length: 400 }, () => event('E')), expected: 'any' })
@@ -67,16 +67,16 @@ test('an answer about a stream is never older than the question', async () => {
   }
 
   for (let round = 0; round < rounds; round++) {
-    const name = names[roll(names.length)]!
+    const name = names[random(names.length)]!
     // Allow only one change per stream at a time, so that the order of its changes is known.
     const isChanging = asked.get(name) !== applied.get(name)
-    const what = roll(8)
+    const what = random(8)
     if (what < 2 && !isChanging && asked.get(name)! < 390) start(() => change(name))
     else if (what < 6) start(() => read(name))
     else if (what === 6) start(() => machine.flush())
     else start(() => appendEvents(store, { stream: `other-${round}`, events: [event('E')], expected: 'any' }).then(() => {}))
     if (underWay.size > 32) await Promise.race(underWay)
-    await turns(roll(2))
+    await turns(random(2))
   }
   await Promise.all(underWay)
   loaded = machine.counters()['streamLoads'] ?? 0

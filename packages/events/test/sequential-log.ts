@@ -90,7 +90,7 @@ export class SequentialLog<O> implements Pick<OrderedLog<O>, 'propose' | 'read' 
 
   propose(command: Envelope): Promise<Outcome<O>> {
     if (this.refusal !== undefined) return Promise.resolve(this.refusal)
-    if (this.#machine.accepting?.() === false) return Promise.resolve({ fate: 'never', why: 'busy' })
+    if (this.#machine.accepting?.() === false) return Promise.resolve({ kind: 'never', why: 'busy' })
     const { promise, resolve } = Promise.withResolvers<Outcome<O>>()
     this.#waiting.push({ command, resolve })
     this.#running ??= this.#run()
@@ -133,7 +133,7 @@ export class SequentialLog<O> implements Pick<OrderedLog<O>, 'propose' | 'read' 
     const outputs = commands.map((command, index) => this.#machine.apply(command, { slot, index, entry: bytes }))
     this.#machine.slotApplied(slot, new Uint8Array(32))
     this.#applied = slot
-    batch.forEach(({ resolve }, index) => resolve({ fate: 'answered', slot, output: outputs[index]! }))
+    batch.forEach(({ resolve }, index) => resolve({ kind: 'answered', slot, output: outputs[index]! }))
   }
 
   #slot(slot: Slot): Bytes {

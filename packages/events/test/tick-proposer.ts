@@ -19,7 +19,7 @@ export class TickProposer {
     const applied = { time: this.#machine.ticks.time, position: this.#machine.position(), flushed: this.#machine.flushed() }
     const body = encodeTick({ nonce: 1, wall: 0, ...applied, ...told })
     const outcome = await this.#log.propose({ version: commandVersion, principal: '', body, blobs: [] })
-    if (outcome.fate !== 'answered' || outcome.output.kind !== 'retention')
+    if (outcome.kind !== 'answered' || outcome.output.kind !== 'retention')
       throw new Error(`the tick was not taken: ${JSON.stringify(outcome)}`)
   }
 }

@@ -59,7 +59,7 @@ export class TickingCluster {
 
   /** Sets whether the cluster has a quorum. Without one, no command is decided. */
   setQuorum(isThere: boolean): void {
-    this.#node.log.refusal = isThere ? undefined : { fate: 'never', why: 'notServing' }
+    this.#node.log.refusal = isThere ? undefined : { kind: 'never', why: 'notServing' }
   }
 
   setWrong(ms: number, ...nodes: readonly number[]): void {

@@ -1,5 +1,5 @@
 // Tests the times at which nodes propose ticks. Three nodes share one log, in virtual time.
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import { expect, test } from 'vitest'
 import { startTicking, type Ticking, type Verdict } from '@synod/events'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
@@ -53,7 +53,7 @@ async function ticked(offsetsMs: readonly number[] = [0, 0, 0], decideMs = (): n
 }
 
 function givenUp(signal: AbortSignal): Promise<Outcome<Verdict>> {
-  return new Promise((resolve) => signal.addEventListener('abort', () => resolve({ fate: 'unknown', why: 'timeout' }), { once: true }))
+  return new Promise((resolve) => signal.addEventListener('abort', () => resolve({ kind: 'unknown', why: 'timeout' }), { once: true }))
 }
 
 function told({ tickings }: Ticked): number[] {
@@ -155,8 +155,8 @@ test('nodes that do not serve or were stopped do not tick, and no node has two t
 })
 
 test('retention time is hardly slower than the clocks, even if ticks are decided late', async () => {
-  const dice = seededDice(1)
-  const node = await ticked([0, 0, 0], () => 1 + dice(50))
+  const random = seededIntegers(1)
+  const node = await ticked([0, 0, 0], () => 1 + random(50))
   await node.store.retention.setMetadata('s', { maxAgeSeconds: 10 })
   await node.scheduler.run(5000)
   const before = node.machine.ticks.time

@@ -5,7 +5,7 @@
  * late a late statement is.
  */
 import { Readable } from 'node:stream'
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import { testDatabase } from '@synod/local-servers'
 import { StoreError, type KeptSlot, type LogStore } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
@@ -32,15 +32,16 @@ async function succeeds(call: Promise<unknown>): Promise<boolean> {
 }
 
 it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) => {
-  const [roll, rollFault] = [seededDice(seed), seededDice(-seed)]
+  const [random, faultRandom] = [seededIntegers(seed), seededIntegers(-seed)]
   await using database = await testDatabase()
   let isLossy = false
   let delivery: NodeJS.Timeout | undefined
   const proxy = await postgresProxy(database.port, (message) => {
     const text = message.toString('latin1')
     // Only statements get faults. Statements that make a change final get faults more often.
-    if (!isLossy || !/^[QPB]/.test(text) || rollFault(text.includes('commit\0') || text.includes('delete') ? 4 : 100) > 0) return undefined
-    const fault = faults[rollFault(faults.length)]
+    if (!isLossy || !/^[QPB]/.test(text) || faultRandom(text.includes('commit\0') || text.includes('delete') ? 4 : 100) > 0)
+      return undefined
+    const fault = faults[faultRandom(faults.length)]
     if (fault === 'lateStatement') {
       clearTimeout(delivery)
       delivery = setTimeout(() => void proxy.deliverLate(), 200)
@@ -73,22 +74,22 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
     expect(possible).toContain(last)
   }
   const write = async (): Promise<void> => {
-    const slots = range(last + 1, (last += 2 + roll(3))).map((index) => slot(index, textOf(index)))
+    const slots = range(last + 1, (last += 2 + random(3))).map((index) => slot(index, textOf(index)))
     await store.write([...slots, { op: 'decidedThrough', epoch: 1, index: last }])
   }
   const reclaim = async (): Promise<void> => {
     const pieces = store.pieces(1, last - 1)
-    const piece = roll(4) > 0 ? pieces.find(({ keptBytes }) => keptBytes === undefined) : pieces[roll(pieces.length)]
+    const piece = random(4) > 0 ? pieces.find(({ keptBytes }) => keptBytes === undefined) : pieces[random(pieces.length)]
     if (piece === undefined) return write()
     const keep = range(piece.from, piece.to).map((index): KeptSlot => {
-      givenUp.add(`${index} ${offsets[roll(offsets.length)]}`)
+      givenUp.add(`${index} ${offsets[random(offsets.length)]}`)
       return { index, parts: partsOf(index).map((offset) => ({ offset, length: partBytes })) }
     })
     if (!(await succeeds(store.reclaim(1, piece, Readable.from([keep]))))) await reclaim()
   }
   /** Makes the last piece appear damaged to a repair or a write, so that the piece is moved to another table. */
   const damage = async (): Promise<void> => {
-    const isRepair = roll(3) > 0
+    const isRepair = random(3) > 0
     const [piece] = await run(database.connectionString, 'select slots from synod_log.pieces order by from_index desc limit 1')
     await run(
       database.connectionString,
@@ -110,7 +111,7 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
   isLossy = true
   const kinds = [write, damage, reclaim, reclaim, reclaim, reclaim, damage, damage, writeKept, reopen]
   for (let step = 0; step < steps; step++) {
-    await kinds[roll(kinds.length)]!()
+    await kinds[random(kinds.length)]!()
     await check()
   }
   isLossy = false

@@ -1,5 +1,5 @@
 /** Tests reclaiming on a real Postgres: how much space it frees, and what happens if the connection is lost. */
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import { StoreError, type KeptSlot, type LogStore, type Piece, type StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase } from '@synod/local-servers'
@@ -16,8 +16,8 @@ const MiB = 2 ** 20
 /** Sixteen records of a thousand random bytes, which cannot be compressed. */
 function entryOf(index: number): Buffer {
   const entry = Buffer.alloc(slotEvents * eventBytes)
-  const dice = seededDice(index)
-  for (let at = 0; at < entry.length; at += 4) entry.writeUInt32LE(dice(2 ** 32), at)
+  const random = seededIntegers(index)
+  for (let at = 0; at < entry.length; at += 4) entry.writeUInt32LE(random(2 ** 32), at)
   return entry
 }
 

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync, StatementSync } from 'node:sqlite'
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import type { Genesis, LogStore, Recovered, StoreOperation } from '@synod/log'
 import { sqliteLogStore } from '@synod/log-sqlite'
 import { afterAll, beforeEach, expect, it, vi } from 'vitest'
@@ -111,7 +111,7 @@ it('a slot whose entry has turned into text is damaged', async () => {
 })
 
 it('raises no alarm after any mix of operations on a healthy file', async () => {
-  const below = seededDice(1)
+  const below = seededIntegers(1)
   const through = [0, 1, 0, 0]
   const step = async (store: LogStore): Promise<void> => {
     const epoch = 1 + below(3)

@@ -12,14 +12,14 @@ import type { Epoch, Slot } from './slot.ts'
 
 export type Outcome<O> =
   /** The command is durable at a quorum, and this node has applied it in order. */
-  | { readonly fate: 'answered'; readonly slot: Slot; readonly output: O }
+  | { readonly kind: 'answered'; readonly slot: Slot; readonly output: O }
   /**
    * The command was not executed, and never will be. `newFormat` means that a voter may not know this version of the
    * command, because it has not been upgraded yet.
    */
-  | { readonly fate: 'never'; readonly why: 'busy' | 'notServing' | 'tooLarge' | 'newFormat' }
+  | { readonly kind: 'never'; readonly why: 'busy' | 'notServing' | 'tooLarge' | 'newFormat' }
   /** The command may have been executed, or may still be executed later. */
-  | { readonly fate: 'unknown'; readonly why: 'timeout' | 'closed' }
+  | { readonly kind: 'unknown'; readonly why: 'timeout' | 'closed' }
 
 export interface LogStatus {
   readonly epoch: Epoch

@@ -112,7 +112,7 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
   }
 
   propose(): Promise<Outcome<O>> {
-    return Promise.resolve({ fate: 'never', why: 'notServing' })
+    return Promise.resolve({ kind: 'never', why: 'notServing' })
   }
 
   read(): Promise<Slot> {

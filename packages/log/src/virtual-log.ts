@@ -170,12 +170,12 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { principal } = command
     if (principal !== '' && (!principal.isWellFormed() || Buffer.byteLength(principal) > principalBytesMax))
       throw new RangeError(`a principal must be well-formed Unicode, and at most ${principalBytesMax} bytes long`)
-    if (this.#refusal() !== undefined) return Promise.resolve({ fate: 'never', why: 'notServing' })
+    if (this.#refusal() !== undefined) return Promise.resolve({ kind: 'never', why: 'notServing' })
     // @fault nothing-appended-after-a-forced-end
-    if (this.#machine.accepting?.() === false) return Promise.resolve({ fate: 'never', why: 'busy' })
+    if (this.#machine.accepting?.() === false) return Promise.resolve({ kind: 'never', why: 'busy' })
     const { formats = firstFormats } = this.configuration()
     // @fault new-commands-at-once
-    if (command.version > formats.commands) return Promise.resolve({ fate: 'never', why: 'newFormat' })
+    if (command.version > formats.commands) return Promise.resolve({ kind: 'never', why: 'newFormat' })
     // @fault proposed-command-version
     return this.#proposals.propose(command, signal)
   }

@@ -39,9 +39,9 @@ it.each([
 
 /** Opens n1, which catches up from n2. The disk of n2 needs `readMs(n)` for its nth read, and each read yields one entry. */
 function openWithSlowPeer(readMs: (read: number) => number) {
-  const { scheduler, asker, answerer } = openExchanges()
+  const { scheduler, asker, handler } = openExchanges()
   const seen = { reads: [] as number[], learned: [] as number[] }
-  answerer.answer('entries', async (_, question) => {
+  handler.answer('entries', async (_, question) => {
     const { from, to } = decode(indexRangeShape, question)
     if (from > to) return entriesAnswerCodec.encode([])
     await pause(scheduler, readMs(seen.reads.push(from)))

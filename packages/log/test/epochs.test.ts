@@ -87,16 +87,16 @@ it('a read requests no barriers from a sealed epoch while a slow machine is stil
 })
 
 it('two members stop reporting a split once they are in the same epoch and branch', async () => {
-  type Answerer = (from: string, question: Bytes) => Bytes
+  type QuestionHandler = (from: string, question: Bytes) => Bytes
   const scheduler = new VirtualScheduler()
-  const answerers = new Map<string, Answerer>()
+  const handlers = new Map<string, QuestionHandler>()
   const sealedAt = (slot: number) => EpochChain.begin(genesis.configuration).sealed(slot, { ...genesis.configuration, epoch: 2 })
   const chains = { n1: sealedAt(1), n2: sealedAt(2) }
   const member = (self: 'n1' | 'n2', peer: string) => {
     const router = { onOtherEpoch(_from: string, _epoch: number) {} }
     const exchange = {
-      answer: (_topic: string, answerer: Answerer) => answerers.set(self, answerer),
-      ask: async (to: string, _topic: string, question: Bytes) => answerers.get(to)!(self, question),
+      answer: (_topic: string, handler: QuestionHandler) => handlers.set(self, handler),
+      ask: async (to: string, _topic: string, question: Bytes) => handlers.get(to)!(self, question),
     }
     const part = () => ({ hasVote: true, isAvailable: true })
     const options = { router, exchange, scheduler, part, peers: () => [peer], chain: () => chains[self], onSplit() {} }

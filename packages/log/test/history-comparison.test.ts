@@ -8,17 +8,17 @@ import { expect, test } from 'vitest'
 import { chainStart, nextHash, RecentHashes } from '../src/history/chain-hash.ts'
 import { HistoryComparison } from '../src/history/history-comparison.ts'
 
-type Answerer = (from: string, question: Bytes) => Promise<Bytes | undefined>
+type QuestionHandler = (from: string, question: Bytes) => Promise<Bytes | undefined>
 
 const nodeStart = { incarnation: new Uint8Array(16), boot: 1, nonce: 1 }
 
 /** Returns a node whose timer fires only when `tick` is called. The answers to its questions wait for `delay`. */
-function node(self: string, answerers: Map<string, Answerer>, delay?: Promise<void>) {
+function node(self: string, handlers: Map<string, QuestionHandler>, delay?: Promise<void>) {
   const [state, hashes] = [{ slot: 0, hash: chainStart }, new RecentHashes()]
   const exchange = {
-    answer: (_: string, answerer: Answerer) => answerers.set(self, answerer),
+    answer: (_: string, handler: QuestionHandler) => handlers.set(self, handler),
     async ask(peer: string, _: string, question: Bytes) {
-      const answer = await answerers.get(peer)?.(self, question)
+      const answer = await handlers.get(peer)?.(self, question)
       await delay
       return answer
     },
@@ -55,9 +55,9 @@ test.each([
   { next: 'the same entry', entry: 2, isAccepted: true },
   { next: 'different entries', entry: 3, isAccepted: false },
 ])('a late answer about an earlier slot changes nothing if the nodes have since applied $next', async ({ entry, isAccepted }) => {
-  const answerers = new Map<string, Answerer>()
+  const handlers = new Map<string, QuestionHandler>()
   const late = Promise.withResolvers<void>()
-  const [n1, n2] = [node('n1', answerers, late.promise), node('n2', answerers)]
+  const [n1, n2] = [node('n1', handlers, late.promise), node('n2', handlers)]
   for (const { apply } of [n1, n2]) apply(1)
   n1.comparison.accepts('n2')
   await turn()

@@ -7,7 +7,7 @@ import type { PeerNetwork } from '../src/peers/peer-network.ts'
 import { openExchanges } from './support/open-exchanges.ts'
 
 function openPair(transport?: Parameters<typeof openExchanges>[0]) {
-  const { scheduler, faults, asker, answerer } = openExchanges(transport)
+  const { scheduler, faults, asker, handler } = openExchanges(transport)
   /** Asks once. The returned function resolves with the length of the answer, or with the error. */
   const ask = (timeout: number | AnswerTimeout = answerMs) => {
     let ended: number | string | undefined
@@ -20,19 +20,19 @@ function openPair(transport?: Parameters<typeof openExchanges>[0]) {
       return ended
     }
   }
-  return { scheduler, faults, answerer, ask }
+  return { scheduler, faults, handler, ask }
 }
 
 function askOverSlowLink(answerBytes: number, bytesPerSecond: number, timeout?: number | AnswerTimeout) {
-  const { faults, answerer, ask } = openPair()
+  const { faults, handler, ask } = openPair()
   faults.set({}, { bytesPerSecond, delayMsMin: 200, delayMsMax: 200 })
-  answerer.answer('entries', () => new Uint8Array(answerBytes))
+  handler.answer('entries', () => new Uint8Array(answerBytes))
   return { faults, outcome: ask(timeout) }
 }
 
 function slowPeer(readMs: number) {
   const pair = openPair()
-  pair.answerer.answer('entries', () => pause(pair.scheduler, readMs).then(() => new Uint8Array(7)))
+  pair.handler.answer('entries', () => pause(pair.scheduler, readMs).then(() => new Uint8Array(7)))
   return pair
 }
 
@@ -47,14 +47,14 @@ it('a large answer arrives over a link of 60 KB/s', async () => {
 })
 
 it('an answer with the largest entry arrives in the smallest frames that TCP allows', async () => {
-  const { answerer, ask } = openPair({ frameBytesMax: 1024 })
-  answerer.answer('entries', () => new Uint8Array(12 * 2 ** 20))
+  const { handler, ask } = openPair({ frameBytesMax: 1024 })
+  handler.answer('entries', () => new Uint8Array(12 * 2 ** 20))
   expect(await ask()(answerMs)).toBe(12 * 2 ** 20)
 })
 
 it('an answer that needs too many frames becomes a refusal, which says why', async () => {
-  const { answerer, ask } = openPair({ frameBytesMax: 256 })
-  answerer.answer('entries', () => new Uint8Array(32 * 2 ** 20))
+  const { handler, ask } = openPair({ frameBytesMax: 256 })
+  handler.answer('entries', () => new Uint8Array(32 * 2 ** 20))
   expect(await ask()(answerMs)).toMatch(/needs more than \d+ frames of the transport/)
 })
 
@@ -69,7 +69,7 @@ it('a node gives up on an answer whose parts stop arriving', async () => {
 function peerWithStragglers() {
   const pair = openPair({ frameBytesMax: 2048 })
   pair.faults.set({ from: 'n2' }, { stragglerRate: 0.1, stragglerMsMax: 10_000 })
-  pair.answerer.answer('entries', () => new Uint8Array(3_000_000))
+  pair.handler.answer('entries', () => new Uint8Array(3_000_000))
   return pair
 }
 
@@ -100,8 +100,8 @@ it('a node gives up after a minute, even if parts still arrive', async () => {
 })
 
 it('large answers to later questions do not keep a lost question open', async () => {
-  const { scheduler, faults, answerer, ask } = openPair()
-  answerer.answer('entries', () => new Uint8Array(300_000))
+  const { scheduler, faults, handler, ask } = openPair()
+  handler.answer('entries', () => new Uint8Array(300_000))
   faults.set({}, { cut: true })
   const lost = ask(5000)
   expect(await lost(100)).toBeUndefined()
@@ -114,10 +114,10 @@ it('large answers to later questions do not keep a lost question open', async ()
 })
 
 it('a node waits for an answer that is queued behind the answer to a later question', async () => {
-  const { scheduler, faults, answerer, ask } = openPair()
+  const { scheduler, faults, handler, ask } = openPair()
   faults.set({}, { bytesPerSecond: 1_000_000 })
   const readMs = [3000, 0]
-  answerer.answer('entries', () => pause(scheduler, readMs.shift()!).then(() => new Uint8Array(3_000_000)))
+  handler.answer('entries', () => pause(scheduler, readMs.shift()!).then(() => new Uint8Array(3_000_000)))
   const earlier = ask()
   await scheduler.run(2000)
   expect([await ask()(3100), await earlier(3100)]).toEqual([3_000_000, 3_000_000])
@@ -143,12 +143,12 @@ it('a node soon gives up on a peer whose disk may be stuck, but waits longer eac
 })
 
 it('a node soon gives up again on a peer that has not been slow for five minutes', async () => {
-  const { scheduler, answerer, ask } = openPair()
+  const { scheduler, handler, ask } = openPair()
   const askAfter = async (idleMs: number, readMs: number) => {
     const until = scheduler.now() + idleMs
     scheduler.at(until, () => {})
     await scheduler.runUntil(() => scheduler.now() >= until, idleMs)
-    answerer.answer('entries', () => pause(scheduler, readMs).then(() => new Uint8Array(7)))
+    handler.answer('entries', () => pause(scheduler, readMs).then(() => new Uint8Array(7)))
     return ask()(readMs + 100)
   }
   expect(await askAfter(0, 7000)).toMatch(/^n2 is still working/)

@@ -35,7 +35,7 @@ describe('the log', () => {
   it('answers a command once it is applied, in order', async () => {
     const { log, machine } = await start(new Sequencer(), emptyDisks())
     const outcomes = await Promise.all(['a', 'b', 'c'].map((text) => log.propose(command(text))))
-    expect(outcomes.map((outcome) => outcome.fate === 'answered' && outcome.output)).toEqual([1, 2, 3])
+    expect(outcomes.map((outcome) => outcome.kind === 'answered' && outcome.output)).toEqual([1, 2, 3])
     expect(machine.list).toEqual(['a', 'b', 'c'])
   })
 
@@ -54,11 +54,11 @@ describe('the log', () => {
 
   it.each(['refused', 'abandoned', 'abandonedButDecided', 'abandonedAndDecidedLate'] as const)(
     'offers again what was %s, and executes it once',
-    async (fate) => {
+    async (outcome) => {
       const sequencer = new Sequencer()
       const { log, machine } = await start(sequencer, emptyDisks())
-      sequencer.fates.push(fate, fate)
-      expect(await log.propose(command('a'))).toMatchObject({ fate: 'answered', output: 1 })
+      sequencer.outcomes.push(outcome, outcome)
+      expect(await log.propose(command('a'))).toMatchObject({ kind: 'answered', output: 1 })
       await log.propose(command('b'))
       expect(machine.list).toEqual(['a', 'b'])
     },
@@ -67,17 +67,17 @@ describe('the log', () => {
   it('answers never only if the command has not left the node, and unknown after that', async () => {
     const sequencer = new Sequencer()
     const { log, machine } = await start(sequencer, emptyDisks())
-    sequencer.fates.push(...Array.from({ length: 1000 }, () => 'refused' as const))
+    sequencer.outcomes.push(...Array.from({ length: 1000 }, () => 'refused' as const))
     const stays = log.propose(command('stays'))
-    expect(await log.propose(command('leaves'), { signal: AbortSignal.timeout(100) })).toEqual({ fate: 'never', why: 'notServing' })
-    sequencer.fates.length = 0
+    expect(await log.propose(command('leaves'), { signal: AbortSignal.timeout(100) })).toEqual({ kind: 'never', why: 'notServing' })
+    sequencer.outcomes.length = 0
     // The two commands shared an entry at first. The aborted command has been removed from that entry.
-    expect(await stays).toMatchObject({ fate: 'answered', output: 1 })
+    expect(await stays).toMatchObject({ kind: 'answered', output: 1 })
     expect(machine.list).toEqual(['stays'])
-    sequencer.fates.push(...Array.from({ length: 1000 }, () => 'abandoned' as const))
-    expect(await log.propose(command('unsure'), { signal: AbortSignal.timeout(100) })).toEqual({ fate: 'unknown', why: 'timeout' })
-    sequencer.fates.length = 0
-    expect(await log.propose(command('goes on'))).toMatchObject({ fate: 'answered', output: 2 })
+    sequencer.outcomes.push(...Array.from({ length: 1000 }, () => 'abandoned' as const))
+    expect(await log.propose(command('unsure'), { signal: AbortSignal.timeout(100) })).toEqual({ kind: 'unknown', why: 'timeout' })
+    sequencer.outcomes.length = 0
+    expect(await log.propose(command('goes on'))).toMatchObject({ kind: 'answered', output: 2 })
   })
 
   it('answers never if its entry was not executed, because a later process of the node has proposed', async () => {
@@ -85,18 +85,18 @@ describe('the log', () => {
     const { log, machine } = await start(sequencer, emptyDisks())
     await log.propose(command('a'))
     sequencer.decide(entry('n1', 99, 1))
-    expect(await log.propose(command('b'))).toEqual({ fate: 'never', why: 'notServing' })
+    expect(await log.propose(command('b'))).toEqual({ kind: 'never', why: 'notServing' })
     expect(machine.list).toEqual(['a', 'n1 99/1'])
   })
 
   it('does not confuse its entries with those of an earlier process with the same boot number', async () => {
     const sequencer = new Sequencer()
     const { log, machine } = await start(sequencer, emptyDisks())
-    sequencer.fates.push('abandoned')
+    sequencer.outcomes.push('abandoned')
     const proposed = log.propose(command('mine'))
-    while (sequencer.fates.length > 0) await new Promise((run) => setImmediate(run))
+    while (sequencer.outcomes.length > 0) await new Promise((run) => setImmediate(run))
     sequencer.decide(entry('n1', 1, 1))
-    expect(await proposed).toEqual({ fate: 'never', why: 'notServing' })
+    expect(await proposed).toEqual({ kind: 'never', why: 'notServing' })
     expect(machine.list).toEqual(['n1 1/1'])
   })
 
@@ -104,12 +104,12 @@ describe('the log', () => {
     const sequencer = new Sequencer()
     const { log, machine } = await start(sequencer, emptyDisks(), { limits: { pendingCommandsMax: 10, batchBytesMax: 1000 } })
     const outcomes = await Promise.all(Array.from({ length: 20 }, (_, at) => log.propose(command(`${at}`))))
-    expect(outcomes.filter((outcome) => outcome.fate === 'never' && outcome.why === 'busy')).toHaveLength(10)
+    expect(outcomes.filter((outcome) => outcome.kind === 'never' && outcome.why === 'busy')).toHaveLength(10)
     machine.isAccepting = false
-    expect(await log.propose(command('refused'))).toEqual({ fate: 'never', why: 'busy' })
+    expect(await log.propose(command('refused'))).toEqual({ kind: 'never', why: 'busy' })
     machine.isAccepting = true
-    expect(await log.propose(command('x'.repeat(2000)))).toEqual({ fate: 'never', why: 'tooLarge' })
-    expect(await log.propose(command('b'))).toMatchObject({ fate: 'answered' })
+    expect(await log.propose(command('x'.repeat(2000)))).toEqual({ kind: 'never', why: 'tooLarge' })
+    expect(await log.propose(command('b'))).toMatchObject({ kind: 'answered' })
   })
 
   it('a read waits for a barrier that was asked for after it came, not for a running one', async () => {
@@ -137,7 +137,7 @@ describe('the log', () => {
     const sequencer = new Sequencer()
     sequencer.available = false
     const { log } = await start(sequencer, emptyDisks())
-    expect(await log.propose(command('a'))).toEqual({ fate: 'never', why: 'notServing' })
+    expect(await log.propose(command('a'))).toEqual({ kind: 'never', why: 'notServing' })
     await expect(log.read()).rejects.toMatchObject({ code: 'unavailable' })
     expect(log.status().state).toBe('unavailable')
   })
@@ -153,7 +153,7 @@ describe('the log', () => {
       if (life > 0) expect(log.status().hash).toBe(hash)
       for (let count = 0; count < 7; count++) {
         proposed++
-        expect(await log.propose(command(`${proposed}`))).toMatchObject({ fate: 'answered', output: proposed })
+        expect(await log.propose(command(`${proposed}`))).toMatchObject({ kind: 'answered', output: proposed })
         // The entry is decided again, now or after the crash.
         if (count % 3 === 0) sequencer.late.push(sequencer.entries.at(-1)!)
         if ((life + count) % 4 === 0) machine.flush()
@@ -179,7 +179,7 @@ describe('the log', () => {
     await first.log.close()
     const second = await start(sequencer, disks)
     expect(second.log.status()).toMatchObject({ hash, applied: 1 })
-    expect(await second.log.propose(command('b'))).toMatchObject({ fate: 'answered', output: 2 })
+    expect(await second.log.propose(command('b'))).toMatchObject({ kind: 'answered', output: 2 })
   })
 
   it('closes its store, even if it cannot save its state', async () => {
@@ -247,19 +247,19 @@ describe('the log', () => {
   it('halts if it does not know the version of a command', async () => {
     const sequencer = new Sequencer()
     const { log, failures } = await start(sequencer, emptyDisks())
-    expect(await log.propose({ ...command('a'), version: 2 })).toEqual({ fate: 'never', why: 'newFormat' })
+    expect(await log.propose({ ...command('a'), version: 2 })).toEqual({ kind: 'never', why: 'newFormat' })
     const id = { node: 'n2', boot: 1, nonce: 1, number: 1 }
     sequencer.decide(encodeEntry({ kind: 'commands', id, commands: [{ ...command('a'), version: 2 }] }))
     await expect.poll(() => failures).toHaveLength(1)
     expect(log.status()).toMatchObject({ state: 'stopped', why: 'unknown command version 2' })
-    expect(await log.propose(command('b'))).toEqual({ fate: 'never', why: 'notServing' })
+    expect(await log.propose(command('b'))).toEqual({ kind: 'never', why: 'notServing' })
   })
 
   it('refuses a principal that cannot be encoded, and answers the other commands of the same turn', async () => {
     const { log } = await start(new Sequencer(), emptyDisks())
     const other = log.propose(command('a'))
     expect(() => log.propose({ ...command('b'), principal: 'cut 😀'.slice(0, -1) })).toThrow(RangeError)
-    expect(await other).toMatchObject({ fate: 'answered', output: 1 })
+    expect(await other).toMatchObject({ kind: 'answered', output: 1 })
   })
 
   it('refuses a configuration that no node could read from the seal', async () => {
@@ -326,7 +326,7 @@ describe('the log', () => {
   it('takes no part with an empty store, and says why', async () => {
     const { log } = await start(new Sequencer(), emptyDisks(), { founded: false })
     expect(log.status().state).toBe('wiped')
-    expect(await log.propose(command('a'))).toEqual({ fate: 'never', why: 'notServing' })
+    expect(await log.propose(command('a'))).toEqual({ kind: 'never', why: 'notServing' })
     await expect(log.read()).rejects.toMatchObject({ code: 'unavailable' })
   })
 

@@ -27,8 +27,8 @@ export async function loseMajority(run: Run): Promise<void> {
   const { plan, world, asked, reconfigurer, tally, trace, violations } = run
   if (!plan.losesMajority || violations.length > 0) return
   reconfigurer.giveUp()
-  const dice = run.dice.named('disaster')
-  const voters = dice.shuffled(run.nodes.filter((node) => node.hasVote))
+  const random = run.random.named('disaster')
+  const voters = random.shuffled(run.nodes.filter((node) => node.hasVote))
   const count = Math.floor(voters.length / 2)
   const [survivors, lost] = [voters.slice(0, count), voters.slice(count)]
   if (count === 0) return
@@ -49,11 +49,11 @@ export async function loseMajority(run: Run): Promise<void> {
     node.wipe()
   }
   asked.nodes = survivors
-  await requireChange(run, dice, { kind: 'force', without })
+  await requireChange(run, random, { kind: 'force', without })
   if (violations.length > 0 || !(await requireServing(run, survivors, 'after a forced end'))) return
   await world.runUntil(() => load.isOver, probeMs * 2)
   // One of the lost machines comes back with an empty disk.
-  await requireChange(run, dice, admit(run, dice, lost[0]!))
+  await requireChange(run, random, admit(run, random, lost[0]!))
   if (violations.length > 0) return
   asked.nodes = run.nodes.filter((node) => node.hasVote)
   const growMsMax = convergeMsMax + (lost.length - 1) * silentMs
@@ -62,8 +62,8 @@ export async function loseMajority(run: Run): Promise<void> {
 }
 
 /** Makes each client append at randomly chosen nodes until `end()` is called. */
-function append({ clients, dice }: Run, nodes: readonly SimNode[]): { readonly isOver: boolean; end(): void } {
-  const [load, own] = [{ isOver: false, end: () => void (isEnding = true) }, dice.named('load')]
+function append({ clients, random }: Run, nodes: readonly SimNode[]): { readonly isOver: boolean; end(): void } {
+  const [load, own] = [{ isOver: false, end: () => void (isEnding = true) }, random.named('load')]
   let isEnding = false
   const go = async (client: Run['clients'][number]): Promise<void> => {
     while (!isEnding) await client.probe(own.pick(nodes), probeMs)

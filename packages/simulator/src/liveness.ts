@@ -25,8 +25,8 @@ export const returnMsMax = 4 * 6_000 + convergeMsMax
  * continue.
  */
 export async function heal(run: Run): Promise<number | undefined> {
-  const { world, dice, nodes, trace } = run
-  const healthy = dice.shuffled(nodes.filter(({ isWiped }) => !isWiped))
+  const { world, random, nodes, trace } = run
+  const healthy = random.shuffled(nodes.filter(({ isWiped }) => !isWiped))
   // In a seed that reconfigures the cluster, a quorum of the founding members may no longer be enough. So heal all
   // nodes that still have their votes.
   const quorum = run.plan.changeRate > 0 ? healthy.filter(({ hasLostVote }) => !hasLostVote) : firstQuorum(run, healthy)

@@ -7,7 +7,7 @@ import { keyFetchTimeoutMs } from '@synod/events'
 import type { Change } from '@synod/log'
 import { requireServing, isMember, hasLostKeys, healNodes } from './liveness.ts'
 import { logReadMs, type Run } from './run.ts'
-import type { Dice } from './world/dice.ts'
+import type { Random } from './world/random.ts'
 import { changeText, drawSwitch } from './world/reconfigurer.ts'
 import type { SimNode } from './world/sim-node.ts'
 
@@ -18,10 +18,10 @@ export async function operate(run: Run): Promise<void> {
   if (plan.changesAfter === 0) return
   // Abandon the requests from the safety phase, because they could conflict with the changes below.
   reconfigurer.giveUp()
-  const dice = run.dice.named('operator')
+  const random = run.random.named('operator')
   for (let left = plan.changesAfter; left > 0 && violations.length === 0; left--) {
-    const change = drawChange(run, dice)
-    await requireChange(run, dice, change)
+    const change = drawChange(run, random)
+    await requireChange(run, random, change)
     if (violations.length > 0) return
     asked.nodes = run.nodes.filter((node) => node.hasVote)
     // Start all voters. A node may have become a voter during the safety phase, and may still be stopped.
@@ -36,39 +36,39 @@ export async function operate(run: Run): Promise<void> {
  * Picks a random change that leaves a quorum of nodes with intact disks. If the change requires a node to lose its
  * disk, this function wipes that disk.
  */
-function drawChange(run: Run, dice: Dice): Change {
+function drawChange(run: Run, random: Random): Change {
   const { voters } = run.latest.configuration
   // Consider only the nodes that clients send requests to. Other nodes may be voters too, but they may be stopped.
-  const serving = dice.shuffled(run.asked.nodes.filter((node) => node.hasVote))
-  const outside = dice.shuffled(run.nodes.filter((node) => !node.hasVote))
+  const serving = random.shuffled(run.asked.nodes.filter((node) => node.hasVote))
+  const outside = random.shuffled(run.nodes.filter((node) => !node.hasVote))
   const [victim, away] = [serving[0]!, outside[0]]
   const isQuorumWithoutVictim = (of: number): boolean => (serving.length - 1) * 2 > of
-  if (away !== undefined && dice.chance(0.7)) return admit(run, dice, away)
-  if (dice.chance(0.4) && isQuorumWithoutVictim(voters.length)) {
+  if (away !== undefined && random.chance(0.7)) return admit(run, random, away)
+  if (random.chance(0.4) && isQuorumWithoutVictim(voters.length)) {
     victim.wipe()
-    return admit(run, dice, victim)
+    return admit(run, random, victim)
   }
-  if (dice.chance(0.4) && voters.length > 1 && isQuorumWithoutVictim(voters.length - 1)) return { kind: 'remove', node: victim.id }
-  return drawSwitch(dice)
+  if (random.chance(0.4) && voters.length > 1 && isQuorumWithoutVictim(voters.length - 1)) return { kind: 'remove', node: victim.id }
+  return drawSwitch(random)
 }
 
 /** Starts the node with its current disk, and returns a change that gives the node a vote. */
-export function admit(run: Run, dice: Dice, node: SimNode): Change {
+export function admit(run: Run, random: Random, node: SimNode): Change {
   healNodes(run, [...new Set([...run.asked.nodes, node])])
-  return isMember(run, node.id) && dice.chance(0.7) ? { kind: 'replace', node: node.id } : run.reconfigurer.addition(node.id)
+  return isMember(run, node.id) && random.chance(0.7) ? { kind: 'replace', node: node.id } : run.reconfigurer.addition(node.id)
 }
 
 /**
  * Asks randomly chosen nodes to make the change, until one of them succeeds. If that takes too long, it is a violation.
  */
-export async function requireChange(run: Run, dice: Dice, change: Change): Promise<void> {
+export async function requireChange(run: Run, random: Random, change: Change): Promise<void> {
   const { world, asked, reconfigurer, tally, onViolation } = run
   const msMax = changeMsMax + joinMs(run, change)
   const until = world.now + msMax
   let isDone = false
   const ask = async (): Promise<void> => {
     while (!isDone && world.now < until) {
-      const node = dice.pick(asked.nodes)
+      const node = random.pick(asked.nodes)
       isDone = node.isUp && (await reconfigurer.ask(node, updated(run, change), until - world.now))
       if (!isDone) await world.sleep(100)
     }

@@ -10,7 +10,7 @@ import type { Run } from './run.ts'
 export async function restoreCopy(run: Run): Promise<void> {
   const { plan, world, asked, trace, tally, violations, onViolation } = run
   // Consider only the nodes that clients use. Other nodes may be voters too, but they may still be stopped.
-  const voters = run.dice.named('copy').shuffled(asked.nodes.filter((node) => node.hasVote))
+  const voters = run.random.named('copy').shuffled(asked.nodes.filter((node) => node.hasVote))
   const [node, ...others] = voters
   if (!plan.restoresCopy || violations.length > 0 || node === undefined) return
   if (others.length * 2 <= run.latest.configuration.voters.length) return
@@ -28,7 +28,7 @@ export async function restoreCopy(run: Run): Promise<void> {
   tally.add('copies restored')
   node.setBack(disk)
   // Do not always restore the read side. It may be in another database, which the restore did not affect.
-  if (run.dice.named('read side of the copy').chance(0.7)) restoreReadSide()
+  if (run.random.named('read side of the copy').chance(0.7)) restoreReadSide()
   const { incarnation } = node.disk
   node.isKeptUp = true
   node.start()

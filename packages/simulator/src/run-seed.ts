@@ -31,7 +31,7 @@ import { SubjectClient } from './workload/subject-client.ts'
 import { Subscriber } from './workload/subscriber.ts'
 import type { ClientOptions } from './workload/workload-client.ts'
 import { Archive } from './world/archive.ts'
-import { Dice } from './world/dice.ts'
+import { Random } from './world/random.ts'
 import { FaultInjector } from './world/fault-injector.ts'
 import { Network } from './world/network.ts'
 import { Reconfigurer } from './world/reconfigurer.ts'
@@ -161,13 +161,13 @@ function compare({ recorder, nodes, plan, quorums, onViolation, tally }: Run): R
 }
 
 function begin(options: SeedOptions): Run {
-  const dice = new Dice(`${options.mode} ${options.seed}`)
-  const plan = planOf(options, dice)
+  const random = new Random(`${options.mode} ${options.seed}`)
+  const plan = planOf(options, random)
   const world = new World()
   const trace = new Trace(options.isTraced ?? false)
   const tally = new Tally()
   const members = Array.from({ length: plan.nodes }, (_, at) => `n${at + 1}`)
-  const network = new Network(world, dice.named('network'), members, plan.network, trace, tally)
+  const network = new Network(world, random.named('network'), members, plan.network, trace, tally)
   const configuration = configurationOf(members, plan)
   const violations: Violation[] = []
   const onViolation = (violation: Violation): void => {
@@ -184,42 +184,42 @@ function begin(options: SeedOptions): Run {
     agreement: new Agreement(),
     archive: new Archive(onViolation),
     recorder,
-    streams: new Streams(world, dice.named('streams'), members),
+    streams: new Streams(world, random.named('streams'), members),
     configuration,
     latest: { configuration, former: configuration },
     onViolation,
     onOpened: (node) => readEarly(node),
     onDown: (node) => injector.onDown(node),
   }
-  const nodes = members.map((id) => new SimNode(id, members, environment, dice.named(id)))
-  const foreignNodes = plan.hasForeignCluster ? startForeignCluster(environment, dice.named('strangers')) : []
+  const nodes = members.map((id) => new SimNode(id, members, environment, random.named(id)))
+  const foreignNodes = plan.hasForeignCluster ? startForeignCluster(environment, random.named('strangers')) : []
   for (const node of nodes) node.disk.writeGenesis(genesisOf(node.id, configuration))
   world.onCrash = (simProcess, error) => {
     const node = [...nodes, ...foreignNodes].find((candidate) => candidate.simProcess === simProcess)
     if (simProcess === undefined || node === undefined) throw error
     node.onFailure(simProcess, error)
   }
-  const injector = new FaultInjector({ world, dice: dice.named('faults'), plan, nodes, network, tally, trace })
-  const reconfigurer = new Reconfigurer({ ...environment, dice: dice.named('changing'), nodes })
+  const injector = new FaultInjector({ world, random: random.named('faults'), plan, nodes, network, tally, trace })
+  const reconfigurer = new Reconfigurer({ ...environment, random: random.named('changing'), nodes })
   const history: HistoryOperation[] = []
   const boundaries: BoundaryHistory = { appends: [], queries: [], refusals: [] }
   const asked = { nodes }
   const retention: RetentionHistory = { changes: [], operations: [], refusals: [] }
   const histories = { history, boundaries, retention }
-  const who = createWorkload(environment, dice, histories, () => asked.nodes)
-  const readEarly = earlyReader(environment, dice.named('early reader'), history)
+  const who = createWorkload(environment, random, histories, () => asked.nodes)
+  const readEarly = earlyReader(environment, random.named('early reader'), history)
   const quorums = quorumsOf(configuration, environment)
-  return { ...environment, quorums, dice, nodes, injector, reconfigurer, ...histories, violations, asked, foreignNodes, ...who }
+  return { ...environment, quorums, random, nodes, injector, reconfigurer, ...histories, violations, asked, foreignNodes, ...who }
 }
 
-function planOf({ mode, isShort = false }: SeedOptions, dice: Dice): SeedPlan {
-  const drawn = drawPlan(dice.named('plan'), mode)
+function planOf({ mode, isShort = false }: SeedOptions, random: Random): SeedPlan {
+  const drawn = drawPlan(random.named('plan'), mode)
   return isShort ? { ...drawn, safetyMs: drawn.safetyMs / 4 } : drawn
 }
 
 function createWorkload(
   environment: NodeEnvironment,
-  dice: Dice,
+  random: Random,
   { history, boundaries, retention }: Pick<Run, 'history' | 'boundaries' | 'retention'>,
   nodes: () => readonly SimNode[],
 ): Pick<Run, 'clients' | 'allClients' | 'subscribers' | 'readers' | 'group'> {
@@ -229,7 +229,7 @@ function createWorkload(
   const optionsOf = (prefix: string, count: number): ClientOptions[] =>
     Array.from({ length: count }, (_, at) => {
       const name = `${prefix}${at + 1}`
-      return { name, number: at + 1, world, dice: dice.named(name), plan: workload, nodes, trace, tally, onViolation }
+      return { name, number: at + 1, world, random: random.named(name), plan: workload, nodes, trace, tally, onViolation }
     })
   const clients = optionsOf('c', workload.clients + workload.readers).map(
     (own, at) => new Client(at < workload.clients ? own : { ...own, plan: reading }, history),
@@ -239,11 +239,11 @@ function createWorkload(
   const subjectClients = optionsOf('p', workload.subjectClients).map((own) => new SubjectClient(own, history))
   const subscribers = optionsOf('u', workload.subscribers + workload.filteredSubscribers).map((own, at) => {
     const isFiltered = at >= workload.subscribers
-    const filter = isFiltered ? drawFilter(own.dice) : undefined
-    const stream = !isFiltered && own.dice.chance(0.4) ? `s${own.dice.whole(1, workload.streams)}` : undefined
+    const filter = isFiltered ? drawFilter(own.random) : undefined
+    const stream = !isFiltered && own.random.chance(0.4) ? `s${own.random.integer(1, workload.streams)}` : undefined
     return new Subscriber({ ...own, stream, filter })
   })
-  const group = workload.consumers > 0 ? drawGroup(dice.named('group')) : undefined
+  const group = workload.consumers > 0 ? drawGroup(random.named('group')) : undefined
   const consumers = optionsOf('g', workload.consumers).map((own) => new GroupConsumer({ ...own, ...group! }))
   const allClients = [...clients, ...boundaryClients, ...retentionClients, ...subjectClients]
   return { clients, allClients, subscribers, readers: [...subscribers, ...consumers], group }
@@ -259,10 +259,10 @@ function createWorkload(
  */
 function earlyReader(
   { world, plan, trace, tally, onViolation }: NodeEnvironment,
-  dice: Dice,
+  random: Random,
   history: HistoryOperation[],
 ): (node: SimNode) => void {
-  const own = { world, dice, plan: plan.workload, nodes: () => [], trace, tally, onViolation }
+  const own = { world, random, plan: plan.workload, nodes: () => [], trace, tally, onViolation }
   const client = new Client({ ...own, name: 'c0', number: 0 }, history)
   // The client starts no operations of its own.
   client.end()

@@ -7,7 +7,7 @@ import type { GroupConsumer, WatchedGroup } from './workload/group-consumer.ts'
 import type { RetentionHistory } from './workload/retention-client.ts'
 import type { Subscriber } from './workload/subscriber.ts'
 import type { WorkloadClient } from './workload/workload-client.ts'
-import type { Dice } from './world/dice.ts'
+import type { Random } from './world/random.ts'
 import type { FaultInjector } from './world/fault-injector.ts'
 import type { Reconfigurer } from './world/reconfigurer.ts'
 import type { SimNode } from './world/sim-node.ts'
@@ -15,7 +15,7 @@ import type { NodeEnvironment } from './world/node-environment.ts'
 
 /** The state of a run. */
 export interface Run extends NodeEnvironment {
-  readonly dice: Dice
+  readonly random: Random
   readonly quorums: Quorums
   readonly nodes: readonly SimNode[]
   /** The nodes of another cluster on the same network. Empty in most seeds. */

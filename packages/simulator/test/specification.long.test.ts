@@ -30,7 +30,7 @@ async function recordedRun(
   let offered = 0
   for (let round = 0; round < 12; round++) {
     const offers = [...cluster.nodes.values()].map(({ id, loglet }) => loglet.offer(entry(`${id}-${round}`)))
-    void Promise.all(offers).then((fates) => (offered += fates.filter((fate) => fate === 'offered').length))
+    void Promise.all(offers).then((outcomes) => (offered += outcomes.filter((outcome) => outcome === 'offered').length))
     await cluster.scheduler.run(400)
     if (round % 3 === 2) {
       const [id] = [...cluster.nodes.keys()].slice(round % 2)

@@ -1,6 +1,6 @@
 // Tests the decoder directly, because sending hundreds of thousands of hostile messages through a server would take
 // minutes.
-import { MalformedError, seededDice } from '@synod/codec'
+import { MalformedError, seededIntegers } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
 import {
   decodeMessage,
@@ -77,12 +77,12 @@ describe('messages', () => {
   })
 
   test('cause a MalformedError or are valid, and use no more memory, in 320,000 damaged versions', () => {
-    const roll = seededDice(1)
+    const random = seededIntegers(1)
     let refused = 0
     let most = 0
     const before = memory()
     for (let number = 0; number < 320_000; number++) {
-      const bytes = hostile(number, roll)
+      const bytes = hostile(number, random)
       try {
         decodeMessage(bytes)
       } catch (error) {
@@ -98,16 +98,16 @@ describe('messages', () => {
 })
 
 /** Returns random bytes, random bytes after a valid beginning, or valid messages that were changed or truncated. */
-function hostile(number: number, roll: (below: number) => number): Uint8Array {
-  const message = good[roll(good.length)]!.slice()
-  if (number % 4 === 0) return Uint8Array.from({ length: roll(200) }, () => roll(256))
+function hostile(number: number, random: (below: number) => number): Uint8Array {
+  const message = good[random(good.length)]!.slice()
+  if (number % 4 === 0) return Uint8Array.from({ length: random(200) }, () => random(256))
   if (number % 4 === 1) {
-    const from = 6 + roll(30)
-    for (let at = from; at < Math.min(message.length, from + 20); at++) message[at] = roll(256)
+    const from = 6 + random(30)
+    for (let at = from; at < Math.min(message.length, from + 20); at++) message[at] = random(256)
     return message
   }
-  for (let damage = 1 + roll(3); damage > 0; damage--) message[roll(message.length)] = roll(256)
-  return number % 4 === 2 ? message : message.subarray(0, roll(message.length))
+  for (let damage = 1 + random(3); damage > 0; damage--) message[random(message.length)] = random(256)
+  return number % 4 === 2 ? message : message.subarray(0, random(message.length))
 }
 
 function memory(): number {

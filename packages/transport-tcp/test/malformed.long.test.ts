@@ -1,6 +1,6 @@
 // Tests the parsers without sockets, because 200,000 hostile inputs over sockets would take minutes and use up all
 // ports.
-import { MalformedError, seededDice } from '@synod/codec'
+import { MalformedError, seededIntegers } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
 import { FrameBatch } from '../src/frame-batch.ts'
 import { FrameParser } from '../src/frame-parser.ts'
@@ -18,22 +18,22 @@ function collect(frameBytesMax: number) {
 
 describe('frames', () => {
   test('are parsed as they were written, however the stream is divided', () => {
-    const roll = seededDice(1)
+    const random = seededIntegers(1)
     for (let round = 0; round < 300; round++) {
       const batch = new FrameBatch()
       const sent: Uint8Array[] = []
       const stream: Uint8Array[] = []
       let pings = 0
-      for (let number = roll(60); number >= 0; number--) {
-        const length = [0, 1, 3, 100, 4095, 4096, 4097, 70_000, 300_000][roll(9)]!
-        const frame = new Uint8Array(length).fill(roll(256))
+      for (let number = random(60); number >= 0; number--) {
+        const length = [0, 1, 3, 100, 4095, 4096, 4097, 70_000, 300_000][random(9)]!
+        const frame = new Uint8Array(length).fill(random(256))
         sent.push(frame)
         batch.add(frame)
-        if (roll(5) === 0) {
+        if (random(5) === 0) {
           batch.addPing()
           pings++
         }
-        if (roll(4) === 0) stream.push(...batch.take())
+        if (random(4) === 0) stream.push(...batch.take())
       }
       stream.push(...batch.take())
       expect(batch.bytes).toBe(0)
@@ -41,7 +41,7 @@ describe('frames', () => {
       const reader = collect(300_000)
       const chunkMax = [1, 5, 1000, 65_536, 1_000_000][round % 5]!
       for (let at = 0; at < Math.min(bytes.length, chunkMax * 20_000);) {
-        const end = at + 1 + roll(chunkMax)
+        const end = at + 1 + random(chunkMax)
         reader.parser.push(bytes.subarray(at, end))
         at = end
       }
@@ -72,19 +72,19 @@ describe('frames', () => {
   })
 
   test('in 200,000 malformed streams cause a MalformedError or are incomplete, and never have more bytes than were sent', () => {
-    const roll = seededDice(2)
+    const random = seededIntegers(2)
     const frameBytesMax = 1024
     let refused = 0
     for (let number = 0; number < 200_000; number++) {
-      const bytes = Uint8Array.from({ length: 4 + roll(30) }, () => roll(256))
+      const bytes = Uint8Array.from({ length: 4 + random(30) }, () => random(256))
       // A fifth of the inputs begin with plausible lengths, and the others with random bytes.
-      if (number % 5 === 0) bytes.set([0, 0, roll(5), roll(256)])
+      if (number % 5 === 0) bytes.set([0, 0, random(5), random(256)])
       let heard = 0
       const parser = new FrameParser(frameBytesMax, {
         onFrame: (frame) => (heard += frame.length + 4) > 0,
         onPing: () => {},
       })
-      const cut = roll(bytes.length)
+      const cut = random(bytes.length)
       try {
         parser.push(bytes.subarray(0, cut))
         parser.push(bytes.subarray(cut))
@@ -120,13 +120,13 @@ describe('greetings', () => {
   })
 
   test('cause a MalformedError, are incomplete or are valid, in 100,000 damaged versions', () => {
-    const roll = seededDice(3)
+    const random = seededIntegers(3)
     let refused = 0
     for (let number = 0; number < 100_000; number++) {
       const [bytes, decode] = number % 2 === 0 ? [helloBytes.slice(), decodeHello] : [answerBytes.slice(), decodeAnswer]
-      for (let damage = 1 + roll(3); damage > 0; damage--) bytes[roll(bytes.length)] = roll(256)
+      for (let damage = 1 + random(3); damage > 0; damage--) bytes[random(bytes.length)] = random(256)
       try {
-        decode(bytes.subarray(0, 1 + roll(bytes.length)))
+        decode(bytes.subarray(0, 1 + random(bytes.length)))
         decode(bytes)
       } catch (error) {
         if (!(error instanceof MalformedError)) throw error

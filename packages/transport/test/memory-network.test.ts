@@ -210,10 +210,10 @@ describe('faults', () => {
 
   test('follow the later of two rules, but only in what it names', () => {
     const faults = new Faults().set({}, { delayMsMin: 5 }).set({ from: 'n1' }, { duplicateRate: 1 })
-    expect(faults.fate('n1', 'n2', Uint8Array.of())).toEqual([5, 5])
-    expect(faults.fate('n2', 'n1', Uint8Array.of())).toEqual([5])
+    expect(faults.deliveryDelays('n1', 'n2', Uint8Array.of())).toEqual([5, 5])
+    expect(faults.deliveryDelays('n2', 'n1', Uint8Array.of())).toEqual([5])
     faults.set({ from: 'n1', to: 'n2' }, { delayMsMin: 0 })
-    expect(faults.fate('n1', 'n2', Uint8Array.of())).toEqual([0, 0])
+    expect(faults.deliveryDelays('n1', 'n2', Uint8Array.of())).toEqual([0, 0])
   })
 
   test('keep a limited number of waiting frames, and drop them when the transport closes', async () => {

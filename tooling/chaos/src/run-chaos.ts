@@ -2,7 +2,7 @@
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Dice } from '@synod/simulator/dice'
+import { Random } from '@synod/simulator/random'
 import type { Fault } from './faults/fault.ts'
 import { judge, type Violation } from './judge.ts'
 import { saveHistory } from './load/history.ts'
@@ -57,9 +57,9 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
 
 async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResult> {
   const { folder, report, signal, milliseconds } = options
-  const dice = new Dice(options.seed)
+  const random = new Random(options.seed)
   await cluster.healthy()
-  const load = await Load.start(cluster, dice.named('load'), join(folder, 'backups'))
+  const load = await Load.start(cluster, random.named('load'), join(folder, 'backups'))
   const { history } = load
   const violations: Violation[] = []
   const injected: InjectedFault[] = []
@@ -67,12 +67,12 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
   const begun = performance.now()
   let waiting: Fault[] = []
   while (performance.now() - begun < milliseconds && !signal.aborted) {
-    if (waiting.length === 0) waiting = dice.shuffled(options.faults)
+    if (waiting.length === 0) waiting = random.shuffled(options.faults)
     const fault = waiting.shift()!
     try {
       // Each fault has its own random generator, because how many numbers a fault draws may depend on the speed of the
       // machine. With a shared generator, the later faults would then differ between two runs of the same seed.
-      const done = await strike(fault, cluster, load, dice.named(`fault${injected.length}`))
+      const done = await strike(fault, cluster, load, random.named(`fault${injected.length}`))
       injected.push(done)
       const left = Math.max(0, milliseconds - (performance.now() - begun))
       report(
@@ -111,14 +111,14 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
   }
 }
 
-async function strike(fault: Fault, cluster: Cluster, { history }: Load, dice: Dice): Promise<InjectedFault> {
+async function strike(fault: Fault, cluster: Cluster, { history }: Load, random: Random): Promise<InjectedFault> {
   let from = performance.now()
-  await fault.run({ cluster, dice, markStart: () => (from = performance.now()) })
+  await fault.run({ cluster, random, markStart: () => (from = performance.now()) })
   await cluster.healthy()
   const next = (): number | undefined => history.acknowledged.find(({ called }) => called > from)?.at
   await recovered(() => (next() === undefined ? 'no append was acknowledged' : undefined))
   const to = performance.now()
-  await sleep(dice.between(0, calmMillisecondsMax))
+  await sleep(random.between(0, calmMillisecondsMax))
   return { fault: fault.name, from, to, recovery: (next() ?? to) - from }
 }
 

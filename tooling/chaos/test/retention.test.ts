@@ -1,6 +1,6 @@
 import { History, judge, retain, type ChaosClient, type Cluster, type Load, type Pace } from '@synod/chaos'
 import { UnavailableError } from '@synod/client'
-import { Dice } from '@synod/simulator/dice'
+import { Random } from '@synod/simulator/random'
 import { afterEach, expect, test, vi } from 'vitest'
 
 afterEach(() => void vi.restoreAllMocks())
@@ -32,9 +32,9 @@ test.each<Case>([
   { changes: ['delete', 'nothing'], isAnswered: false, shown: [1], found: ['lost'] },
 ])('a node that shows $shown after $changes causes the violations $found', async ({ changes, isAnswered = true, shown, found }) => {
   const left = [...changes]
-  const dice = new Dice('1')
-  dice.whole = () => 2
-  dice.unit = () => draws[left.shift()!]
+  const random = new Random('1')
+  random.integer = () => 2
+  random.unit = () => draws[left.shift()!]
   const events: { stream: string; position: number }[] = []
   const change = (): Promise<void> => (isAnswered ? Promise.resolve() : Promise.reject(Object.create(UnavailableError.prototype) as Error))
   const client = {
@@ -49,7 +49,7 @@ test.each<Case>([
   } as unknown as ChaosClient
   const history = new History()
   const pace = { next: () => Promise.resolve(left.length > 0), untilKnown: (append: () => Promise<unknown>) => append() } as Pace
-  await retain('retainer', client, history, dice, pace)
+  await retain('retainer', client, history, random, pace)
 
   history.followed.push({ kind: 'caughtUp', position: events.length })
   vi.spyOn(globalThis, 'fetch').mockImplementation((url) => {

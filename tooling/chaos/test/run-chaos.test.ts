@@ -59,7 +59,7 @@ test('the seed decides the order of the faults, however many random numbers a fa
     const faults: ChaosOptions['faults'] = ['a', 'b', 'c'].map((name) => ({
       name,
       does: '',
-      run: ({ dice }) => Promise.resolve(void Array.from({ length: draws }, () => dice.unit())),
+      run: ({ random }) => Promise.resolve(void Array.from({ length: draws }, () => random.unit())),
     }))
     return (await run(faults)).injected.slice(0, 15).map(({ fault }) => fault)
   }

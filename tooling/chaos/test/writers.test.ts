@@ -1,18 +1,18 @@
 import { History, write, type ChaosClient, type Pace } from '@synod/chaos'
 import { StreamNotFoundError } from '@synod/client'
 import { checkHistory } from '@synod/simulator/checkers'
-import { Dice } from '@synod/simulator/dice'
+import { Random } from '@synod/simulator/random'
 import { expect, test } from 'vitest'
 
 test('a linearizable read that does not find a stream with acknowledged events is a violation', async () => {
-  const dice = new Dice('1')
-  dice.chance = () => false // the writer reads a stream
-  dice.pick = (items) => items[0]! // the read is linearizable, and the stream is order-0
+  const random = new Random('1')
+  random.chance = () => false // the writer reads a stream
+  random.pick = (items) => items[0]! // the read is linearizable, and the stream is order-0
   const next = (): Promise<never> => Promise.reject(new StreamNotFoundError('order-0'))
   const client = { readStream: () => ({ [Symbol.asyncIterator]: () => ({ next }) }) } as unknown as ChaosClient
   let turns = 1
   const history = new History()
-  await write('reader', client, history, dice, { next: () => Promise.resolve(turns-- > 0) } as Pace)
+  await write('reader', client, history, random, { next: () => Promise.resolve(turns-- > 0) } as Pace)
 
   const event = { stream: 'order-0', identity: 'a', ordinal: 0, revision: 0 }
   const violationsIfAppendedAt = (time: number): string[] => {

@@ -6,7 +6,7 @@ import type { ClientMessage } from '@synod/client-protocol'
 import { call, record } from '../connection/records.ts'
 
 /** Returns a whole number that is at least 0 and less than `below`. */
-export type Dice = (below: number) => number
+export type Random = (below: number) => number
 
 /** A stream that exists, but that the caller has no right to use. */
 export const theirStream = 'invoice-1'
@@ -26,12 +26,12 @@ const tags = ['customer:1', 'common']
 const positions = [0, 1, 2, 3, 7, 30, 9_999]
 const expected = ['any', 'noStream', 'streamExists', '0', '2']
 
-function one<T>(dice: Dice, values: readonly T[]): T {
-  return values[dice(values.length)]!
+function one<T>(random: Random, values: readonly T[]): T {
+  return values[random(values.length)]!
 }
 
-function some<T>(dice: Dice, values: readonly T[]): T[] {
-  return values.filter(() => dice(3) === 0)
+function some<T>(random: Random, values: readonly T[]): T[] {
+  return values.filter(() => random(3) === 0)
 }
 
 const parameters: Readonly<Record<string, readonly unknown[]>> = {
@@ -59,27 +59,29 @@ const parameters: Readonly<Record<string, readonly unknown[]>> = {
   'Last-Event-ID': ['0', '1', '5'],
 }
 
-const filter = (dice: Dice, ofTypes = types): object => ({
-  ...(dice(2) === 0 && { items: [{ types: some(dice, ofTypes), tags: some(dice, tags) }] }),
-  ...(dice(3) > 0 && { prefixes: some(dice, prefixes) }),
-  ...(dice(3) === 0 && { categories: some(dice, categories) }),
+const filter = (random: Random, ofTypes = types): object => ({
+  ...(random(2) === 0 && { items: [{ types: some(random, ofTypes), tags: some(random, tags) }] }),
+  ...(random(3) > 0 && { prefixes: some(random, prefixes) }),
+  ...(random(3) === 0 && { categories: some(random, categories) }),
 })
-const expectedIn = (dice: Dice): unknown => one(dice, ['any', 'noStream', 'streamExists', 0, 2])
-const events = (dice: Dice): object[] => [{ type: 'Added', data: 1, tags: some(dice, tags) }]
-const append = (dice: Dice): object => ({
-  writes: [{ stream: one(dice, ['order-1', 'order-2', 'order-none', theirStream]), expected: expectedIn(dice), events: events(dice) }],
-  ...(dice(3) === 0 && { checks: [{ stream: one(dice, ['order-2', theirStream]), expected: expectedIn(dice) }] }),
-  ...(dice(3) === 0 && { visible: [{ stream: one(dice, ['order-1', theirStream]), revision: 0, position: one(dice, [1, 2, 3]) }] }),
-  ...(dice(4) === 0 && { condition: { failIfEventsMatch: { items: [{ types: [one(dice, types)], tags: [one(dice, tags)] }] } } }),
+const expectedIn = (random: Random): unknown => one(random, ['any', 'noStream', 'streamExists', 0, 2])
+const events = (random: Random): object[] => [{ type: 'Added', data: 1, tags: some(random, tags) }]
+const append = (random: Random): object => ({
+  writes: [
+    { stream: one(random, ['order-1', 'order-2', 'order-none', theirStream]), expected: expectedIn(random), events: events(random) },
+  ],
+  ...(random(3) === 0 && { checks: [{ stream: one(random, ['order-2', theirStream]), expected: expectedIn(random) }] }),
+  ...(random(3) === 0 && { visible: [{ stream: one(random, ['order-1', theirStream]), revision: 0, position: one(random, [1, 2, 3]) }] }),
+  ...(random(4) === 0 && { condition: { failIfEventsMatch: { items: [{ types: [one(random, types)], tags: [one(random, tags)] }] } } }),
 })
 
 /** Draws a request body for each operation. The keys are the `operationId`s of the OpenAPI document. */
-const bodies: Readonly<Record<string, (dice: Dice) => unknown>> = {
+const bodies: Readonly<Record<string, (random: Random) => unknown>> = {
   append,
   appendToStream: events,
-  setStreamMetadata: (dice) => ({ maxCount: 1000 + dice(3) }),
-  putGroup: (dice) => ({ filter: dice(2) === 0 ? { prefixes: ['order-'] } : filter(dice, ['Added']) }),
-  replayParked: (dice) => (dice(2) === 0 ? {} : { positions: [one(dice, [1, 2, 3])] }),
+  setStreamMetadata: (random) => ({ maxCount: 1000 + random(3) }),
+  putGroup: (random) => ({ filter: random(2) === 0 ? { prefixes: ['order-'] } : filter(random, ['Added']) }),
+  replayParked: (random) => (random(2) === 0 ? {} : { positions: [one(random, [1, 2, 3])] }),
   switchConsensus: () => ({ consensus: '@synod/consensus-raft' }),
   changeMembers: () => ({ remove: 'n1' }),
   setLimits: () => ({}),
@@ -98,11 +100,11 @@ export interface DrawnRequest {
 }
 
 /** Draws a request for a path of the OpenAPI document. @throws if a parameter or a body is not known here */
-export function drawRequest(dice: Dice, path: string, { operationId, parameters: taken, requestBody }: Operation): DrawnRequest {
+export function drawRequest(random: Random, path: string, { operationId, parameters: taken, requestBody }: Operation): DrawnRequest {
   const drawn = taken.flatMap(({ name, in: place, required }) => {
     const values = parameters[name]
     if (values === undefined) throw new Error(`say which values ${name} of ${operationId} can have`)
-    return required || dice(3) === 0 ? [{ name, place, value: String(one(dice, values)) }] : []
+    return required || random(3) === 0 ? [{ name, place, value: String(one(random, values)) }] : []
   })
   const inPath = drawn.filter(({ place }) => place === 'path')
   const query = drawn.filter(({ place }) => place === 'query').map(({ name, value }) => `${name}=${encodeURIComponent(value)}`)
@@ -110,70 +112,79 @@ export function drawRequest(dice: Dice, path: string, { operationId, parameters:
   return {
     path: `${inPath.reduce((text, { name, value }) => text.replace(`{${name}}`, encodeURIComponent(value)), path)}?${query.join('&')}`,
     headers: Object.fromEntries(drawn.filter(({ place }) => place === 'header').map(({ name, value }) => [name, value])),
-    body: requestBody === undefined ? undefined : JSON.stringify(bodies[operationId]!(dice)),
+    body: requestBody === undefined ? undefined : JSON.stringify(bodies[operationId]!(random)),
   }
 }
 
 /** The arguments of all methods that can be called on a client connection. */
-export const calls: Readonly<Record<string, (dice: Dice) => object>> = {
-  streamInfo: (dice) => ({ stream: one(dice, streams), consistency: 'linearizable' }),
-  listStreams: (dice) => ({
-    ...(dice(2) === 0 && { prefix: one(dice, prefixes) }),
-    ...(dice(2) === 0 && { order: one(dice, parameters.order!) }),
-    ...(dice(3) === 0 && { cursor: one(dice, parameters.cursor!) }),
-    limit: one(dice, [1, 100]),
+export const calls: Readonly<Record<string, (random: Random) => object>> = {
+  streamInfo: (random) => ({ stream: one(random, streams), consistency: 'linearizable' }),
+  listStreams: (random) => ({
+    ...(random(2) === 0 && { prefix: one(random, prefixes) }),
+    ...(random(2) === 0 && { order: one(random, parameters.order!) }),
+    ...(random(3) === 0 && { cursor: one(random, parameters.cursor!) }),
+    limit: one(random, [1, 100]),
     consistency: 'linearizable',
   }),
-  streamMetadata: (dice) => ({ stream: one(dice, streams), consistency: 'linearizable' }),
-  setStreamMetadata: (dice) => ({ stream: one(dice, streams), metadata: { maxCount: 1000 } }),
-  deleteStream: (dice) => ({ stream: one(dice, streams), expected: expectedIn(dice) }),
+  streamMetadata: (random) => ({ stream: one(random, streams), consistency: 'linearizable' }),
+  setStreamMetadata: (random) => ({ stream: one(random, streams), metadata: { maxCount: 1000 } }),
+  deleteStream: (random) => ({ stream: one(random, streams), expected: expectedIn(random) }),
   forgetSubject: () => ({ subject: 'customer-7' }),
-  putGroup: (dice) => ({ group: one(dice, groups), definition: { filter: filter(dice) } }),
-  getGroup: (dice) => ({ group: one(dice, groups) }),
+  putGroup: (random) => ({ group: one(random, groups), definition: { filter: filter(random) } }),
+  getGroup: (random) => ({ group: one(random, groups) }),
   listGroups: () => ({}),
-  deleteGroup: (dice) => ({ group: one(dice, ['orders-new', theirGroup]) }),
-  parkedEvents: (dice) => ({ group: one(dice, groups), limit: 100 }),
-  replayParked: (dice) => ({ group: one(dice, groups) }),
+  deleteGroup: (random) => ({ group: one(random, ['orders-new', theirGroup]) }),
+  parkedEvents: (random) => ({ group: one(random, groups), limit: 100 }),
+  replayParked: (random) => ({ group: one(random, groups) }),
 }
 
-const reading = (dice: Dice) => ({
-  ...(dice(2) === 0 && { from: one(dice, positions) }),
-  direction: one(dice, ['forward', 'backward'] as const),
-  limit: one(dice, [1, 100]),
-  consistency: one(dice, ['linearizable', 'local'] as const),
+const reading = (random: Random) => ({
+  ...(random(2) === 0 && { from: one(random, positions) }),
+  direction: one(random, ['forward', 'backward'] as const),
+  limit: one(random, [1, 100]),
+  consistency: one(random, ['linearizable', 'local'] as const),
 })
-const selection = (dice: Dice) => ({
-  ...(dice(2) === 0 && { stream: one(dice, streams) }),
-  ...(dice(2) === 0 && { filter: filter(dice) }),
+const selection = (random: Random) => ({
+  ...(random(2) === 0 && { stream: one(random, streams) }),
+  ...(random(2) === 0 && { filter: filter(random) }),
 })
-const following = (dice: Dice) => ({
-  start: one(dice, [{ kind: 'beginning' }, { kind: 'from', from: 0 }, { kind: 'afterPosition', position: 1 }] as const),
+const following = (random: Random) => ({
+  start: one(random, [{ kind: 'beginning' }, { kind: 'from', from: 0 }, { kind: 'afterPosition', position: 1 }] as const),
   creditBytes: 1_000_000,
 })
 
+type DrawMessage<K> = (random: Random, request: number) => Extract<ClientMessage, { kind: K }>
+
 /** Draws a random message of each kind. `request` is the request number to put in the message. */
-export const messages: { readonly [K in ClientMessage['kind']]: (dice: Dice, request: number) => Extract<ClientMessage, { kind: K }> } = {
-  append(dice, request) {
-    const { writes, ...rest } = append(dice) as Omit<Extract<ClientMessage, { kind: 'append' }>, 'kind' | 'request'>
+export const messages: { readonly [K in ClientMessage['kind']]: DrawMessage<K> } = {
+  append(random, request) {
+    const { writes, ...rest } = append(random) as Omit<Extract<ClientMessage, { kind: 'append' }>, 'kind' | 'request'>
     return { kind: 'append', request, ...rest, writes: writes.map(({ stream }) => ({ stream, expected: 'any', records: [record()] })) }
   },
-  read: (dice, request) => ({ kind: 'read', request, ...selection(dice), ...reading(dice) }),
-  call(dice, request) {
-    const method = one(dice, Object.keys(calls))
-    return call(request, method, calls[method]!(dice)) as Extract<ClientMessage, { kind: 'call' }>
+  read: (random, request) => ({ kind: 'read', request, ...selection(random), ...reading(random) }),
+  call(random, request) {
+    const method = one(random, Object.keys(calls))
+    return call(request, method, calls[method]!(random)) as Extract<ClientMessage, { kind: 'call' }>
   },
-  subscribe: (dice, request) => ({ kind: 'subscribe', request, ...selection(dice), ...following(dice) }),
-  consume: (dice, request) => ({
+  subscribe: (random, request) => ({ kind: 'subscribe', request, ...selection(random), ...following(random) }),
+  consume: (random, request) => ({
     kind: 'consume',
     request,
-    group: one(dice, ['orders-own', 'orders-all', theirGroup, 'none']),
+    group: one(random, ['orders-own', 'orders-all', theirGroup, 'none']),
     creditBytes: 100_000,
   }),
-  credit: (_dice, request) => ({ kind: 'credit', request, bytes: 100 }),
-  begin: (dice, request) => ({ kind: 'begin', request, generation: dice(9), positions: [1, 2, 3] }),
-  acknowledge: (dice, request) => ({ kind: 'acknowledge', request, generation: dice(9), positions: [1, 2, 3] }),
-  reject: (dice, request) => ({ kind: 'reject', request, generation: dice(9), position: 1 + dice(3), rejection: 'park', reason: '' }),
+  credit: (_random, request) => ({ kind: 'credit', request, bytes: 100 }),
+  begin: (random, request) => ({ kind: 'begin', request, generation: random(9), positions: [1, 2, 3] }),
+  acknowledge: (random, request) => ({ kind: 'acknowledge', request, generation: random(9), positions: [1, 2, 3] }),
+  reject: (random, request) => ({
+    kind: 'reject',
+    request,
+    generation: random(9),
+    position: 1 + random(3),
+    rejection: 'park',
+    reason: '',
+  }),
   // The messages are sent in this order, so the consumer stays open until this `cancel`.
-  cancel: (_dice, request) => ({ kind: 'cancel', request }),
+  cancel: (_random, request) => ({ kind: 'cancel', request }),
   ping: () => ({ kind: 'ping' }),
 }

@@ -7,7 +7,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import type { ClientMessage } from '@synod/client-protocol'
 import { pino } from 'pino'
 import { NodeMetrics, nodeConfigSchema, openOperatingServer } from 'synod'
@@ -144,17 +144,17 @@ describe('over HTTP', () => {
         operation.operationId === undefined ? [] : [{ path, method: method.toUpperCase(), operation }],
       ),
     )
-    const dice = seededDice(1)
+    const random = seededIntegers(1)
     const answered = new Set<string>()
     let seen = 0
     for (let draw = 0; draw < requestsPerOperation; draw++) {
       // Append to the stream in every round, because some of the requests delete it.
       await post(`${node.url}/streams/order-1`, '[{"type":"Added","data":1}]', { authorization: 'Bearer of-admin' })
       for (const { path, method, operation } of operations) {
-        const drawn = drawRequest(dice, path, operation)
+        const drawn = drawRequest(random, path, operation)
         const hasTwoDoors = operating.routes.has(path.replaceAll(/{(\w+)}/g, ':$1'))
-        const url = `http://127.0.0.1:${(hasTwoDoors && dice(2) === 0 ? operating : node).port}`
-        const sent = method === 'GET' && !path.endsWith('/subscription') && dice(5) === 0 ? 'HEAD' : method
+        const url = `http://127.0.0.1:${(hasTwoDoors && random(2) === 0 ? operating : node).port}`
+        const sent = method === 'GET' && !path.endsWith('/subscription') && random(5) === 0 ? 'HEAD' : method
         const said = `${sent} ${url}${drawn.path} ${drawn.body}`
         const answer = await answerTo(url, sent, drawn)
         if (answer.includes(mark)) expect.fail(`${said} was answered with ${answer}`)
@@ -188,7 +188,7 @@ test('no message to a client reveals anything about others', { timeout: 120_000 
   client.send(call(1, 'unknown', {}))
   const { message } = await client.next('refused')
   expect(Object.keys(calls).join(', ')).toBe(/the methods are (.*)$/.exec(message)?.[1])
-  const dice = seededDice(2)
+  const random = seededIntegers(2)
   let request = 1
   let seen = 0
   const kinds = Object.keys(messages) as (keyof typeof messages)[]
@@ -198,7 +198,7 @@ test('no message to a client reveals anything about others', { timeout: 120_000 
     received.length = 0
     const isAnswer = ['credit', 'cancel', 'begin', 'acknowledge', 'reject', 'ping'].includes(kind)
     const asked = isAnswer ? request : ++request
-    const sent = messages[kind](dice, asked)
+    const sent = messages[kind](random, asked)
     client.send(sent, { kind: 'ping' })
     const last = (
       await client.until((one) =>

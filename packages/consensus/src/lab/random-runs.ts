@@ -141,8 +141,8 @@ function checkProgress<M>(world: World<M>, seed: number): void {
       `seed ${seed}: ${[...world.nodes.values()].map((each) => `${each.id} ${each.role?.role} ${each.delivered}`).join(', ')}`
     let offer = 0
     const isOffered = (): boolean => {
-      const fate = node.offers.get(offer)
-      if (fate === undefined || fate === 'refused' || fate === 'abandoned')
+      const outcome = node.offers.get(offer)
+      if (outcome === undefined || outcome === 'refused' || outcome === 'abandoned')
         offer = node.offer(encoder.encode(`last of ${node.id} ${world.now}`))
       return node.offers.get(offer) === 'offered'
     }

@@ -1,4 +1,4 @@
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import { expect, test } from 'vitest'
 import { cellKeyBytesMax, type Cell, type ReadSide } from '../read-side/read-side.ts'
 import type { SideUnderTest } from './side-under-test.ts'
@@ -53,7 +53,7 @@ export function cellsConformance(use: SideUnderTest): void {
   test('the largest keys, and large values', async () => {
     const [one, other] = ['é'.repeat(cellKeyBytesMax / 2), `${'é'.repeat(cellKeyBytesMax / 2 - 1)}ab`]
     // Bytes that do not compress.
-    const random = seededDice(7)
+    const random = seededIntegers(7)
     const large = Uint8Array.from({ length: 300_000 }, () => random(256))
     const more = Array.from({ length: 9 }, (_, at) => ({ key: `large ${at}`, value: large.subarray(at, 299_999 - at) }))
     await set({ key: one, value: large }, cell(other, 1), ...more)
@@ -77,7 +77,7 @@ export function cellsConformance(use: SideUnderTest): void {
   })
 
   test('cells equal a simple model after random flushes and restarts', async () => {
-    const random = seededDice(20_261_124)
+    const random = seededIntegers(20_261_124)
     const key = () => ['x', 'x/', 'x/y', 'z'][random(4)]! + String(random(12))
     for (let round = 0; round < 40; round++) {
       const keys = new Set(Array.from({ length: random(6) }, key))

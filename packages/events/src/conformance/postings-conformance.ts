@@ -1,4 +1,4 @@
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import { categoryOf } from '@synod/event-record'
 import { expect, test } from 'vitest'
 import type { PostingsQuestion, ReadSide } from '../read-side/read-side.ts'
@@ -71,7 +71,7 @@ export function postingsConformance(use: SideUnderTest): void {
     for (let flush = 0; flush < 20; flush++) await use.flush([Array.from({ length: 60 }, () => 1)])
     await use.flush([Array.from({ length: 1500 }, () => 1)])
     const head = use.samples.mark.position
-    const random = seededDice(20_261_125)
+    const random = seededIntegers(20_261_125)
     const terms = [all, rare, termOf('type', 'type 0'), termOf('type', 'type 3'), termOf('type', 'nothing has it')]
     const questions = Array.from({ length: 1024 }, (_, at) => {
       const term = terms[random(terms.length)]!
@@ -135,7 +135,7 @@ export function postingsConformance(use: SideUnderTest): void {
   })
 
   test('postings equal a simple model after random flushes and restarts', async () => {
-    const random = seededDice(20_261_123)
+    const random = seededIntegers(20_261_123)
     const terms = [all, rare, ...Array.from({ length: 5 }, (_, type) => termOf('type', `type ${type}`))]
     for (let round = 0; round < 30; round++) {
       await use.flush(Array.from({ length: random(3) }, () => Array.from({ length: random(random(4) === 0 ? 900 : 9) }, () => 1)))

@@ -2,7 +2,7 @@
  * The tests that every read side must pass. Call `readSideConformance` in a test file. The suite needs only vitest.
  * `make` provides empty storage for each test. Set `isDurable` to false if the storage is lost with the process.
  */
-import { seededDice } from '@synod/codec'
+import { seededIntegers } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
 import type { EventRow, SlotToFlush } from '../read-side/read-side.ts'
 import { cellsConformance } from './cells-conformance.ts'
@@ -183,7 +183,7 @@ export function readSideConformance(name: string, make: () => Promise<ReadSideUn
     })
 
     test('the read side equals a simple model after random flushes and crashes', async () => {
-      const random = seededDice(20_261_103)
+      const random = seededIntegers(20_261_103)
       for (let round = 0; round < 40; round++) {
         const slots = Array.from({ length: random(4) }, () =>
           Array.from({ length: random(6) }, () => 1 + random(use.samples.revisions.length + 1)),

@@ -117,7 +117,7 @@ class Ticker implements Ticking {
     const { signal } = proposing
     const outcome = await log.propose({ version: commandVersion, principal: '', body: encodeTick(tick), blobs: [] }, { signal })
     cancel()
-    if (outcome.fate === 'answered' && outcome.output.kind === 'retention') {
+    if (outcome.kind === 'answered' && outcome.output.kind === 'retention') {
       this.#ticks++
       this.#reportedPosition = flushedPosition
       this.#reportedVoters = tick.voters

@@ -2,7 +2,7 @@
  * The conformance suite for every loglet, whether it is a protocol core in its runtime or an external sequencer. The
  * declared capabilities decide which cases apply.
  */
-import { bytesEqual, seededDice, type Bytes } from '@synod/codec'
+import { bytesEqual, seededIntegers, type Bytes } from '@synod/codec'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { afterEach, describe, expect, it } from 'vitest'
 import { noopEntry } from '../entries/entry-codec.ts'
@@ -360,6 +360,6 @@ function firstTexts(count: number): string[] {
 
 /** Returns bytes that look random but depend only on the seed. */
 function noise(seed: number): Bytes {
-  const roll = seededDice(seed)
-  return Uint8Array.from({ length: (seed * 37) % 300 }, () => roll(256))
+  const random = seededIntegers(seed)
+  return Uint8Array.from({ length: (seed * 37) % 300 }, () => random(256))
 }

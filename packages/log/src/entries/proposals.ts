@@ -81,15 +81,15 @@ export class Proposals<O> {
   propose(command: Envelope, signal: AbortSignal | undefined): Promise<Outcome<O>> {
     const bytes = envelopeBytes(command)
     const { batchBytesMax, pendingCommandsMax } = this.#limits
-    if (this.#closed) return Promise.resolve({ fate: 'never', why: 'notServing' })
-    if (bytes > batchBytesMax) return Promise.resolve({ fate: 'never', why: 'tooLarge' })
+    if (this.#closed) return Promise.resolve({ kind: 'never', why: 'notServing' })
+    if (bytes > batchBytesMax) return Promise.resolve({ kind: 'never', why: 'tooLarge' })
     // The length of the queue counts too, because commands whose callers have given up remain in the queue until they
     // reach its front.
     if (Math.max(this.#open, this.#queue.length) >= pendingCommandsMax || this.#openBytes + bytes > pendingBytesMax) {
       this.#counters.busy++
-      return Promise.resolve({ fate: 'never', why: 'busy' })
+      return Promise.resolve({ kind: 'never', why: 'busy' })
     }
-    if (signal?.aborted === true) return Promise.resolve({ fate: 'never', why: 'notServing' })
+    if (signal?.aborted === true) return Promise.resolve({ kind: 'never', why: 'notServing' })
     this.#counters.proposed++
     return new Promise((settle) => {
       const proposal: Proposal<O> = { command, bytes, signal, settle, batch: undefined, settled: false }
@@ -115,7 +115,7 @@ export class Proposals<O> {
     for (const [at, proposal] of batch.proposals.entries())
       this.#settle(
         proposal,
-        outputs === undefined ? { fate: 'never', why: 'notServing' } : { fate: 'answered', slot, output: outputs[at]! },
+        outputs === undefined ? { kind: 'never', why: 'notServing' } : { kind: 'answered', slot, output: outputs[at]! },
       )
   }
 
@@ -221,8 +221,8 @@ export class Proposals<O> {
     this.#settle(
       proposal,
       /* @fault never-said-of-what-was-sent */ proposal.batch?.entry === undefined
-        ? { fate: 'never', why: 'notServing' }
-        : { fate: 'unknown', why },
+        ? { kind: 'never', why: 'notServing' }
+        : { kind: 'unknown', why },
     )
   }
 

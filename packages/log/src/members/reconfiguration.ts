@@ -174,14 +174,14 @@ export class Reconfiguration {
     await this.#provide(next, change.kind === 'switch' ? change : undefined)
     const leader = loglet.status().leader ?? this.#options.self
     const firstLeader = next.voters.some(({ node }) => node === leader) ? leader : next.voters[0]!.node
-    const fate = await loglet.offer(encodeEntry({ kind: 'seal', next: { ...next, firstLeader } }))
+    const outcome = await loglet.offer(encodeEntry({ kind: 'seal', next: { ...next, firstLeader } }))
     // The offer may have been refused because there is no leader. Or it may have been abandoned, in which case the seal
     // may still be decided. In both cases, the seal can be offered again, because only the first seal of an epoch
     // counts.
     await until(
       scheduler,
       () => epochs.chain.endOf(next.epoch - 1) !== undefined && epochs.running.record.configuration.epoch >= next.epoch,
-      fate === 'offered' ? answerMs : pauseMs,
+      outcome === 'offered' ? answerMs : pauseMs,
     )
   }
 

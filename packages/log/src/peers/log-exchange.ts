@@ -50,7 +50,7 @@ export type Topic = keyof typeof topics
  * Answers a peer's question. If it returns undefined, no answer is sent, and the peer may ask again. If it throws, the
  * peer gets a refusal with the error's message.
  */
-type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
+type QuestionHandler = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
 
 /** How long to wait for an answer, if the asker can use a late answer too. */
 export interface AnswerTimeout {
@@ -118,7 +118,7 @@ export class LogExchange {
   readonly #network: PeerNetwork
   readonly #scheduler: Scheduler
   readonly #channels: Readonly<Record<'question' | 'answer' | 'hint' | 'notice', number>>
-  readonly #answerers = new Map<number, Answerer>()
+  readonly #handlers = new Map<number, QuestionHandler>()
   readonly #questions = new Map<number, Question>()
   /** When the latest part of a large message arrived from each peer. */
   readonly #partAt = new Map<NodeId, number>()
@@ -155,8 +155,8 @@ export class LogExchange {
     network.on(this.#channels.notice, (from, body) => this.#onNotice(from, body))
   }
 
-  answer(topic: Topic, answerer: Answerer): void {
-    this.#answerers.set(topics[topic], answerer)
+  answer(topic: Topic, handler: QuestionHandler): void {
+    this.#handlers.set(topics[topic], handler)
   }
 
   /**
@@ -242,11 +242,11 @@ export class LogExchange {
   #onQuestion(from: NodeId, bytes: Bytes): void {
     const reader = new ByteReader(bytes)
     const [id, topic] = [reader.u53(), reader.u8()]
-    const answerer = this.#answerers.get(topic)
-    if (answerer === undefined || this.#answering >= answeringMax || this.#closed) return
+    const handler = this.#handlers.get(topic)
+    if (handler === undefined || this.#answering >= answeringMax || this.#closed) return
     this.#answering++
     const body = reader.raw(reader.remaining)
-    void this.#answer(from, id, async () => answerer(from, body)).finally(() => this.#answering--)
+    void this.#answer(from, id, async () => handler(from, body)).finally(() => this.#answering--)
   }
 
   async #answer(to: NodeId, id: number, make: () => Promise<Bytes | undefined>): Promise<void> {

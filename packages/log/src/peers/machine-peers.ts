@@ -17,7 +17,7 @@ export interface MachinePeers {
    * Sets the function that answers questions from the state machines of other nodes. If that function returns
    * undefined, no answer is sent.
    */
-  answer(answerer: (question: Bytes) => Promise<Bytes | undefined> | Bytes | undefined): void
+  answer(handler: (question: Bytes) => Promise<Bytes | undefined> | Bytes | undefined): void
 }
 
 export function machinePeers({ network, exchange }: LogPeers, chain: () => EpochChain): MachinePeers {
@@ -25,6 +25,6 @@ export function machinePeers({ network, exchange }: LogPeers, chain: () => Epoch
     nodes: () => network.peers,
     isRemoved: (node) => chain().hasRemoved(node),
     ask: (node, question, forMs) => exchange.ask(node, 'machine', question, forMs),
-    answer: (answerer) => exchange.answer('machine', (_, question) => answerer(question)),
+    answer: (handler) => exchange.answer('machine', (_, question) => handler(question)),
   }
 }

@@ -12,5 +12,5 @@ export function openExchanges(transport: { readonly frameBytesMax?: number } = {
     const options = { self, transport: network.transport(self, peers), scheduler, nonce: 1, peers }
     return openLogPeers(options as unknown as Parameters<typeof openLogPeers>[0], new Uint8Array(16), 'ab'.repeat(16), 1).exchange
   }
-  return { scheduler, faults, asker: open('n1'), answerer: open('n2') }
+  return { scheduler, faults, asker: open('n1'), handler: open('n2') }
 }

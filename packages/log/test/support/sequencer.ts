@@ -10,7 +10,7 @@ export class Sequencer {
   readonly entries: Bytes[] = []
   readonly #loglets = new Set<SequencerLoglet>()
   /** The outcomes of the next offers, in order. If the list is empty, the outcome is `offered`. */
-  readonly fates: ('offered' | 'refused' | 'abandoned' | 'abandonedButDecided' | 'abandonedAndDecidedLate')[] = []
+  readonly outcomes: ('offered' | 'refused' | 'abandoned' | 'abandonedButDecided' | 'abandonedAndDecidedLate')[] = []
   /** Abandoned entries that are decided before the next offered entry. */
   readonly late: Bytes[] = []
   available = true
@@ -62,11 +62,11 @@ class SequencerLoglet implements Loglet {
   }
 
   async offer(entry: Bytes): Promise<'offered' | 'refused' | 'abandoned'> {
-    const fate = this.#sequencer.fates.shift() ?? 'offered'
-    if (fate === 'refused') return 'refused'
-    if (fate === 'abandonedAndDecidedLate') this.#sequencer.late.push(entry)
-    else if (fate !== 'abandoned') this.#sequencer.decide(entry)
-    return fate === 'offered' ? 'offered' : 'abandoned'
+    const outcome = this.#sequencer.outcomes.shift() ?? 'offered'
+    if (outcome === 'refused') return 'refused'
+    if (outcome === 'abandonedAndDecidedLate') this.#sequencer.late.push(entry)
+    else if (outcome !== 'abandoned') this.#sequencer.decide(entry)
+    return outcome === 'offered' ? 'offered' : 'abandoned'
   }
 
   async barrier(): Promise<number> {

@@ -2,7 +2,7 @@ import type { ProtocolDefinition } from '@synod/consensus'
 import type { LogletFactory } from '@synod/log'
 import type { ExploredCore } from '../explorer/explored-core.ts'
 import type { TraceRecorder } from '../specification/trace-recorder.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import type { Streams } from '../world/streams.ts'
 
 export type CoreOptions = Readonly<Record<string, number | string | boolean>>
@@ -22,7 +22,7 @@ export interface Core<Name extends string = string> {
    * Picks random timeouts and limits for the protocol. The limits are low, so that a run can reach them. Changing how
    * many random numbers this method draws also changes all later random choices for the same seed.
    */
-  drawOptions(dice: Dice): CoreOptions
+  drawOptions(random: Random): CoreOptions
   /**
    * Imports the package. Outside this method, the core's file in `cores/` must import only types from the package. That
    * file is loaded before faults are planted, and a fault can only be planted in a module that is not loaded yet.
@@ -45,6 +45,6 @@ export interface CoreEnvironment {
 export type CoreFactory = (options: unknown, environment?: CoreEnvironment) => ProtocolDefinition<unknown> | LogletFactory
 
 /** Draws the heartbeat interval and the election timeout. Most seeds keep the defaults. */
-export function drawElectionOptions(dice: Dice): Record<string, number> {
-  return dice.chance(0.3) ? { heartbeatMs: dice.whole(40, 200), electionTimeoutMs: dice.whole(600, 1_500) } : {}
+export function drawElectionOptions(random: Random): Record<string, number> {
+  return random.chance(0.3) ? { heartbeatMs: random.integer(40, 200), electionTimeoutMs: random.integer(600, 1_500) } : {}
 }

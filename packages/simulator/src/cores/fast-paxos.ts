@@ -1,6 +1,6 @@
 import type { FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import { neverMs, roundText, withoutTimes, type ExploredCore } from '../explorer/explored-core.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
 /** These bounds allow two classic rounds. The fast round is always explored, and does not count towards that limit. */
@@ -43,11 +43,11 @@ export const fastPaxos: Core<'fast'> = {
   explored,
 }
 
-function drawOptions(dice: Dice): CoreOptions {
-  const options = drawElectionOptions(dice)
-  if (dice.chance(0.3)) options['fastTimeoutMs'] = dice.whole(10, 400)
-  if (dice.chance(0.3)) options['windowMax'] = options['heldMax'] = dice.whole(2, 64)
-  if (dice.chance(0.2)) options['repairsMax'] = dice.whole(1, 4)
-  if (dice.chance(0.2)) options['offerTimeoutMs'] = dice.whole(300, 5_000)
+function drawOptions(random: Random): CoreOptions {
+  const options = drawElectionOptions(random)
+  if (random.chance(0.3)) options['fastTimeoutMs'] = random.integer(10, 400)
+  if (random.chance(0.3)) options['windowMax'] = options['heldMax'] = random.integer(2, 64)
+  if (random.chance(0.2)) options['repairsMax'] = random.integer(1, 4)
+  if (random.chance(0.2)) options['offerTimeoutMs'] = random.integer(300, 5_000)
   return options
 }

@@ -1,7 +1,7 @@
 /** The loglet that reads from a NATS JetStream stream. The stream itself is simulated too. */
 import type { LogletOptions } from '@synod/log'
 import type { Core, CoreOptions } from './core.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 
 export const jetstream: Core<'jetstream'> = {
   name: 'jetstream',
@@ -23,6 +23,6 @@ export const jetstream: Core<'jetstream'> = {
   },
 }
 
-function drawOptions(dice: Dice): CoreOptions {
-  return { offerMsMax: dice.whole(300, 5_000), messageBytesMax: dice.chance(0.5) ? dice.whole(200, 2_000) : 1024 * 1024 }
+function drawOptions(random: Random): CoreOptions {
+  return { offerMsMax: random.integer(300, 5_000), messageBytesMax: random.chance(0.5) ? random.integer(200, 2_000) : 1024 * 1024 }
 }

@@ -1,7 +1,7 @@
 /** Basic Paxos and Multi-Paxos. */
 import type { PaxosMessage } from '@synod/consensus-paxos'
 import { neverMs, roundText, withoutTimes, type ExploredCore, type SpecifiedSteps } from '../explorer/explored-core.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
 const noTimeouts = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeoutMs: neverMs }
@@ -91,7 +91,7 @@ function paxos<Mode extends 'basic' | 'multi'>(mode: Mode): Core<Mode> {
     name: mode,
     package: '@synod/consensus-paxos',
     isReplayed: true,
-    drawOptions: (dice) => ({ mode, ...drawOptions(dice) }),
+    drawOptions: (random) => ({ mode, ...drawOptions(random) }),
     load: async () => {
       const { protocol } = await import('@synod/consensus-paxos')
       return (options, environment) => environment?.recorder.watch(protocol(options)) ?? protocol(options)
@@ -100,12 +100,12 @@ function paxos<Mode extends 'basic' | 'multi'>(mode: Mode): Core<Mode> {
   }
 }
 
-function drawOptions(dice: Dice): CoreOptions {
-  const options = drawElectionOptions(dice)
-  if (dice.chance(0.3)) options['windowMax'] = options['heldMax'] = dice.whole(2, 64)
-  if (dice.chance(0.2)) options['farBehindMax'] = dice.whole(1, 50)
-  if (dice.chance(0.2)) options['messageBytesMax'] = dice.whole(500, 5_000)
-  if (dice.chance(0.2)) options['repairsMax'] = dice.whole(1, 4)
-  if (dice.chance(0.2)) options['offerTimeoutMs'] = dice.whole(300, 5_000)
+function drawOptions(random: Random): CoreOptions {
+  const options = drawElectionOptions(random)
+  if (random.chance(0.3)) options['windowMax'] = options['heldMax'] = random.integer(2, 64)
+  if (random.chance(0.2)) options['farBehindMax'] = random.integer(1, 50)
+  if (random.chance(0.2)) options['messageBytesMax'] = random.integer(500, 5_000)
+  if (random.chance(0.2)) options['repairsMax'] = random.integer(1, 4)
+  if (random.chance(0.2)) options['offerTimeoutMs'] = random.integer(300, 5_000)
   return options
 }

@@ -1,6 +1,6 @@
 import type { RaftMessage } from '@synod/consensus-raft'
 import { neverMs, withoutTimes, type ExploredCore } from '../explorer/explored-core.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
 /**
@@ -46,10 +46,10 @@ export const raft: Core<'raft'> = {
   explored,
 }
 
-function drawOptions(dice: Dice): CoreOptions {
-  const options = drawElectionOptions(dice)
-  if (dice.chance(0.3)) options['windowMax'] = dice.whole(2, 64)
-  if (dice.chance(0.2)) options['messageBytesMax'] = dice.whole(500, 5_000)
-  if (dice.chance(0.2)) options['offerTimeoutMs'] = dice.whole(300, 5_000)
+function drawOptions(random: Random): CoreOptions {
+  const options = drawElectionOptions(random)
+  if (random.chance(0.3)) options['windowMax'] = random.integer(2, 64)
+  if (random.chance(0.2)) options['messageBytesMax'] = random.integer(500, 5_000)
+  if (random.chance(0.2)) options['offerTimeoutMs'] = random.integer(300, 5_000)
   return options
 }

@@ -19,7 +19,7 @@ const within =
     return number
   }
 
-const { protocol, apart, quorumTooSmall, ...given } = new Command('explore')
+const { protocol, splitWrites, quorumTooSmall, ...given } = new Command('explore')
   .description(
     'Visits every state that a real core can reach within bounds, breadth-first, and checks each of them. Paxos is also compared with its specification.',
   )
@@ -35,7 +35,7 @@ const { protocol, apart, quorumTooSmall, ...given } = new Command('explore')
   .option('--values <n>', 'different entries that are offered', within(0, 4))
   .option('--slots <n>', 'slots', within(1, 3))
   .option('--crashes <n>', 'crashes in total, counted over all nodes, each with a restart from what is durable (default: 0)', within(0, 3))
-  .option('--apart', 'makes a write and the messages that wait for it two steps, so a crash can come between them', false)
+  .option('--split-writes', 'makes a write and the messages that wait for it two steps, so a crash can come between them', false)
   .option('--quorum-too-small', 'makes phase-2 quorums one node too small, which must break agreement', false)
   .option('--states-max <n>', 'gives up after this many states', within(1, 100_000_000), defaultStatesMax)
   .addHelpText(
@@ -45,21 +45,21 @@ Every run includes messages that are lost, repeated, reordered or delayed. Each 
 
   pnpm explore                                                              Paxos: two proposers, two rounds
   pnpm explore --proposers 3 --ballots 3 --rounds 1                         three proposers with a round each
-  pnpm explore --apart --crashes 1 --proposers 1                            a crash between a write and its messages
+  pnpm explore --split-writes --crashes 1 --proposers 1                     a crash between a write and its messages
   pnpm explore --protocol multi                                             a leader change
   pnpm explore --protocol multi --slots 2 --proposers 1 --values 1 --crashes 1  a log of two slots, with a crash of any node
   pnpm explore --protocol fast                                              Fast Paxos: a collision in the fast round
   pnpm explore --quorum-too-small                                           must find a violation`,
   )
   .parse()
-  .opts<{ protocol: Mode; apart: boolean; quorumTooSmall: boolean; statesMax: number } & Partial<Bounds>>()
+  .opts<{ protocol: Mode; splitWrites: boolean; quorumTooSmall: boolean; statesMax: number } & Partial<Bounds>>()
 
 const bounds: Bounds = {
   ...coreOf(protocol).explored!.bounds,
   crashes: 0,
   ...given,
   core: protocol,
-  splitsSyncAndSend: apart,
+  splitsSyncAndSend: splitWrites,
   hasSmallQuorum: quorumTooSmall,
 }
 

@@ -32,33 +32,33 @@ const refusals = [
 
 export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
   readonly #revisions = new Map<string, number>()
-  readonly #retained = this.options.dice.named('retained')
+  readonly #retained = this.options.random.named('retained')
   /** Events that the client has read. Some of the client's appends require these events to still be visible. */
   #read: readonly EventPlace[] = []
   #head = 0
   #count = 0
 
   protected operate(): Promise<void> {
-    const { dice, plan } = this.options
-    return dice.chance(plan.appendShare) ? this.#append() : this.#query()
+    const { random, plan } = this.options
+    return random.chance(plan.appendShare) ? this.#append() : this.#query()
   }
 
   async #append(): Promise<void> {
-    const { world, dice, plan, name, number, tally, trace, history } = this.options
+    const { world, random, plan, name, number, tally, trace, history } = this.options
     const identity = `${name}.${++this.#count}`
-    const drawn = drawWrites(dice, plan.eventsMax, this.#revisions)
+    const drawn = drawWrites(random, plan.eventsMax, this.#revisions)
     const { checks } = drawn
     const writes =
       plan.retentionClients === 0 ? drawn.writes : drawn.writes.map((write, at) => (at === 0 ? this.#toRetained(write) : write))
-    const condition = drawCondition(dice, this.#head)
-    const way = dice.pick(['ids', 'key', 'both', 'neither'])
+    const condition = drawCondition(random, this.#head)
+    const way = random.pick(['ids', 'key', 'both', 'neither'])
     const known = { hasIds: way === 'ids' || way === 'both', hasKey: way === 'key' || way === 'both' }
     const isRetried = mayTryAgain(plan, known)
     let event = 0
     const drawnWrites = writes.map(({ stream, expected, count }, write): SimWrite => {
       const events = Array.from({ length: count }, (_, at) => {
         const id = known.hasIds ? idOf(0xb000_0000 + number, this.#count, event++) : undefined
-        return simEvent(`${identity}/${write}`, at, dice.whole(0, plan.paddingBytesMax), id, drawLabels(dice))
+        return simEvent(`${identity}/${write}`, at, random.integer(0, plan.paddingBytesMax), id, drawLabels(random))
       })
       return { stream, expected, events }
     })
@@ -74,11 +74,11 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
     let reply: Reply<Appended> = { kind: 'none' }
     let outcome: BoundaryAppend['outcome'] = { kind: 'unknown' }
     while (outcome.kind === 'unknown' && tries < plan.triesMax && (tries === 0 || isRetried) && !(this.isOver && tries > 0)) {
-      if (tries++ > 0) await world.sleep(dice.exponential(100))
+      if (tries++ > 0) await world.sleep(random.exponential(100))
       reply = await this.send(this.drawNode(), (events, signal) =>
         events.append({ writes: drawnWrites.map(toWrite), ...asked }, { signal }),
       )
-      const isRepeated = reply.kind === 'answer' && isRetried && tries < plan.triesMax && dice.chance(plan.repeatRate)
+      const isRepeated = reply.kind === 'answer' && isRetried && tries < plan.triesMax && random.chance(plan.repeatRate)
       if (isRepeated) tally.add('boundary appends repeated')
       else outcome = this.#outcomeOf(reply, identity)
     }
@@ -112,10 +112,10 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
 
   /** Sometimes redirects the write to one of the streams whose retention the retention clients change. */
   #toRetained(write: BoundaryAppend['writes'][number]): BoundaryAppend['writes'][number] {
-    const dice = this.#retained
-    if (dice.chance(0.4)) return write
-    const stream = dice.pick(retainedStreams)
-    return { ...write, stream, expected: dice.chance(0.5) ? 'any' : drawExpected(dice, this.#revisions.get(stream)) }
+    const random = this.#retained
+    if (random.chance(0.4)) return write
+    const stream = random.pick(retainedStreams)
+    return { ...write, stream, expected: random.chance(0.5) ? 'any' : drawExpected(random, this.#revisions.get(stream)) }
   }
 
   #outcomeOf(reply: Reply<Appended>, identity: string): BoundaryAppend['outcome'] {
@@ -131,16 +131,16 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
   }
 
   async #query(): Promise<void> {
-    const { world, dice, plan, name, tally, trace, history } = this.options
-    const direction = dice.chance(0.7) ? 'forward' : 'backward'
-    const from = direction === 'forward' || dice.chance(0.5) ? dice.whole(1, Math.max(1, this.#head)) : undefined
+    const { world, random, plan, name, tally, trace, history } = this.options
+    const direction = random.chance(0.7) ? 'forward' : 'backward'
+    const from = direction === 'forward' || random.chance(0.5) ? random.integer(1, Math.max(1, this.#head)) : undefined
     const asked: QueryOptions = {
-      filter: drawFilter(dice),
+      filter: drawFilter(random),
       direction,
-      limit: dice.whole(1, 20),
-      consistency: dice.chance(plan.localShare) ? 'local' : 'linearizable',
+      limit: random.integer(1, 20),
+      consistency: random.chance(plan.localShare) ? 'local' : 'linearizable',
       ...(from === undefined ? {} : { from }),
-      ...(dice.chance(0.3) ? { atLeast: this.#head } : {}),
+      ...(random.chance(0.3) ? { atLeast: this.#head } : {}),
     }
     const call = world.stamp()
     const reply = await this.send(this.drawNode(), (events, signal) => events.query({ ...asked, signal }))

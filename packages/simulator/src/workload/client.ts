@@ -66,15 +66,15 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
   }
 
   protected operate(): Promise<void> {
-    const { dice, plan } = this.options
-    return dice.chance(plan.appendShare) ? this.#operateAppend() : this.#operateRead()
+    const { random, plan } = this.options
+    return random.chance(plan.appendShare) ? this.#operateAppend() : this.#operateRead()
   }
 
   async #operateAppend(): Promise<void> {
-    const { dice, plan } = this.options
-    if (this.#acknowledged !== undefined && dice.chance(plan.forgets === 'nothing' ? 0.02 : 0.2)) return this.#misuse(this.#acknowledged)
-    const way = dice.pick(['ids', 'key', 'both', 'neither'])
-    const stream = `s${dice.whole(1, plan.streams)}`
+    const { random, plan } = this.options
+    if (this.#acknowledged !== undefined && random.chance(plan.forgets === 'nothing' ? 0.02 : 0.2)) return this.#misuse(this.#acknowledged)
+    const way = random.pick(['ids', 'key', 'both', 'neither'])
+    const stream = `s${random.integer(1, plan.streams)}`
     const append = this.#drawAppend({
       stream,
       expected: this.#drawExpected(stream),
@@ -85,26 +85,26 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
   }
 
   async #operateRead(): Promise<void> {
-    const { dice, plan } = this.options
-    await this.#read(this.#drawRead(dice.chance(plan.localShare) ? 'local' : 'linearizable'), this.#choose(), plan.callMsMax)
+    const { random, plan } = this.options
+    await this.#read(this.#drawRead(random.chance(plan.localShare) ? 'local' : 'linearizable'), this.#choose(), plan.callMsMax)
   }
 
   #drawRead(kind: Parameters<typeof drawRead>[1]): DrawnRead {
-    const { dice, plan } = this.options
+    const { random, plan } = this.options
     const streams = Array.from({ length: plan.streams }, (_, at) => `s${at + 1}`)
-    return drawRead(dice, kind, streams, plan.retentionClients > 0)
+    return drawRead(random, kind, streams, plan.retentionClients > 0)
   }
 
   #drawExpected(stream: string): Expected {
-    const { dice } = this.options
+    const { random } = this.options
     const known = this.#revisions.get(stream)
-    switch (dice.whole(0, 5)) {
+    switch (random.integer(0, 5)) {
       case 0:
         return 'noStream'
       case 1:
         return 'streamExists'
       case 2:
-        return dice.whole(0, (known ?? 0) + 3)
+        return random.integer(0, (known ?? 0) + 3)
       case 3:
         return known ?? 'noStream'
       default:
@@ -113,12 +113,17 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
   }
 
   #drawAppend(of: { stream: string; expected: Expected; hasKey: boolean; hasIds: boolean }): Append {
-    const { dice, plan, name, number } = this.options
+    const { random, plan, name, number } = this.options
     const identity = `${name}.${++this.#count}`
     const { stream, expected, hasKey, hasIds } = of
-    const isLarge = plan.largeRate > 0 && dice.chance(plan.largeRate)
-    const events = Array.from({ length: dice.whole(1, isLarge ? 4 : plan.eventsMax) }, (_, at) =>
-      simEvent(identity, at, isLarge ? 1_000_000 : dice.whole(0, plan.paddingBytesMax), hasIds ? idOf(number, this.#count, at) : undefined),
+    const isLarge = plan.largeRate > 0 && random.chance(plan.largeRate)
+    const events = Array.from({ length: random.integer(1, isLarge ? 4 : plan.eventsMax) }, (_, at) =>
+      simEvent(
+        identity,
+        at,
+        isLarge ? 1_000_000 : random.integer(0, plan.paddingBytesMax),
+        hasIds ? idOf(number, this.#count, at) : undefined,
+      ),
     )
     const request = { write: { stream, events, expected }, principal: name, ...(hasKey ? { idempotencyKey: `key ${this.#count}` } : {}) }
     return { identity, request, isRetried: mayTryAgain(plan, of), remembersRefusals: hasKey && plan.forgets !== 'keys' }
@@ -126,7 +131,7 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
 
   /** Returns true if the operation was answered. */
   async #append(append: Append, bounds: { triesMax?: number; untilMs?: number; at?: SimNode; callMs?: number }): Promise<boolean> {
-    const { world, dice, plan, name, trace, history } = this.options
+    const { world, random, plan, name, trace, history } = this.options
     const { triesMax = Infinity, untilMs = Infinity, at, callMs } = bounds
     const { identity, request: asked, isRetried, remembersRefusals } = append
     const { stream, expected, events } = asked.write
@@ -136,8 +141,8 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
     let reply: Reply<Appended> = { kind: 'none' }
     let outcome: AppendOperation['outcome'] = { kind: 'unknown' }
     while (outcome.kind === 'unknown' && tries < triesMax && world.now < untilMs && (tries === 0 || isRetried)) {
-      if (tries > 0) await world.sleep(dice.exponential(100))
-      const isHedged = isRetried && callMs === undefined && dice.chance(plan.hedgeRate)
+      if (tries > 0) await world.sleep(random.exponential(100))
+      const isHedged = isRetried && callMs === undefined && random.chance(plan.hedgeRate)
       tries += isHedged ? 2 : 1
       const calls = [this.#call(at ?? this.#choose(), asked, callMs)]
       if (isHedged) calls.push(this.#call(at ?? this.drawNode(), asked))
@@ -268,8 +273,8 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
   }
 
   #choose(): SimNode {
-    const { dice, plan, nodes } = this.options
-    if (this.#node === undefined || !nodes().includes(this.#node) || !dice.chance(plan.sameNodeRate)) this.#node = this.drawNode()
+    const { random, plan, nodes } = this.options
+    if (this.#node === undefined || !nodes().includes(this.#node) || !random.chance(plan.sameNodeRate)) this.#node = this.drawNode()
     return this.#node
   }
 }

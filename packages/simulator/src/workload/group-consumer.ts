@@ -7,7 +7,7 @@ import type { GroupDefinition, Rejection } from '@synod/event-record'
 import type { GroupConsumer as Consumer } from '@synod/events'
 import type { GroupDelivery, GroupHistory } from '../checkers/groups.ts'
 import type { SeenEvent } from '../checkers/history.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import { temporaryCodes } from './request.ts'
 import { seen } from './sim-event.ts'
 import { Reader, type ReaderConnection } from './reader.ts'
@@ -33,16 +33,16 @@ const fastHandleMsMean = 0.5
 /** A value for `parkedMax` that is higher than the number of events that any seed parks. */
 export const parkedMaxWide = 10_000
 
-export function drawGroup(dice: Dice): WatchedGroup {
-  const parkedMax = dice.named('parked').whole(1, 20)
+export function drawGroup(random: Random): WatchedGroup {
+  const parkedMax = random.named('parked').integer(1, 20)
   return {
     group: 'g',
     definition: {
-      ...(dice.chance(0.6) ? { filter: { categories: dice.chance(0.5) ? ['room'] : ['room', 'desk'] } } : {}),
-      ...(dice.chance(0.4) ? { partitionBy: { tagPrefix: 'a:' } } : {}),
-      partitions: dice.whole(1, 8),
-      ackDeadlineMs: Math.round(dice.scaled(300, 5_000)),
-      attemptsMax: dice.whole(2, 6),
+      ...(random.chance(0.6) ? { filter: { categories: random.chance(0.5) ? ['room'] : ['room', 'desk'] } } : {}),
+      ...(random.chance(0.4) ? { partitionBy: { tagPrefix: 'a:' } } : {}),
+      partitions: random.integer(1, 8),
+      ackDeadlineMs: Math.round(random.logUniform(300, 5_000)),
+      attemptsMax: random.integer(2, 6),
       // The group parks at most this many events. A partition that needs to park one more stops, and continues when
       // `liveness.ts` raises the limit.
       parkedMax: parkedMax <= 8 ? parkedMax : parkedMaxWide,
@@ -89,16 +89,16 @@ export class GroupConsumer extends Reader<GroupConsumerOptions> {
     event: Parameters<typeof seen>[0] & { readonly partition: number; readonly attempt: number; readonly generation: number },
     { isOpen, leave }: ReaderConnection,
   ): void {
-    const { world, dice, name, history, tally } = this.options
+    const { world, random, name, history, tally } = this.options
     const { generation, partition, attempt, position } = event
     const delivery: GroupDelivery = { consumer: name, event: seen(event), generation, partition, attempt, at: world.stamp() }
     history.deliveries.push(delivery)
     history.unanswered.add(position)
     tally.add('group deliveries')
-    const fate = this.isSlow
-      ? dice.pick(['acknowledge', 'acknowledge', 'acknowledge', 'acknowledge', 'retry', 'park', 'skip', 'nothing', 'break'])
+    const reaction = this.isSlow
+      ? random.pick(['acknowledge', 'acknowledge', 'acknowledge', 'acknowledge', 'retry', 'park', 'skip', 'nothing', 'break'])
       : 'acknowledge'
-    const milliseconds = dice.exponential(this.isSlow ? handleMsMean : fastHandleMsMean)
+    const milliseconds = random.exponential(this.isSlow ? handleMsMean : fastHandleMsMean)
     world.after(milliseconds / 2, () => {
       if (!isOpen()) return
       history.begun.add(position)
@@ -106,16 +106,16 @@ export class GroupConsumer extends Reader<GroupConsumerOptions> {
     })
     world.after(milliseconds, () => {
       if (!isOpen()) return
-      if (fate === 'break' && dice.chance(0.1)) return leave()
-      if (fate === 'acknowledge' || fate === 'break') {
+      if (reaction === 'break' && random.chance(0.1)) return leave()
+      if (reaction === 'acknowledge' || reaction === 'break') {
         history.acknowledgements.push({ position, generation })
         // An acknowledgement from an earlier generation has no effect, so it does not answer a later delivery.
         const isStale = history.deliveries.some((other) => other.event.position === position && other.generation > generation)
         if (!isStale) history.unanswered.delete(position)
         consumer.acknowledge(generation, [position])
-      } else if (fate !== 'nothing') {
-        history.rejections.push({ position, generation, rejection: fate as Rejection })
-        consumer.reject(generation, position, fate as Rejection, 'drawn')
+      } else if (reaction !== 'nothing') {
+        history.rejections.push({ position, generation, rejection: reaction as Rejection })
+        consumer.reject(generation, position, reaction as Rejection, 'drawn')
       }
     })
   }

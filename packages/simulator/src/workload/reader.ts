@@ -44,10 +44,10 @@ export abstract class Reader<Options extends ClientOptions> {
   protected abstract onConnected(connection: ReaderConnection): () => Promise<void>
 
   async #live(reconnectMsMean: number): Promise<void> {
-    const { world, dice, nodes } = this.options
+    const { world, random, nodes } = this.options
     for (;;) {
-      await world.sleep(dice.exponential(this.isSlow ? reconnectMsMean : 50))
-      await this.#connect(dice.pick(nodes()))
+      await world.sleep(random.exponential(this.isSlow ? reconnectMsMean : 50))
+      await this.#connect(random.pick(nodes()))
     }
   }
 

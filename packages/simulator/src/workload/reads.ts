@@ -2,7 +2,7 @@
 import type { StoredRecord } from '@synod/event-record'
 import type { EventStore } from '@synod/events'
 import { revealedByAll, revealedByStream, type PageArguments, type Revealed } from '../checkers/revealed.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import { seen } from './sim-event.ts'
 
 export interface DrawnRead {
@@ -24,14 +24,14 @@ export interface DrawnRead {
  * Draws a random read. The kind `tail` reads only the newest event, linearizably. `mayHide` is true if retention may
  * hide events. In that case, the result of `readAll` cannot be interpreted until the final checks.
  */
-export function drawRead(dice: Dice, kind: 'tail' | 'linearizable' | 'local', streams: readonly string[], mayHide: boolean): DrawnRead {
+export function drawRead(random: Random, kind: 'tail' | 'linearizable' | 'local', streams: readonly string[], mayHide: boolean): DrawnRead {
   const consistency = kind === 'local' ? 'local' : 'linearizable'
-  const direction = kind === 'tail' || dice.chance(0.6) ? 'backward' : 'forward'
-  const isFromAnywhere = direction === 'forward' || dice.chance(0.3)
-  const from = kind !== 'tail' && isFromAnywhere ? dice.whole(0, dice.chance(0.5) ? 10 : 200) : undefined
-  const limit = kind === 'tail' ? 1 : dice.whole(1, 30)
+  const direction = kind === 'tail' || random.chance(0.6) ? 'backward' : 'forward'
+  const isFromAnywhere = direction === 'forward' || random.chance(0.3)
+  const from = kind !== 'tail' && isFromAnywhere ? random.integer(0, random.chance(0.5) ? 10 : 200) : undefined
+  const limit = kind === 'tail' ? 1 : random.integer(1, 30)
   const options: PageArguments = { consistency, direction, limit, ...(from === undefined ? {} : { from }) }
-  if (kind === 'tail' || dice.chance(0.5)) {
+  if (kind === 'tail' || random.chance(0.5)) {
     return {
       text: `${consistency} all ${direction} ${from ?? ''} ${limit}`,
       run: (events, signal) => events.readAll({ ...options, signal }),
@@ -42,7 +42,7 @@ export function drawRead(dice: Dice, kind: 'tail' | 'linearizable' | 'local', st
       refused: { kind: 'readAll', consistency: 'linearizable', head: { below: (from ?? 0) - 1 } },
     }
   }
-  const stream = dice.pick(streams)
+  const stream = random.pick(streams)
   return {
     text: `${consistency} ${stream} ${direction} ${from ?? ''} ${limit}`,
     run: (events, signal) => events.readStream(stream, { ...options, signal }),

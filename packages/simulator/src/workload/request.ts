@@ -4,7 +4,7 @@
  */
 import { EventStoreError, ReadSideError, type EventStore } from '@synod/events'
 import { StoreError } from '@synod/log'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import type { SimNode } from '../world/sim-node.ts'
 import type { World } from '../world/world.ts'
 
@@ -20,7 +20,7 @@ export type Work<T> = (events: EventStore, signal: AbortSignal) => Promise<T>
 
 export interface RequestOptions {
   readonly world: World
-  readonly dice: Dice
+  readonly random: Random
   readonly node: SimNode
   readonly withinMs: number
   readonly lossRate: number
@@ -48,12 +48,12 @@ export function isTemporary(error: unknown): boolean {
 }
 
 export function request<T>(options: RequestOptions, work: Work<T>): Promise<Reply<T>> {
-  const { world, dice, node, withinMs, lossRate } = options
-  const isLost = dice.chance(lossRate)
-  const isAnswerLost = dice.chance(lossRate)
-  const sendsAbort = dice.chance(0.7)
-  const thereMs = dice.exponential(transitMsMean)
-  const backMs = dice.exponential(transitMsMean)
+  const { world, random, node, withinMs, lossRate } = options
+  const isLost = random.chance(lossRate)
+  const isAnswerLost = random.chance(lossRate)
+  const sendsAbort = random.chance(0.7)
+  const thereMs = random.exponential(transitMsMean)
+  const backMs = random.exponential(transitMsMean)
   return new Promise((resolve) => {
     const aborting = world.request()
     let forget = (): void => {}

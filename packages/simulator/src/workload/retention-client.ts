@@ -8,7 +8,7 @@ import { EventStoreError } from '@synod/events'
 import type { HistoryOperation, PageArguments } from '../checkers/history.ts'
 import type { Refusal } from '../checkers/refusals.ts'
 import type { RetentionOperation } from '../checkers/retention.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import { drawLabels } from './boundaries.ts'
 import { codeOf, isTemporary, type Reply, type Work } from './request.ts'
 import { contentOf, seen, simEvent, toWrite } from './sim-event.ts'
@@ -34,9 +34,9 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
   #count = 0
 
   protected operate(): Promise<void> {
-    const { dice } = this.options
-    const stream = dice.pick(retainedStreams)
-    const what = dice.unit()
+    const { random } = this.options
+    const stream = random.pick(retainedStreams)
+    const what = random.unit()
     if (what < 0.2) return this.#setMetadata(stream)
     if (what < 0.28) return this.#delete(stream, what < 0.21)
     if (what < 0.33) return this.#metadata(stream)
@@ -45,15 +45,15 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
   }
 
   async #setMetadata(stream: string): Promise<void> {
-    const metadata = drawMetadata(this.options.dice)
+    const metadata = drawMetadata(this.options.random)
     const of = { op: 'setMetadata', stream } as const
     await this.#change(of, 'any', metadata, (store, signal) => store.retention.setMetadata(stream, metadata, { signal }))
   }
 
   async #delete(stream: string, isHard: boolean): Promise<void> {
-    const { dice } = this.options
+    const { random } = this.options
     const known = this.#revisions.get(stream)
-    const expected: Expected = known === undefined || dice.chance(0.6) ? 'any' : known
+    const expected: Expected = known === undefined || random.chance(0.6) ? 'any' : known
     const of = { op: isHard ? 'tombstone' : 'delete', stream } as const
     await this.#change(of, expected, {}, (store, signal) => store.retention.delete(stream, { isHard, expected, signal }))
   }
@@ -76,8 +76,8 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
   }
 
   async #metadata(stream: string): Promise<void> {
-    const { world, dice, plan, history, name } = this.options
-    const consistency = dice.chance(plan.localShare) ? 'local' : 'linearizable'
+    const { world, random, plan, history, name } = this.options
+    const consistency = random.chance(plan.localShare) ? 'local' : 'linearizable'
     const call = world.stamp()
     const reply = await this.sendToAnyNode((store, signal) => store.retention.metadata(stream, { consistency, signal }))
     const answer = this.#answerOf(reply, { what: `the metadata of ${stream}`, call, streams: [] })
@@ -88,10 +88,10 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
 
   /** Appends one event without retries. */
   async #append(stream: string): Promise<void> {
-    const { world, dice, history, tally, trace, name } = this.options
+    const { world, random, history, tally, trace, name } = this.options
     const identity = `${name}.${++this.#count}`
-    const expected: Expected = dice.chance(0.7) ? 'any' : dice.pick(['noStream', 'streamExists'] as const)
-    const events = [simEvent(identity, 0, dice.whole(0, 100), undefined, drawLabels(dice))]
+    const expected: Expected = random.chance(0.7) ? 'any' : random.pick(['noStream', 'streamExists'] as const)
+    const events = [simEvent(identity, 0, random.integer(0, 100), undefined, drawLabels(random))]
     const asked = { writes: [toWrite({ stream, expected, events })], principal: name }
     const call = world.stamp()
     trace.add(world.now, name, 'append', `${identity} ${stream} ${expected}`)
@@ -118,13 +118,13 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
   }
 
   async #look(stream: string): Promise<void> {
-    const { world, dice, plan, history, tally, trace, name } = this.options
-    const isForward = dice.chance(0.7)
+    const { world, random, plan, history, tally, trace, name } = this.options
+    const isForward = random.chance(0.7)
     const page: PageArguments = {
-      consistency: dice.chance(plan.localShare) ? 'local' : 'linearizable',
+      consistency: random.chance(plan.localShare) ? 'local' : 'linearizable',
       direction: isForward ? 'forward' : 'backward',
-      limit: dice.whole(1, 30),
-      ...(dice.chance(0.3) ? { from: dice.whole(0, 20) } : {}),
+      limit: random.integer(1, 30),
+      ...(random.chance(0.3) ? { from: random.integer(0, 20) } : {}),
     }
     const call = world.stamp()
     const reply = await this.sendToAnyNode((store, signal) => store.readStream(stream, { ...page, signal }))
@@ -163,11 +163,11 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
   }
 }
 
-function drawMetadata(dice: Dice): StreamMetadata {
+function drawMetadata(random: Random): StreamMetadata {
   return {
-    ...(dice.chance(0.4) ? { maxCount: dice.whole(1, 6) } : {}),
-    ...(dice.chance(0.4) ? { maxAgeSeconds: dice.whole(1, 4) } : {}),
-    ...(dice.chance(0.3) ? { truncateBefore: dice.whole(0, 15) } : {}),
-    ...(dice.chance(0.1) ? { custom: { drawn: dice.whole(0, 9) } } : {}),
+    ...(random.chance(0.4) ? { maxCount: random.integer(1, 6) } : {}),
+    ...(random.chance(0.4) ? { maxAgeSeconds: random.integer(1, 4) } : {}),
+    ...(random.chance(0.3) ? { truncateBefore: random.integer(0, 15) } : {}),
+    ...(random.chance(0.1) ? { custom: { drawn: random.integer(0, 9) } } : {}),
   }
 }

@@ -30,10 +30,10 @@ export class SubjectClient extends WorkloadClient<HistoryOperation[]> {
   }
 
   protected operate(): Promise<void> {
-    const { dice } = this.options
-    const what = dice.unit()
-    if (what < 0.45) return this.#append(dice.pick(people))
-    if (what < 0.6) return this.#forget(dice.pick(people))
+    const { random } = this.options
+    const what = random.unit()
+    if (what < 0.45) return this.#append(random.pick(people))
+    if (what < 0.6) return this.#forget(random.pick(people))
     return this.#look()
   }
 

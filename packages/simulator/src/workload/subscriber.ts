@@ -43,8 +43,8 @@ export class Subscriber extends Reader<SubscriberOptions> {
   }
 
   protected onConnected({ simProcess, events, signal, isOpen, leave }: ReaderConnection): () => Promise<void> {
-    const { world, dice, plan, stream, filter, name, tally } = this.options
-    const after = dice.chance(0.5) ? this.#event : this.#checkpoint
+    const { world, random, plan, stream, filter, name, tally } = this.options
+    const after = random.chance(0.5) ? this.#event : this.#checkpoint
     const options: SubscribeOptions = {
       ...(stream === undefined ? {} : { stream }),
       ...(filter === undefined ? {} : { filter }),
@@ -66,7 +66,7 @@ export class Subscriber extends Reader<SubscriberOptions> {
       tally.add('subscription messages')
       if (message.kind === 'event') this.#event = { position: message.event.position, fingerprint: message.fingerprint }
       else if (message.kind !== 'fellBehind') this.#checkpoint = { position: message.position, fingerprint: message.fingerprint }
-      if (dice.chance(0.002) && this.isSlow) leave()
+      if (random.chance(0.002) && this.isSlow) leave()
     }
     return async () => {
       let arrival = 0
@@ -75,9 +75,9 @@ export class Subscriber extends Reader<SubscriberOptions> {
           message.kind === 'events'
             ? message.events.map((event) => ({ kind: 'event', event: seen(event), fingerprint: fingerprintOf(event.record) }))
             : [message]
-        arrival = Math.max(arrival, world.now + dice.exponential(1))
+        arrival = Math.max(arrival, world.now + random.exponential(1))
         for (const one of delivered) world.at(arrival, () => take(one))
-        if (this.isSlow && plan.slowSubscriberMs > 0) await simProcess.sleep(dice.exponential(plan.slowSubscriberMs))
+        if (this.isSlow && plan.slowSubscriberMs > 0) await simProcess.sleep(random.exponential(plan.slowSubscriberMs))
       }
     }
   }

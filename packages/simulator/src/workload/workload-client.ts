@@ -1,5 +1,5 @@
 import type { Violation } from '../checkers/violation.ts'
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 import type { NodeEnvironment } from '../world/node-environment.ts'
 import type { SimNode } from '../world/sim-node.ts'
 import { request, type Reply, type Work } from './request.ts'
@@ -9,7 +9,7 @@ export interface ClientOptions extends Pick<NodeEnvironment, 'world' | 'trace' |
   readonly name: string
   /** The number of the client among those of its kind. */
   readonly number: number
-  readonly dice: Dice
+  readonly random: Random
   readonly plan: WorkloadPlan
   /**
    * The nodes that the client can use now. In the liveness phase, these are the nodes that must serve requests. Before
@@ -41,8 +41,8 @@ export abstract class WorkloadClient<History> {
   protected abstract operate(): Promise<void>
 
   protected send<T>(node: SimNode, work: Work<T>, withinMs = this.#drawTimeoutMs()): Promise<Reply<T>> {
-    const { world, dice, plan } = this.options
-    return request({ world, dice, node, withinMs, lossRate: this.isOver ? 0 : plan.lossRate }, work)
+    const { world, random, plan } = this.options
+    return request({ world, random, node, withinMs, lossRate: this.isOver ? 0 : plan.lossRate }, work)
   }
 
   /** Draws a timeout and then a node. The seeds in regression tests depend on this order. */
@@ -52,7 +52,7 @@ export abstract class WorkloadClient<History> {
   }
 
   protected drawNode(): SimNode {
-    return this.options.dice.pick(this.options.nodes())
+    return this.options.random.pick(this.options.nodes())
   }
 
   protected addViolation(kind: Violation['kind'], message: string): void {
@@ -60,14 +60,14 @@ export abstract class WorkloadClient<History> {
   }
 
   #drawTimeoutMs(): number {
-    const { dice, plan } = this.options
-    return dice.between(Math.min(100, plan.callMsMax), plan.callMsMax)
+    const { random, plan } = this.options
+    return random.between(Math.min(100, plan.callMsMax), plan.callMsMax)
   }
 
   async #live(): Promise<void> {
-    const { world, dice, plan } = this.options
+    const { world, random, plan } = this.options
     while (!this.isOver) {
-      await world.sleep(dice.exponential(plan.thinkMsMean))
+      await world.sleep(random.exponential(plan.thinkMsMean))
       if (!this.isOver) await this.operate()
     }
   }

@@ -1,4 +1,4 @@
-import type { Dice } from '../world/dice.ts'
+import type { Random } from '../world/random.ts'
 
 /**
  * Which data the nodes remember only briefly in this seed: event ids, idempotency keys, or neither
@@ -72,42 +72,42 @@ export function mayTryAgain(
 
 export const noBoundaries = { boundaryClients: 0, filteredSubscribers: 0, consumers: 0, retentionClients: 0, subjectClients: 0 } as const
 
-export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan, 'largeRate'> {
-  const clients = dice.whole(1, 6)
+export function drawWorkload(random: Random, forgets: Forgotten): Omit<WorkloadPlan, 'largeRate'> {
+  const clients = random.integer(1, 6)
   // Values that were added to the plan later are drawn from separate generators, as in `seed-plan.ts`. So adding them
   // did not change the other values that a seed draws.
-  const readDice = dice.named('reads')
-  const boundaries = dice.named('boundaries')
+  const readRandom = random.named('reads')
+  const boundaries = random.named('boundaries')
   const hasBoundaries = boundaries.chance(0.4)
   const hasGroup = hasBoundaries && boundaries.chance(0.5)
-  const retention = dice.named('retention')
+  const retention = random.named('retention')
   const hasRetention = hasBoundaries && retention.chance(0.6)
   // Do not change this generator's name. It determines which seeds get a subject client, and the regression tests rely
   // on specific seeds.
-  const subjects = dice.named('forgetting')
+  const subjects = random.named('forgetting')
   return {
     clients,
-    streams: dice.whole(1, 6),
+    streams: random.integer(1, 6),
     // The number of operations per second is about the same for any number of clients.
-    thinkMsMean: clients * dice.scaled(20, 400),
-    appendShare: dice.between(0.3, 0.9),
-    localShare: dice.between(0, 0.5),
-    eventsMax: dice.chance(0.7) ? dice.whole(1, 4) : 1,
-    paddingBytesMax: dice.chance(0.1) ? 5_000 : dice.whole(0, 200),
-    callMsMax: dice.scaled(200, 5_000),
-    triesMax: dice.whole(1, 8),
-    lossRate: dice.chance(0.3) ? dice.scaled(0.001, 0.1) : 0,
-    hedgeRate: dice.chance(0.3) ? dice.between(0, 0.3) : 0,
-    sameNodeRate: dice.unit(),
-    subscribers: dice.whole(0, 4),
-    slowSubscriberMs: dice.chance(0.3) ? dice.scaled(1, 200) : 0,
-    readers: readDice.chance(0.15) ? readDice.whole(2, 4) : 0,
-    readerThinkMsMean: readDice.scaled(20, 100),
-    boundaryClients: hasBoundaries ? boundaries.whole(1, 4) : 0,
-    repeatRate: dice.named('repeats').chance(0.4) ? 0.5 : 0,
-    filteredSubscribers: hasBoundaries ? boundaries.whole(0, 3) : 0,
-    consumers: hasGroup ? boundaries.whole(1, 4) : 0,
-    retentionClients: hasRetention ? retention.whole(1, 2) : 0,
+    thinkMsMean: clients * random.logUniform(20, 400),
+    appendShare: random.between(0.3, 0.9),
+    localShare: random.between(0, 0.5),
+    eventsMax: random.chance(0.7) ? random.integer(1, 4) : 1,
+    paddingBytesMax: random.chance(0.1) ? 5_000 : random.integer(0, 200),
+    callMsMax: random.logUniform(200, 5_000),
+    triesMax: random.integer(1, 8),
+    lossRate: random.chance(0.3) ? random.logUniform(0.001, 0.1) : 0,
+    hedgeRate: random.chance(0.3) ? random.between(0, 0.3) : 0,
+    sameNodeRate: random.unit(),
+    subscribers: random.integer(0, 4),
+    slowSubscriberMs: random.chance(0.3) ? random.logUniform(1, 200) : 0,
+    readers: readRandom.chance(0.15) ? readRandom.integer(2, 4) : 0,
+    readerThinkMsMean: readRandom.logUniform(20, 100),
+    boundaryClients: hasBoundaries ? boundaries.integer(1, 4) : 0,
+    repeatRate: random.named('repeats').chance(0.4) ? 0.5 : 0,
+    filteredSubscribers: hasBoundaries ? boundaries.integer(0, 3) : 0,
+    consumers: hasGroup ? boundaries.integer(1, 4) : 0,
+    retentionClients: hasRetention ? retention.integer(1, 2) : 0,
     subjectClients: subjects.chance(0.1) ? 1 : 0,
     forgets,
   }

@@ -9,7 +9,7 @@
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { EpochChain, StoreError, type Genesis, type LogStore, type StoredSlot } from '@synod/log'
 import { MemoryDisk, type MemoryDiskCopy } from '@synod/log/memory'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import { DiskStore } from './disk-store.ts'
 import { KeyDisk } from './key-disk.ts'
 import type { SimProcess } from './sim-process.ts'
@@ -48,7 +48,7 @@ const noIncarnation = 'none'
 
 export class Disk {
   readonly #world: World
-  readonly #dice: Dice
+  readonly #random: Random
   readonly #rates: DiskRates
   readonly #tally: Tally
   readonly #pieceBytes: number | undefined
@@ -75,14 +75,14 @@ export class Disk {
   /**
    * `pieceBytes` is the size of the pieces that are reclaimed. If it is omitted, the default of `MemoryDisk` applies.
    */
-  constructor(world: World, dice: Dice, rates: DiskRates, tally: Tally, pieceBytes?: number) {
+  constructor(world: World, random: Random, rates: DiskRates, tally: Tally, pieceBytes?: number) {
     this.#pieceBytes = pieceBytes
     this.#disk = this.#emptyDisk()
     this.#world = world
-    this.#dice = dice
+    this.#random = random
     this.#rates = rates
     this.#tally = tally
-    this.keys = new KeyDisk(dice.named('keys'))
+    this.keys = new KeyDisk(random.named('keys'))
   }
 
   /** The content of the disk, for the final checks. */
@@ -145,7 +145,7 @@ export class Disk {
     this.#store = undefined
     if (store === undefined) return
     const { syncing } = store
-    if (syncing.length > 0 && this.#dice.chance(0.5)) store.persist(syncing.slice(0, this.#dice.whole(0, syncing.length)))
+    if (syncing.length > 0 && this.#random.chance(0.5)) store.persist(syncing.slice(0, this.#random.integer(0, syncing.length)))
     this.#tally.add('writesDropped', store.waiting.length + syncing.length)
   }
 
@@ -170,12 +170,12 @@ export class Disk {
   }
 
   /** Makes some adjacent decided slots unreadable. */
-  damage(dice: Dice): void {
+  damage(random: Random): void {
     const decided = [...this.#disk.copy().epochs].filter(([, { decidedThrough }]) => decidedThrough > 0)
     if (decided.length === 0) return
-    const [epoch, { decidedThrough }] = dice.pick(decided)
-    const first = dice.whole(1, decidedThrough)
-    for (let index = first; index <= Math.min(decidedThrough, first + dice.whole(0, 20)); index++) this.#disk.damage(epoch, index)
+    const [epoch, { decidedThrough }] = random.pick(decided)
+    const first = random.integer(1, decidedThrough)
+    for (let index = first; index <= Math.min(decidedThrough, first + random.integer(0, 20)); index++) this.#disk.damage(epoch, index)
   }
 
   /** True if the node will resume installing a snapshot at its next start. */
@@ -209,11 +209,13 @@ export class Disk {
 
   #sync(store: DiskStore): void {
     const { bytesPerSecond, syncMsMin, syncMsMean, slowSyncRate, slowSyncMsMax } = this.#rates
-    let ms = this.#isHealthy ? this.#dice.exponential(Math.min(syncMsMean, healthySyncMs)) : syncMsMin + this.#dice.exponential(syncMsMean)
+    let ms = this.#isHealthy
+      ? this.#random.exponential(Math.min(syncMsMean, healthySyncMs))
+      : syncMsMin + this.#random.exponential(syncMsMean)
     if (!this.#isHealthy && bytesPerSecond > 0) ms += (store.syncingBytes * 1000) / bytesPerSecond
-    if (!this.#isHealthy && this.#dice.chance(slowSyncRate)) {
+    if (!this.#isHealthy && this.#random.chance(slowSyncRate)) {
       this.#tally.add('slowSyncs')
-      ms += this.#dice.unit() * slowSyncMsMax
+      ms += this.#random.unit() * slowSyncMsMax
     }
     this.#cancelSync = this.#world.at(Math.max(this.#world.now + ms, this.#isHealthy ? 0 : this.stalledUntil), () => this.#onSynced(store))
   }
@@ -224,13 +226,13 @@ export class Disk {
     this.failsNext = undefined
     if (failsNext === undefined) return store.onSynced()
     this.#tally.add('syncsFailed')
-    if (this.#dice.chance(0.5)) store.persist(store.syncing)
+    if (this.#random.chance(0.5)) store.persist(store.syncing)
     const what = failsNext === 'disk_full' ? 'no space left on this disk' : 'a sync failed'
     this.onFailed()
     store.onFailed(new StoreError(failsNext, `${what}: planted by the simulator`))
   }
 
   #readMs(): number {
-    return this.#rates.readMsMean === 0 ? 0 : this.#dice.exponential(this.#rates.readMsMean)
+    return this.#rates.readMsMean === 0 ? 0 : this.#random.exponential(this.#rates.readMsMean)
   }
 }

@@ -2,13 +2,13 @@
  * Injects faults during the safety phase, at the rates that the seed's plan sets. Repairs the faults later, and
  * restarts nodes that are down.
  */
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import type { FaultRates } from './seed-plan.ts'
 import type { NodeEnvironment } from './node-environment.ts'
 import type { SimNode } from './sim-node.ts'
 
 export interface FaultInjectorOptions extends Pick<NodeEnvironment, 'world' | 'plan' | 'network' | 'tally' | 'trace'> {
-  readonly dice: Dice
+  readonly random: Random
   readonly nodes: readonly SimNode[]
 }
 
@@ -54,17 +54,17 @@ export class FaultInjector {
 
   /** Called when a node goes down. Restarts it later, as a supervisor would. */
   onDown(node: SimNode): void {
-    const { dice, plan } = this.#options
+    const { random, plan } = this.#options
     if (this.#isOver) return
-    this.#after(dice.exponential(plan.downMsMean), () => node.start())
+    this.#after(random.exponential(plan.downMsMean), () => node.start())
   }
 
   #scheduleAtRate(name: keyof FaultRates, run: () => void): void {
-    const { dice, plan, tally } = this.#options
+    const { random, plan, tally } = this.#options
     const rate = plan.faults[name]
     if (rate === 0) return
     const next = (): void => {
-      this.#after(dice.exponential(1000 / rate), () => {
+      this.#after(random.exponential(1000 / rate), () => {
         tally.add(name)
         run()
         next()
@@ -75,31 +75,31 @@ export class FaultInjector {
 
   /** Crashes all nodes together, either immediately or just after a randomly chosen node has written something. */
   #crashAll(): void {
-    const { dice, nodes } = this.#options
+    const { random, nodes } = this.#options
     const crash = (): void => {
       for (const node of nodes) node.crash('all at once')
     }
-    const { simProcess } = dice.pick(nodes)
-    if (simProcess === undefined || dice.chance(0.3)) crash()
-    else simProcess.dieAfterWrite(dice.whole(1, 6), crash)
+    const { simProcess } = random.pick(nodes)
+    if (simProcess === undefined || random.chance(0.3)) crash()
+    else simProcess.dieAfterWrite(random.integer(1, 6), crash)
   }
 
   #crashInTurn(node: SimNode): void {
-    node.simProcess?.dieAfterCalls(this.#options.dice.whole(1, 12), () => node.crash('in the middle of a turn'))
+    node.simProcess?.dieAfterCalls(this.#options.random.integer(1, 12), () => node.crash('in the middle of a turn'))
   }
 
   #pause(node: SimNode): void {
-    const { dice, plan } = this.#options
+    const { random, plan } = this.#options
     const { simProcess } = node
     node.pause()
-    this.#after(dice.exponential(plan.pauseMsMean), () => {
+    this.#after(random.exponential(plan.pauseMsMean), () => {
       if (node.simProcess === simProcess) node.resume()
     })
   }
 
   #stall(node: SimNode): void {
-    const { world, dice, plan } = this.#options
-    node.disk.stalledUntil = world.now + dice.exponential(plan.pauseMsMean)
+    const { world, random, plan } = this.#options
+    node.disk.stalledUntil = world.now + random.exponential(plan.pauseMsMean)
   }
 
   #wipe(node: SimNode): void {
@@ -111,10 +111,10 @@ export class FaultInjector {
    * know that.
    */
   #setBack(node: SimNode): void {
-    const { dice, plan } = this.#options
+    const { random, plan } = this.#options
     if (node.disk.incarnation === undefined) return
     const copy = node.disk.copy()
-    this.#after(dice.chance(0.3) ? 0 : dice.exponential(plan.partitionMsMean), () => {
+    this.#after(random.chance(0.3) ? 0 : random.exponential(plan.partitionMsMean), () => {
       if (this.#mayLoseVote()) node.setBack(copy, 'the simulator took an older copy')
     })
   }
@@ -124,7 +124,7 @@ export class FaultInjector {
    * to be running.
    */
   #damage(node: SimNode): void {
-    if (!node.disk.isDamaged && this.#mayLoseVote()) node.disk.damage(this.#options.dice)
+    if (!node.disk.isDamaged && this.#mayLoseVote()) node.disk.damage(this.#options.random)
   }
 
   /** True if the remaining nodes would still be a quorum after one more node lost its vote or some of its slots. */
@@ -134,10 +134,10 @@ export class FaultInjector {
   }
 
   #breakLink(how: 'cut' | 'clog'): void {
-    const { dice, network, nodes } = this.#options
-    const [from, to] = dice.shuffled(nodes)
+    const { random, network, nodes } = this.#options
+    const [from, to] = random.shuffled(nodes)
     if (from === undefined || to === undefined) return
-    const isBothWays = dice.chance(0.5)
+    const isBothWays = random.chance(0.5)
     this.#trace(how, `${from.id} ${isBothWays ? 'and' : 'to'} ${to.id}`)
     network[how](from.id, to.id)
     if (isBothWays) network[how](to.id, from.id)
@@ -149,15 +149,15 @@ export class FaultInjector {
    * delayed messages. As a result, a deposed leader may get old answers before it learns that it was replaced.
    */
   #swizzle(): void {
-    const { dice, network, nodes } = this.#options
-    const [victim, ...others] = dice.shuffled(nodes)
+    const { random, network, nodes } = this.#options
+    const [victim, ...others] = random.shuffled(nodes)
     if (victim === undefined) return
     this.#trace('swizzle', victim.id)
-    const forMs = 300 + dice.exponential(1_500)
+    const forMs = 300 + random.exponential(1_500)
     const links = others.flatMap(({ id }) => [[victim.id, id] as const, [id, victim.id] as const])
     for (const [from, to] of links) {
-      this.#after(dice.exponential(50), () => network.clog(from, to))
-      this.#after(forMs + dice.exponential(100), () => network.reconnect(from, to))
+      this.#after(random.exponential(50), () => network.clog(from, to))
+      this.#after(forMs + random.exponential(100), () => network.reconnect(from, to))
     }
   }
 
@@ -166,11 +166,11 @@ export class FaultInjector {
    * nodes already have newer events.
    */
   #lag(): void {
-    const { dice, network, nodes } = this.#options
-    const [victim, ...others] = dice.shuffled(nodes)
+    const { random, network, nodes } = this.#options
+    const [victim, ...others] = random.shuffled(nodes)
     if (victim === undefined) return
-    const ms = dice.scaled(50, 1_500)
-    const isBothWays = dice.chance(0.3)
+    const ms = random.logUniform(50, 1_500)
+    const isBothWays = random.chance(0.3)
     this.#trace('lag', `${victim.id} by ${Math.round(ms)} ms${isBothWays ? ' both ways' : ''}`)
     for (const { id } of others) {
       network.lag(id, victim.id, ms)
@@ -184,8 +184,8 @@ export class FaultInjector {
    * config, but a node reads its config only when it starts. So the other nodes still know the old addresses.
    */
   #move(): void {
-    const { dice, network, nodes } = this.#options
-    const moved = dice.chance(0.5) ? nodes : [dice.pick(nodes)]
+    const { random, network, nodes } = this.#options
+    const moved = random.chance(0.5) ? nodes : [random.pick(nodes)]
     for (const { id } of moved) network.move(id)
     for (const node of moved) node.crash('moved')
   }
@@ -195,11 +195,11 @@ export class FaultInjector {
    * direction or both.
    */
   #partition(): void {
-    const { dice, network, nodes } = this.#options
-    const order = dice.shuffled(nodes)
-    const size = dice.whole(1, nodes.length - 1)
-    const isRing = dice.chance(0.2)
-    const isBothWays = dice.chance(0.7)
+    const { random, network, nodes } = this.#options
+    const order = random.shuffled(nodes)
+    const size = random.integer(1, nodes.length - 1)
+    const isRing = random.chance(0.2)
+    const isBothWays = random.chance(0.7)
     const pairs = isRing
       ? order.map((node, at) => [node, order[(at + 1) % order.length] ?? node] as const)
       : order.slice(0, size).flatMap((left) => order.slice(size).map((right) => [left, right] as const))
@@ -224,16 +224,16 @@ export class FaultInjector {
    * something. The victim comes back together with the minority, while the remaining nodes are disconnected.
    */
   #attackDurability(): void {
-    const { world, dice, plan, nodes } = this.#options
-    const [victim, ...rest] = dice.shuffled(nodes)
+    const { world, random, plan, nodes } = this.#options
+    const [victim, ...rest] = random.shuffled(nodes)
     if (victim === undefined) return
     const absent = rest.slice(0, Math.floor((nodes.length - 1) / 2))
     const others = nodes.filter((node) => !absent.includes(node))
     const witnesses = others.filter((node) => node !== victim)
     this.#trace('strike', `${victim.id}, first without ${absent.map(({ id }) => id).join(' ')}, then with them`)
     this.#split(absent, others, 'cut')
-    world.after(dice.exponential(300), () => {
-      victim.simProcess?.dieAfterWrite(dice.whole(2, 4), () => {
+    world.after(random.exponential(300), () => {
+      victim.simProcess?.dieAfterWrite(random.integer(2, 4), () => {
         if (this.#isOver) return
         victim.crash('struck')
         // Wait for the victim's last messages to arrive before changing the links.
@@ -242,10 +242,10 @@ export class FaultInjector {
           this.#split(witnesses, [victim, ...absent], 'cut')
           victim.start()
         })
-        this.#after(1_000 + dice.exponential(plan.partitionMsMean), () => this.#split(witnesses, [victim, ...absent], 'reconnect'))
+        this.#after(1_000 + random.exponential(plan.partitionMsMean), () => this.#split(witnesses, [victim, ...absent], 'reconnect'))
       })
     })
-    this.#after(600 + dice.exponential(plan.partitionMsMean), () => this.#split(absent, others, 'reconnect'))
+    this.#after(600 + random.exponential(plan.partitionMsMean), () => this.#split(absent, others, 'reconnect'))
   }
 
   #split(left: readonly SimNode[], right: readonly SimNode[], how: 'cut' | 'reconnect'): void {
@@ -259,9 +259,9 @@ export class FaultInjector {
   }
 
   #later(reconnect: () => void): void {
-    const { dice, plan } = this.#options
-    this.#after(dice.exponential(plan.partitionMsMean), () => {
-      this.#trace('mend', '')
+    const { random, plan } = this.#options
+    this.#after(random.exponential(plan.partitionMsMean), () => {
+      this.#trace('reconnect', '')
       reconnect()
     })
   }

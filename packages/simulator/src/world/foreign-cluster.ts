@@ -10,7 +10,7 @@ import { TraceRecorder } from '../specification/trace-recorder.ts'
 import { simEvent, toWrite } from '../workload/sim-event.ts'
 import { noBoundaries } from '../workload/workload-plan.ts'
 import { Archive } from './archive.ts'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import { Network } from './network.ts'
 import { SimNode } from './sim-node.ts'
 import { Streams } from './streams.ts'
@@ -20,13 +20,13 @@ import { Trace } from './trace.ts'
 
 const appendMsMean = 500
 
-export function startForeignCluster(environment: NodeEnvironment, dice: Dice): readonly SimNode[] {
+export function startForeignCluster(environment: NodeEnvironment, random: Random): readonly SimNode[] {
   const { world, plan, network, configuration: ours, onViolation } = environment
   const members = ours.voters.map(({ node }) => node)
   const voters = ours.voters.map(({ node, incarnation }) => ({ node, incarnation: `ee${incarnation.slice(2)}` }))
   const configuration: Configuration = { ...ours, voters }
   const [trace, tally] = [new Trace(false), new Tally()]
-  const theirs = new Network(world, dice.named('network'), members, plan.network, trace, tally)
+  const theirs = new Network(world, random.named('network'), members, plan.network, trace, tally)
   network.crossWith(theirs)
   const nodes: SimNode[] = []
   const foreignEnvironment: NodeEnvironment = {
@@ -38,7 +38,7 @@ export function startForeignCluster(environment: NodeEnvironment, dice: Dice): r
     agreement: new Agreement(),
     archive: new Archive(onViolation),
     recorder: new TraceRecorder(),
-    streams: new Streams(world, dice.named('streams'), members),
+    streams: new Streams(world, random.named('streams'), members),
     configuration,
     latest: { configuration, former: configuration },
     onViolation: ({ kind, message }) => onViolation({ kind, message: `in the foreign cluster: ${message}` }),
@@ -46,21 +46,21 @@ export function startForeignCluster(environment: NodeEnvironment, dice: Dice): r
     onDown: (node) => void world.after(1_000, () => node.start()),
   }
   for (const { node, incarnation } of voters) {
-    const made = new SimNode(node, members, foreignEnvironment, dice.named(node))
+    const made = new SimNode(node, members, foreignEnvironment, random.named(node))
     made.disk.writeGenesis({ node, incarnation, configuration })
     made.start()
     nodes.push(made)
   }
   let appended = 0
   const append = (): void => {
-    const { serving } = dice.pick(nodes)
+    const { serving } = random.pick(nodes)
     const events = [simEvent(`strange.${++appended}`, 0, 0, undefined)]
     if (serving?.events !== undefined)
       world.defer(
         () => void serving.events?.append({ writes: [toWrite({ stream: 's1', events })] }).catch(() => undefined),
         serving.simProcess,
       )
-    world.after(dice.exponential(appendMsMean), append)
+    world.after(random.exponential(appendMsMean), append)
   }
   append()
   return nodes

@@ -4,18 +4,18 @@
  */
 import type { Bytes } from '@synod/codec'
 import type { KeyStore } from '@synod/events'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import type { SimProcess } from './sim-process.ts'
 
 const saveMsMean = 5
 
 export class KeyDisk {
-  readonly #dice: Dice
+  readonly #random: Random
   #contents = new Map<string, Bytes>()
   #wasEmptied = false
 
-  constructor(dice: Dice) {
-    this.#dice = dice
+  constructor(random: Random) {
+    this.#random = random
   }
 
   get contents(): ReadonlyMap<string, Bytes> {
@@ -28,7 +28,7 @@ export class KeyDisk {
   }
 
   open(simProcess: SimProcess): KeyStore {
-    const sleep = (): Promise<void> => simProcess.sleep(this.#dice.exponential(saveMsMean))
+    const sleep = (): Promise<void> => simProcess.sleep(this.#random.exponential(saveMsMean))
     return {
       load: () => Promise.resolve(new Map(this.#contents)),
       save: async (name, content) => {

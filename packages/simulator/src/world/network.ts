@@ -10,7 +10,7 @@
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { type Transport, TransportError } from '@synod/transport'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import type { SimProcess } from './sim-process.ts'
 import type { Tally } from './tally.ts'
 import type { Trace } from './trace.ts'
@@ -63,7 +63,7 @@ const calm = { lossRate: 0, duplicateRate: 0, stragglerRate: 0 }
 
 export class Network {
   readonly #world: World
-  readonly #dice: Dice
+  readonly #random: Random
   readonly #trace: Trace
   readonly #tally: Tally
   readonly #rates: NetworkRates
@@ -73,9 +73,9 @@ export class Network {
   /** The network of the other cluster, if there is one (`foreign-cluster.ts`). */
   #crossed: Network | undefined
 
-  constructor(world: World, dice: Dice, members: readonly NodeId[], rates: NetworkRates, trace: Trace, tally: Tally) {
+  constructor(world: World, random: Random, members: readonly NodeId[], rates: NetworkRates, trace: Trace, tally: Tally) {
     this.#world = world
-    this.#dice = dice
+    this.#random = random
     this.#trace = trace
     this.#tally = tally
     this.#rates = rates
@@ -181,15 +181,15 @@ export class Network {
     if (frame.length > this.#rates.frameBytesMax) throw TransportError.frameTooLarge(to, frame.length, this.#rates.frameBytesMax)
     this.#tally.add('frames')
     const { lossRate, duplicateRate } = link.isFaulty ? this.#rates : calm
-    if (this.#crossed !== undefined && this.#dice.chance(strayRate)) {
+    if (this.#crossed !== undefined && this.#random.chance(strayRate)) {
       this.#tally.add('strayFrames')
       this.#crossed.#carry(this.#crossed.#link(from, to), frame)
     }
     if (link.isCut) return this.#tally.add('framesCut')
     if (!this.#knows(peers, to) && !this.#knows(this.#places.get(to)?.peers, from)) return this.#tally.add('framesToNobody')
-    if (this.#dice.chance(lossRate)) return this.#tally.add('framesLost')
+    if (this.#random.chance(lossRate)) return this.#tally.add('framesLost')
     this.#carry(link, frame)
-    if (!this.#dice.chance(duplicateRate)) return
+    if (!this.#random.chance(duplicateRate)) return
     this.#tally.add('framesDoubled')
     this.#carry(link, frame)
   }
@@ -197,12 +197,12 @@ export class Network {
   #carry(link: Link, frame: Bytes): void {
     const { bytesPerSecond, delayMsMin, delayMsMean, stragglerMsMax, isInOrder } = this.#rates
     const { isFaulty } = link
-    let delay = isFaulty ? delayMsMin + this.#dice.exponential(delayMsMean) : this.#dice.exponential(Math.min(delayMsMean, calmDelayMs))
+    let delay = isFaulty ? delayMsMin + this.#random.exponential(delayMsMean) : this.#random.exponential(Math.min(delayMsMean, calmDelayMs))
     const { stragglerRate } = isFaulty ? this.#rates : calm
-    const isStraggler = this.#dice.chance(stragglerRate)
+    const isStraggler = this.#random.chance(stragglerRate)
     if (isStraggler) {
       this.#tally.add('framesVeryLate')
-      delay += this.#dice.unit() * stragglerMsMax
+      delay += this.#random.unit() * stragglerMsMax
     }
     if (isFaulty && bytesPerSecond > 0) {
       link.busyUntil = Math.max(this.#world.now, link.busyUntil) + (frame.length * 1000) / bytesPerSecond

@@ -36,7 +36,7 @@ export function useNewCommands(log: OrderedLog<Verdict>, tally: Tally): void {
   const propose = log.propose.bind(log)
   log.propose = async (command, options) => {
     const outcome = await propose({ ...command, version: nextCommandVersion }, options)
-    if (outcome.fate === 'never' && outcome.why === 'newFormat') return propose(command, options)
+    if (outcome.kind === 'never' && outcome.why === 'newFormat') return propose(command, options)
     tally.add('commands of the next version')
     return outcome
   }

@@ -6,7 +6,7 @@ import { ReadSideError, type Flush, type ReadSide } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'
 import type { Bytes } from '@synod/codec'
 import type { MachineRestoration } from '@synod/log'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import type { SimProcess } from './sim-process.ts'
 import type { Tally } from './tally.ts'
 
@@ -24,7 +24,7 @@ export interface ReadDiskRates {
 const healthyFlushMsMean = 2
 
 export class ReadDisk {
-  readonly #dice: Dice
+  readonly #random: Random
   readonly #rates: ReadDiskRates
   readonly #tally: Tally
   #storage: MemoryReadSideStorage = memoryReadSideStorage()
@@ -49,9 +49,9 @@ export class ReadDisk {
    * If `syncs` is false, the read side ignores requests to sync. It may then lose everything, and the node must rebuild
    * it from the log.
    */
-  constructor(dice: Dice, rates: ReadDiskRates, tally: Tally, syncs: boolean) {
+  constructor(random: Random, rates: ReadDiskRates, tally: Tally, syncs: boolean) {
     this.#syncs = syncs
-    this.#dice = dice
+    this.#random = random
     this.#rates = rates
     this.#tally = tally
   }
@@ -64,9 +64,9 @@ export class ReadDisk {
 
   crash(): void {
     const { flushLossRate, wholeLossRate } = this.#rates
-    if (this.#flushes.length === 0 || !this.#dice.chance(flushLossRate)) return
+    if (this.#flushes.length === 0 || !this.#random.chance(flushLossRate)) return
     this.#tally.add('readSidesLostFlushes')
-    const kept = this.#dice.chance(wholeLossRate) ? 0 : Math.max(0, this.#flushes.length - this.#dice.whole(1, 8))
+    const kept = this.#random.chance(wholeLossRate) ? 0 : Math.max(0, this.#flushes.length - this.#random.integer(1, 8))
     this.#kept = Math.max(kept, this.#synced)
   }
 
@@ -148,18 +148,18 @@ export class ReadDisk {
 
   flushMs(): number {
     const { flushMsMean } = this.#rates
-    return this.#dice.exponential(this.#isHealthy ? Math.min(flushMsMean, healthyFlushMsMean) : flushMsMean)
+    return this.#random.exponential(this.#isHealthy ? Math.min(flushMsMean, healthyFlushMsMean) : flushMsMean)
   }
 
   readMs(): number {
-    return this.#isHealthy || this.#rates.readMsMean === 0 ? 0 : this.#dice.exponential(this.#rates.readMsMean)
+    return this.#isHealthy || this.#rates.readMsMean === 0 ? 0 : this.#random.exponential(this.#rates.readMsMean)
   }
 
   takeFailure(): 'before' | 'after' | undefined {
     if (!this.failsNext) return undefined
     this.failsNext = false
     this.#tally.add('flushesFailed')
-    return this.#dice.chance(0.5) ? 'before' : 'after'
+    return this.#random.chance(0.5) ? 'before' : 'after'
   }
 }
 

@@ -7,7 +7,7 @@
 import type { NodeId } from '@synod/codec'
 import type { Change } from '@synod/log'
 import { cores } from '../cores/index.ts'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import type { SimNode } from './sim-node.ts'
 import type { NodeEnvironment } from './node-environment.ts'
 
@@ -18,13 +18,13 @@ export function changeText(change: Change): string {
 }
 
 /** Draws a switch to a random protocol with random options. */
-export function drawSwitch(dice: Dice): Change {
-  const core = dice.pick(cores)
-  return { kind: 'switch', protocol: core.package, protocolOptions: JSON.stringify(core.drawOptions(dice)) }
+export function drawSwitch(random: Random): Change {
+  const core = random.pick(cores)
+  return { kind: 'switch', protocol: core.package, protocolOptions: JSON.stringify(core.drawOptions(random)) }
 }
 
 export interface ReconfigurerOptions extends Pick<NodeEnvironment, 'world' | 'network' | 'plan' | 'trace' | 'tally' | 'onViolation'> {
-  readonly dice: Dice
+  readonly random: Random
   readonly nodes: readonly SimNode[]
 }
 
@@ -43,13 +43,13 @@ export class Reconfigurer {
   }
 
   begin(): void {
-    const { world, dice, plan } = this.#options
+    const { world, random, plan } = this.#options
     if (plan.changeRate === 0) return
-    world.after(dice.exponential(1000 / plan.changeRate), () => {
+    world.after(random.exponential(1000 / plan.changeRate), () => {
       if (this.#isOver) return
-      const [asked] = dice.shuffled(this.#options.nodes.filter(({ serving }) => serving?.events !== undefined))
+      const [asked] = random.shuffled(this.#options.nodes.filter(({ serving }) => serving?.events !== undefined))
       const change = this.#draw()
-      if (asked !== undefined) void this.ask(asked, change, dice.scaled(50, 10_000))
+      if (asked !== undefined) void this.ask(asked, change, random.logUniform(50, 10_000))
       this.begin()
     })
   }
@@ -99,10 +99,10 @@ export class Reconfigurer {
   }
 
   #draw(): Change {
-    const { dice, nodes } = this.#options
-    const [wiped] = dice.shuffled(nodes.filter(({ isWiped }) => isWiped))
-    if (wiped === undefined || dice.chance(0.3)) return drawSwitch(dice)
-    if (dice.chance(0.3)) return { kind: 'remove', node: wiped.id }
-    return dice.chance(0.5) ? { kind: 'replace', node: wiped.id } : this.addition(wiped.id)
+    const { random, nodes } = this.#options
+    const [wiped] = random.shuffled(nodes.filter(({ isWiped }) => isWiped))
+    if (wiped === undefined || random.chance(0.3)) return drawSwitch(random)
+    if (random.chance(0.3)) return { kind: 'remove', node: wiped.id }
+    return random.chance(0.5) ? { kind: 'replace', node: wiped.id } : this.addition(wiped.id)
   }
 }

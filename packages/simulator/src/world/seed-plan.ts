@@ -10,7 +10,7 @@ import { coreOf, type Mode } from '../cores/index.ts'
 import type { CoreOptions } from '../cores/core.ts'
 import type { WorkloadPlan } from '../workload/workload-plan.ts'
 import { drawWorkload } from '../workload/workload-plan.ts'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import type { DiskRates } from './disk.ts'
 import type { NetworkRates } from './network.ts'
 import type { ReadDiskRates } from './read-disk.ts'
@@ -106,56 +106,56 @@ interface RetentionRates {
   readonly reclaimHiddenShareMin: number
 }
 
-export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
-  const isHarsh = dice.chance(0.12)
-  const isQuiet = !isHarsh && dice.chance(0.1)
+export function drawPlan(random: Random, mode: Mode): SeedPlan {
+  const isHarsh = random.chance(0.12)
+  const isQuiet = !isHarsh && random.chance(0.1)
   const sometimes = (probability: number, low: number, high: number): number => {
-    const value = dice.scaled(low, high)
-    return dice.chance(isQuiet ? probability / 5 : probability) ? value : 0
+    const value = random.logUniform(low, high)
+    return random.chance(isQuiet ? probability / 5 : probability) ? value : 0
   }
   // Faults that were added to the simulator later use a separate random generator. This leaves the other draws
   // unchanged, so the seeds in regression tests keep their meaning.
-  const faultDice = dice.named('faults')
-  const bounds = drawWindowLimits(dice.named('verdict bounds'))
-  const changeRate = drawChangeRate(dice.named('changes'))
+  const faultRandom = random.named('faults')
+  const bounds = drawWindowLimits(random.named('verdict bounds'))
+  const changeRate = drawChangeRate(random.named('changes'))
   // A few seeds have entries so large that a disk or a link may take seconds to handle one.
-  const large = dice.named('large')
-  const bytesPerSecond = large.chance(0.02) ? large.scaled(2e6, 2e7) : 0
-  const crash = isHarsh ? dice.between(0.3, 1) : sometimes(0.6, 0.005, 0.2)
+  const large = random.named('large')
+  const bytesPerSecond = large.chance(0.02) ? large.logUniform(2e6, 2e7) : 0
+  const crash = isHarsh ? random.between(0.3, 1) : sometimes(0.6, 0.005, 0.2)
   return {
     mode,
-    nodes: dice.chance(0.04) ? 1 : dice.chance(0.3) ? 5 : 3,
-    safetyMs: dice.scaled(4_000, 40_000),
-    driftMax: dice.chance(0.5) ? dice.scaled(0.0001, 0.2) : 0,
+    nodes: random.chance(0.04) ? 1 : random.chance(0.3) ? 5 : 3,
+    safetyMs: random.logUniform(4_000, 40_000),
+    driftMax: random.chance(0.5) ? random.logUniform(0.0001, 0.2) : 0,
     network: {
-      delayMsMin: dice.scaled(0.05, 5),
-      delayMsMean: dice.scaled(0.05, isQuiet ? 2 : 30),
+      delayMsMin: random.logUniform(0.05, 5),
+      delayMsMean: random.logUniform(0.05, isQuiet ? 2 : 30),
       lossRate: sometimes(0.5, 0.001, 0.3),
-      duplicateRate: isHarsh ? dice.between(0.5, 0.6) : sometimes(0.5, 0.001, 0.3),
+      duplicateRate: isHarsh ? random.between(0.5, 0.6) : sometimes(0.5, 0.001, 0.3),
       stragglerRate: sometimes(isHarsh ? 0.9 : 0.4, 0.0005, 0.1),
-      stragglerMsMax: dice.scaled(50, 20_000),
-      isInOrder: dice.chance(0.4),
-      frameBytesMax: dice.chance(0.2) ? 2_048 : 4 * 1024 * 1024,
+      stragglerMsMax: random.logUniform(50, 20_000),
+      isInOrder: random.chance(0.4),
+      frameBytesMax: random.chance(0.2) ? 2_048 : 4 * 1024 * 1024,
       bytesPerSecond,
     },
     disk: {
-      syncMsMin: dice.scaled(0.05, 2),
-      syncMsMean: dice.chance(0.2) ? dice.scaled(15, 120) : dice.scaled(0.1, 15),
+      syncMsMin: random.logUniform(0.05, 2),
+      syncMsMean: random.chance(0.2) ? random.logUniform(15, 120) : random.logUniform(0.1, 15),
       slowSyncRate: sometimes(0.3, 0.001, 0.1),
-      slowSyncMsMax: dice.scaled(50, 3_000),
-      readMsMean: dice.chance(0.4) ? dice.scaled(0.05, 10) : 0,
-      readBatchBytesMax: dice.chance(0.3) ? 4_096 : 1024 * 1024,
+      slowSyncMsMax: random.logUniform(50, 3_000),
+      readMsMean: random.chance(0.4) ? random.logUniform(0.05, 10) : 0,
+      readBatchBytesMax: random.chance(0.3) ? 4_096 : 1024 * 1024,
       bytesPerSecond,
     },
     readDisk: {
-      flushMsMean: dice.scaled(0.1, 50),
-      readMsMean: dice.chance(0.4) ? dice.scaled(0.05, 10) : 0,
-      flushLossRate: dice.chance(0.7) ? dice.between(0.1, 0.9) : 0,
-      wholeLossRate: dice.between(0, 0.3),
+      flushMsMean: random.logUniform(0.1, 50),
+      readMsMean: random.chance(0.4) ? random.logUniform(0.05, 10) : 0,
+      flushLossRate: random.chance(0.7) ? random.between(0.1, 0.9) : 0,
+      wholeLossRate: random.between(0, 0.3),
     },
     faults: {
       crash,
-      crashInTurn: dice.chance(0.6) ? crash : 0,
+      crashInTurn: random.chance(0.6) ? crash : 0,
       crashAll: sometimes(0.25, 0.01, 0.2),
       stop: sometimes(0.25, 0.005, 0.1),
       pause: sometimes(0.4, 0.01, 0.3),
@@ -165,94 +165,94 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
       wipe: sometimes(0.2, 0.01, 0.05),
       // Set disks back only in seeds with membership changes, because the node needs a membership change to get its
       // vote back.
-      setBack: changeRate > 0 ? drawSetBackRate(dice.named('set back')) : 0,
-      damage: drawRareRate(dice.named('damage'), 0.15),
+      setBack: changeRate > 0 ? drawSetBackRate(random.named('set back')) : 0,
+      damage: drawRareRate(random.named('damage'), 0.15),
       cutLink: sometimes(0.4, 0.02, 1),
       clogLink: sometimes(0.3, 0.02, 1),
       partition: sometimes(0.4, 0.02, 0.5),
       strike: sometimes(0.35, 0.1, 1),
-      swizzle: faultDice.chance(0.3) ? faultDice.scaled(0.05, 0.5) : 0,
-      lag: faultDice.chance(0.4) ? faultDice.scaled(0.1, 1) : 0,
-      move: drawRareRate(dice.named('moves'), 0.1),
+      swizzle: faultRandom.chance(0.3) ? faultRandom.logUniform(0.05, 0.5) : 0,
+      lag: faultRandom.chance(0.4) ? faultRandom.logUniform(0.1, 1) : 0,
+      move: drawRareRate(random.named('moves'), 0.1),
     },
-    downMsMean: isHarsh ? dice.scaled(20, 500) : dice.scaled(50, 5_000),
-    pauseMsMean: dice.scaled(20, 4_000),
-    partitionMsMean: dice.scaled(200, 6_000),
-    protocolOptions: coreOf(mode).drawOptions(dice),
-    logLimits: drawLogLimits(dice),
-    machineLimits: { ...drawMachineLimits(dice), ...bounds.machine },
-    eventLimits: drawEventLimits(dice),
-    workload: { ...drawWorkload(dice, bounds.forgets), largeRate: bytesPerSecond > 0 ? 0.03 : 0 },
+    downMsMean: isHarsh ? random.logUniform(20, 500) : random.logUniform(50, 5_000),
+    pauseMsMean: random.logUniform(20, 4_000),
+    partitionMsMean: random.logUniform(200, 6_000),
+    protocolOptions: coreOf(mode).drawOptions(random),
+    logLimits: drawLogLimits(random),
+    machineLimits: { ...drawMachineLimits(random), ...bounds.machine },
+    eventLimits: drawEventLimits(random),
+    workload: { ...drawWorkload(random, bounds.forgets), largeRate: bytesPerSecond > 0 ? 0.03 : 0 },
     changeRate,
-    upgrades: changeRate > 0 && dice.named('upgrades').chance(0.4),
-    hasForeignCluster: dice.named('strangers').chance(0.05),
-    restoresCopy: changeRate > 0 && dice.named('copy').chance(0.25),
-    losesMajority: changeRate > 0 && dice.named('disaster').chance(0.25),
-    changesAfter: changeRate === 0 ? 0 : dice.named('operator').whole(0, 3),
-    retention: drawRetention(dice.named('retention')),
+    upgrades: changeRate > 0 && random.named('upgrades').chance(0.4),
+    hasForeignCluster: random.named('strangers').chance(0.05),
+    restoresCopy: changeRate > 0 && random.named('copy').chance(0.25),
+    losesMajority: changeRate > 0 && random.named('disaster').chance(0.25),
+    changesAfter: changeRate === 0 ? 0 : random.named('operator').integer(0, 3),
+    retention: drawRetention(random.named('retention')),
   }
 }
 
-function drawChangeRate(dice: Dice): number {
-  return dice.chance(0.4) ? dice.scaled(0.05, 2) : 0
+function drawChangeRate(random: Random): number {
+  return random.chance(0.4) ? random.logUniform(0.05, 2) : 0
 }
 
-function drawSetBackRate(dice: Dice): number {
-  return dice.chance(0.3) ? dice.scaled(0.02, 0.3) : 0
+function drawSetBackRate(random: Random): number {
+  return random.chance(0.3) ? random.logUniform(0.02, 0.3) : 0
 }
 
 /**
  * With the given probability, returns a rate from 0.05 to 0.5. Otherwise, returns 0. Most of the rates are just above
  * 0.05.
  */
-function drawRareRate(dice: Dice, probability: number): number {
-  const unit = dice.unit()
+function drawRareRate(random: Random, probability: number): number {
+  const unit = random.unit()
   if (unit >= probability) return 0
   // Do not change the formula `0.05 * 10 ** unit`, because the seeds in regression tests depend on it.
-  return dice.chance(0.15) ? dice.scaled(0.05, 0.5) : 0.05 * 10 ** unit
+  return random.chance(0.15) ? random.logUniform(0.05, 0.5) : 0.05 * 10 ** unit
 }
 
-function drawRetention(dice: Dice): RetentionRates {
-  const outlierMs = dice.scaled(10_000, 1e12) * (dice.chance(0.5) ? 1 : -1)
+function drawRetention(random: Random): RetentionRates {
+  const outlierMs = random.logUniform(10_000, 1e12) * (random.chance(0.5) ? 1 : -1)
   return {
-    clockMsMax: dice.scaled(10, 10_000),
-    outlierMs: dice.chance(0.6) ? outlierMs : 0,
-    redrawsOutlier: dice.chance(0.5),
-    pieceBytes: Math.round(dice.scaled(300, 20_000)),
-    reclaimPassMs: dice.scaled(100, 5_000),
-    reclaimHiddenShareMin: dice.scaled(0.05, 0.8),
-    jumpMs: dice.chance(0.5) ? dice.scaled(1_000, 1e12) * (dice.chance(0.6) ? 1 : -1) : 0,
-    jumpEveryMs: dice.scaled(2_000, 20_000),
+    clockMsMax: random.logUniform(10, 10_000),
+    outlierMs: random.chance(0.6) ? outlierMs : 0,
+    redrawsOutlier: random.chance(0.5),
+    pieceBytes: Math.round(random.logUniform(300, 20_000)),
+    reclaimPassMs: random.logUniform(100, 5_000),
+    reclaimHiddenShareMin: random.logUniform(0.05, 0.8),
+    jumpMs: random.chance(0.5) ? random.logUniform(1_000, 1e12) * (random.chance(0.6) ? 1 : -1) : 0,
+    jumpEveryMs: random.logUniform(2_000, 20_000),
   }
 }
 
-function drawLogLimits(dice: Dice): Partial<VirtualLogLimits> {
+function drawLogLimits(random: Random): Partial<VirtualLogLimits> {
   return {
-    saveSlotsMax: dice.chance(0.7) ? dice.whole(4, 100) : 1_024,
-    offersMax: dice.whole(1, 8),
-    batchCommandsMax: dice.chance(0.3) ? dice.whole(1, 4) : 1_024,
+    saveSlotsMax: random.chance(0.7) ? random.integer(4, 100) : 1_024,
+    offersMax: random.integer(1, 8),
+    batchCommandsMax: random.chance(0.3) ? random.integer(1, 4) : 1_024,
   }
 }
 
-function drawMachineLimits(dice: Dice): Partial<EventMachineLimits> {
-  const streamCacheMax = dice.chance(0.4) ? dice.whole(1, 8) : 65_536
+function drawMachineLimits(random: Random): Partial<EventMachineLimits> {
+  const streamCacheMax = random.chance(0.4) ? random.integer(1, 8) : 65_536
   return {
     streamCacheMax,
     knownStreamsMax: streamCacheMax,
-    tailBytesMax: dice.chance(0.6) ? dice.whole(1, 4_000) : 16 * 1024 * 1024,
-    flushEventsMax: dice.chance(0.4) ? dice.whole(1, 32) : 8_192,
-    flushDelayMs: dice.whole(0, 200),
-    unflushedEventsMax: dice.chance(0.2) ? dice.whole(20, 100) : 200_000,
+    tailBytesMax: random.chance(0.6) ? random.integer(1, 4_000) : 16 * 1024 * 1024,
+    flushEventsMax: random.chance(0.4) ? random.integer(1, 32) : 8_192,
+    flushDelayMs: random.integer(0, 200),
+    unflushedEventsMax: random.chance(0.2) ? random.integer(20, 100) : 200_000,
   }
 }
 
-function drawEventLimits(dice: Dice): Partial<EventLimits> {
+function drawEventLimits(random: Random): Partial<EventLimits> {
   return {
-    subscriptionPageEventsMax: dice.chance(0.5) ? dice.whole(1, 10) : 512,
-    subscriptionPageBytesMax: dice.chance(0.3) ? dice.whole(100, 2_000) : 1024 * 1024,
-    pageBytesMax: dice.chance(0.3) ? dice.whole(200, 5_000) : 8 * 1024 * 1024,
-    fellBehindEvents: dice.chance(0.5) ? dice.whole(1, 20) : 2_048,
-    checkpointIntervalMs: dice.whole(50, 5_000),
-    scanEventsMax: dice.chance(0.3) ? dice.whole(10, 200) : 16_384,
+    subscriptionPageEventsMax: random.chance(0.5) ? random.integer(1, 10) : 512,
+    subscriptionPageBytesMax: random.chance(0.3) ? random.integer(100, 2_000) : 1024 * 1024,
+    pageBytesMax: random.chance(0.3) ? random.integer(200, 5_000) : 8 * 1024 * 1024,
+    fellBehindEvents: random.chance(0.5) ? random.integer(1, 20) : 2_048,
+    checkpointIntervalMs: random.integer(50, 5_000),
+    scanEventsMax: random.chance(0.3) ? random.integer(10, 200) : 16_384,
   }
 }

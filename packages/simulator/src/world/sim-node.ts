@@ -8,7 +8,7 @@ import { openVirtualLog, type LogError, type OrderedLog, type StateMachine, type
 import { messageOf, type NodeId } from '@synod/codec'
 import { verdictText } from '../checkers/log-model.ts'
 import { loadLoglet } from '../cores/load-loglet.ts'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import { Disk, type DiskCopy } from './disk.ts'
 import { SimProcess, type Clock } from './sim-process.ts'
 import { upgradedMachine, useNewCommands } from './next-build.ts'
@@ -36,7 +36,7 @@ export class SimNode {
   readonly disk: Disk
   readonly readDisk: ReadDisk
   readonly #environment: NodeEnvironment
-  readonly #dice: Dice
+  readonly #random: Random
   readonly #clock: Clock
   readonly #wall: () => number
   readonly #members: readonly NodeId[]
@@ -55,18 +55,18 @@ export class SimNode {
   /** True if the node is to be restarted automatically, shortly after it ends. */
   isKeptUp = false
 
-  constructor(id: NodeId, members: readonly NodeId[], environment: NodeEnvironment, dice: Dice) {
+  constructor(id: NodeId, members: readonly NodeId[], environment: NodeEnvironment, random: Random) {
     const { world, plan, tally } = environment
     this.id = id
     this.#environment = environment
-    this.#dice = dice
+    this.#random = random
     this.#members = members
-    this.#clock = { offsetMs: dice.between(0, 1e6), rate: 1 + dice.between(-plan.driftMax, plan.driftMax) }
+    this.#clock = { offsetMs: random.between(0, 1e6), rate: 1 + random.between(-plan.driftMax, plan.driftMax) }
     const hasRetention = plan.workload.retentionClients > 0
-    this.disk = new Disk(world, dice.named('disk'), plan.disk, tally, hasRetention ? plan.retention.pieceBytes : undefined)
+    this.disk = new Disk(world, random.named('disk'), plan.disk, tally, hasRetention ? plan.retention.pieceBytes : undefined)
     this.disk.onReclaim = (slots) => environment.archive.add(id, slots)
-    this.readDisk = new ReadDisk(dice.named('read side'), plan.readDisk, tally, hasRetention)
-    this.#wall = drawWall(environment, { rate: this.#clock.rate, at: members.indexOf(id), dice: dice.named('wall clock') })
+    this.readDisk = new ReadDisk(random.named('read side'), plan.readDisk, tally, hasRetention)
+    this.#wall = drawWall(environment, { rate: this.#clock.rate, at: members.indexOf(id), random: random.named('wall clock') })
   }
 
   get simProcess(): SimProcess | undefined {
@@ -102,7 +102,7 @@ export class SimNode {
     const { world } = this.#environment
     const simProcess = new SimProcess(world, `${this.id}/${++this.#lives}`, this.#clock)
     this.#simProcess = simProcess
-    if (this.#environment.plan.upgrades && this.#dice.named(`upgrade ${this.#lives}`).chance(0.2)) this.#isUpgraded = true
+    if (this.#environment.plan.upgrades && this.#random.named(`upgrade ${this.#lives}`).chance(0.2)) this.#isUpgraded = true
     this.#isStopping = false
     this.#isRestarting = false
     this.#trace('start', simProcess.name)
@@ -164,7 +164,7 @@ export class SimNode {
     this.#trace('stop', '')
     const { simProcess, log, events } = serving
     const close = async (): Promise<void> => {
-      if (this.#dice.chance(0.5)) await log.stepDown()
+      if (this.#random.chance(0.5)) await log.stepDown()
       await stopRetentionJobs(serving)
       await events?.close()
       await log.close()
@@ -188,7 +188,7 @@ export class SimNode {
       this.readDisk.failsNext = true
       this.readDisk.onFailed = onFailed
     } else {
-      this.disk.failsNext = this.#dice.pick(['disk_full', 'unavailable'])
+      this.disk.failsNext = this.#random.pick(['disk_full', 'unavailable'])
       this.disk.onFailed = onFailed
     }
   }
@@ -212,13 +212,13 @@ export class SimNode {
       onFailure,
       ...(plan.workload.subjectClients > 0 && {
         keys: this.disk.keys.open(simProcess),
-        drawBytes: drawBytes(this.#dice.named(simProcess.name)),
+        drawBytes: drawBytes(this.#random.named(simProcess.name)),
       }),
     })
     const log: { opened?: OrderedLog<Verdict> } = {}
     const isUpgraded = (this.#runsNextVersion = this.#isUpgraded)
     const observed = this.#observed(machine, simProcess, () => log.opened)
-    const nonce = this.#dice.whole(0, 2 ** 48 - 1)
+    const nonce = this.#random.integer(0, 2 ** 48 - 1)
     log.opened = await openVirtualLog({
       self: this.id,
       cluster: this.#environment.configuration.cluster,
@@ -343,8 +343,8 @@ function isInjected(error: unknown): boolean {
   return error.message.includes('planted by the simulator') || isInjected(error.cause)
 }
 
-function drawBytes(dice: Dice): (length: number) => Uint8Array {
-  return (length) => Uint8Array.from({ length }, () => dice.whole(0, 255))
+function drawBytes(random: Random): (length: number) => Uint8Array {
+  return (length) => Uint8Array.from({ length }, () => random.integer(0, 255))
 }
 
 /** Returns an id that is unique in the run and that no client uses. */

@@ -6,21 +6,21 @@ import type { SimulatedStream } from '@synod/consensus-jetstream/simulated'
 import type { Epoch } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import type { World } from './world.ts'
 
 const calm = { lossRate: 0, duplicateRate: 0, delayMsMax: 2 }
 
 export class Streams {
   readonly #world: World
-  readonly #dice: Dice
+  readonly #random: Random
   readonly #members: readonly NodeId[]
   readonly #streams = new Map<Epoch, SimulatedStream>()
   #isCalm = false
 
-  constructor(world: World, dice: Dice, members: readonly NodeId[]) {
+  constructor(world: World, random: Random, members: readonly NodeId[]) {
     this.#world = world
-    this.#dice = dice
+    this.#random = random
     this.#members = members
   }
 
@@ -28,19 +28,19 @@ export class Streams {
   of(epoch: Epoch, make: (scheduler: Scheduler, seed: string) => SimulatedStream): SimulatedStream {
     const found = this.#streams.get(epoch)
     if (found !== undefined) return found
-    const dice = this.#dice.named(`stream ${epoch}`)
+    const random = this.#random.named(`stream ${epoch}`)
     const world = this.#world
     const scheduler = {
       now: () => world.now,
       at: (time: number, run: () => void) => world.at(time, run),
       defer: (run: () => void) => world.defer(run),
     }
-    const stream = make(scheduler, `${dice.whole(0, 2 ** 32)}`)
+    const stream = make(scheduler, `${random.integer(0, 2 ** 32)}`)
     this.#streams.set(epoch, stream)
     if (this.#isCalm) return stream
-    const rate = (probability: number, high: number): number => (dice.chance(probability) ? dice.scaled(0.001, high) : 0)
-    stream.faults = { lossRate: rate(0.4, 0.2), duplicateRate: rate(0.4, 0.3), delayMsMax: dice.scaled(0.2, 60) }
-    if (epoch > 0) this.#disturb(stream, dice, dice.scaled(500, 60_000))
+    const rate = (probability: number, high: number): number => (random.chance(probability) ? random.logUniform(0.001, high) : 0)
+    stream.faults = { lossRate: rate(0.4, 0.2), duplicateRate: rate(0.4, 0.3), delayMsMax: random.logUniform(0.2, 60) }
+    if (epoch > 0) this.#disturb(stream, random, random.logUniform(500, 60_000))
     return stream
   }
 
@@ -54,16 +54,16 @@ export class Streams {
     }
   }
 
-  #disturb(stream: SimulatedStream, dice: Dice, everyMsMean: number): void {
-    this.#world.after(dice.exponential(everyMsMean), () => {
+  #disturb(stream: SimulatedStream, random: Random, everyMsMean: number): void {
+    this.#world.after(random.exponential(everyMsMean), () => {
       if (this.#isCalm) return
-      if (dice.chance(0.3)) stream.stop()
-      else stream.cut(dice.pick(this.#members))
-      this.#world.after(dice.exponential(1_000), () => {
+      if (random.chance(0.3)) stream.stop()
+      else stream.cut(random.pick(this.#members))
+      this.#world.after(random.exponential(1_000), () => {
         stream.start()
         stream.heal()
       })
-      this.#disturb(stream, dice, everyMsMean)
+      this.#disturb(stream, random, everyMsMean)
     })
   }
 }

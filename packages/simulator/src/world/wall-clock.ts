@@ -3,7 +3,7 @@
  * amount at each reading. In some seeds, the clocks of all nodes but the last one jump together and later return to the
  * right time, like the clocks of machines that share an NTP server.
  */
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 import type { NodeEnvironment } from './node-environment.ts'
 
 /** Milliseconds since 1970 at the start of a run. */
@@ -17,12 +17,12 @@ export interface WallOptions {
   readonly rate: number
   /** The index of the node among the members. */
   readonly at: number
-  readonly dice: Dice
+  readonly random: Random
 }
 
-export function drawWall({ world, plan }: Pick<NodeEnvironment, 'world' | 'plan'>, { rate, at, dice }: WallOptions): () => number {
+export function drawWall({ world, plan }: Pick<NodeEnvironment, 'world' | 'plan'>, { rate, at, random }: WallOptions): () => number {
   const { clockMsMax, outlierMs, redrawsOutlier, jumpMs, jumpEveryMs } = plan.retention
-  const offset = dice.between(-clockMsMax, clockMsMax)
+  const offset = random.between(-clockMsMax, clockMsMax)
   const isOutlier = at === 0 && outlierMs !== 0
   const jumps = at === 0 || at < plan.nodes - 1
   return () => {
@@ -31,6 +31,6 @@ export function drawWall({ world, plan }: Pick<NodeEnvironment, 'world' | 'plan'
     // Each jump is larger than the one before. A node may have accepted the wrong time during an earlier jump, and a
     // second jump of the same size would then have no effect on that node.
     if (jumps && jump * jumpEveryMs - world.now < jumpEveryMs * jumpShare) return right + jump * jumpMs
-    return isOutlier ? right + outlierMs * (redrawsOutlier ? dice.between(-1, 1) : 1) : right
+    return isOutlier ? right + outlierMs * (redrawsOutlier ? random.between(-1, 1) : 1) : right
   }
 }

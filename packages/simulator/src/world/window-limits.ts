@@ -8,7 +8,7 @@
  */
 import type { EventMachineLimits } from '@synod/events'
 import type { Forgotten } from '../workload/workload-plan.ts'
-import type { Dice } from './dice.ts'
+import type { Random } from './random.ts'
 
 export interface WindowLimits {
   readonly forgets: Forgotten
@@ -18,15 +18,15 @@ export interface WindowLimits {
 /** Limits that are too high for any seed to reach. */
 const wide: WindowLimits['machine'] = { idWindow: 1_000_000, keysMax: 100_000, conditionWindow: 65_536 }
 
-export function drawWindowLimits(dice: Dice): WindowLimits {
-  const forgets = dice.chance(0.2) ? dice.pick(['ids', 'keys'] as const) : 'nothing'
-  const few = Math.round(dice.scaled(1, 300))
+export function drawWindowLimits(random: Random): WindowLimits {
+  const forgets = random.chance(0.2) ? random.pick(['ids', 'keys'] as const) : 'nothing'
+  const few = Math.round(random.logUniform(1, 300))
   return {
     forgets,
     machine: {
       idWindow: forgets === 'ids' ? few : wide.idWindow,
       keysMax: forgets === 'keys' ? few : wide.keysMax,
-      conditionWindow: dice.chance(0.3) ? Math.round(dice.scaled(1, 200)) : wide.conditionWindow,
+      conditionWindow: random.chance(0.3) ? Math.round(random.logUniform(1, 200)) : wide.conditionWindow,
     },
   }
 }

@@ -66,7 +66,7 @@ export class Faults {
    */
   readonly #rules = new Map<string, { readonly on: LinkSelector; readonly faults: Partial<LinkFaults> }>()
   readonly #merged = new Map<string, LinkFaults>()
-  readonly #dice = new Map<string, () => number>()
+  readonly #random = new Map<string, () => number>()
   #hasKindRules = false
 
   constructor(options: FaultsOptions = {}) {
@@ -132,12 +132,12 @@ export class Faults {
   }
 
   /** Returns the delay of each copy in milliseconds. A lost frame has no copies, and a duplicated one has two. */
-  fate(from: NodeId, to: NodeId, frame: Bytes): readonly number[] {
+  deliveryDelays(from: NodeId, to: NodeId, frame: Bytes): readonly number[] {
     if (!this.active) return onTime
     const faults = this.#of(from, to, frame)
     if (faults === none) return onTime
     if (faults.cut) return never
-    const roll = this.#diceOf(from, to)
+    const roll = this.#randomOf(from, to)
     if (faults.lossRate > 0 && roll() < faults.lossRate) return never
     const first = delayOf(faults, roll)
     if (faults.duplicateRate > 0 && roll() < faults.duplicateRate) return [first, delayOf(faults, roll)]
@@ -158,11 +158,11 @@ export class Faults {
     return merged
   }
 
-  #diceOf(from: NodeId, to: NodeId): () => number {
+  #randomOf(from: NodeId, to: NodeId): () => number {
     const key = keyOf(from, to, undefined)
-    let dice = this.#dice.get(key)
-    if (dice === undefined) this.#dice.set(key, (dice = seededRandom(`${this.#seed} ${key}`)))
-    return dice
+    let random = this.#random.get(key)
+    if (random === undefined) this.#random.set(key, (random = seededRandom(`${this.#seed} ${key}`)))
+    return random
   }
 
   #changed(): this {

@@ -121,7 +121,7 @@ class FaultyTransport implements Transport {
     // Refuse what the inner transport would refuse. Otherwise a lost or delayed frame would hide a bug in the caller.
     if (this.#peers?.has(to) === false) throw TransportError.unknownPeer(this.#self, to)
     if (frame.length > this.frameBytesMax) throw TransportError.frameTooLarge(to, frame.length, this.frameBytesMax)
-    const delays = this.#faults.fate(this.#self, to, frame)
+    const delays = this.#faults.deliveryDelays(this.#self, to, frame)
     if (delays.length === 0) this.#drop(to, frame)
     if (delays.length > 1) this.#counts.doubledByFault++
     for (const delay of delays) {

@@ -31,8 +31,8 @@ export const diskFaults: readonly Fault[] = [
   {
     name: 'damaged-wal',
     does: 'the end of the write-ahead log of one Postgres is overwritten while it is down',
-    async run({ cluster, dice, markStart }) {
-      const machine = dice.pick(cluster.machines)
+    async run({ cluster, random, markStart }) {
+      const machine = random.pick(cluster.machines)
       const [end] = await machine.query(
         'select file_name as file, file_offset as offset from pg_walfile_name_offset(pg_current_wal_insert_lsn())',
       )
@@ -45,24 +45,24 @@ export const diskFaults: readonly Fault[] = [
   {
     name: 'damaged-journal',
     does: 'some bytes of the journal of one node are overwritten while it is down',
-    async run({ cluster, dice, markStart }) {
-      const machine = dice.pick(cluster.machines)
+    async run({ cluster, random, markStart }) {
+      const machine = random.pick(cluster.machines)
       markStart()
       await machine.holdDown()
-      damageJournal(machine.data, dice.unit())
+      damageJournal(machine.data, random.unit())
       machine.keep()
     },
   },
   {
     name: 'set-back',
     does: 'one machine is restored from a copy that is 5 to 15 s old',
-    async run({ cluster, dice, markStart }) {
-      const machine = dice.pick(cluster.machines)
+    async run({ cluster, random, markStart }) {
+      const machine = random.pick(cluster.machines)
       await machine.holdDown()
       await copyData(machine.data)
       machine.keep()
       await serving(cluster, machine)
-      await sleep(dice.between(5_000, 15_000))
+      await sleep(random.between(5_000, 15_000))
       markStart()
       await machine.holdDown()
       await setBack(machine.data)
@@ -89,10 +89,10 @@ export const diskFaults: readonly Fault[] = [
     does: 'the disk of the leader does 4 to 40 writes per second for 10 s',
     needsIsolation: true,
     isPossible: () => Disk.canBeSlow,
-    async run({ cluster, dice, markStart }) {
+    async run({ cluster, random, markStart }) {
       const { disk, processes } = await cluster.leader()
       markStart()
-      disk.slow(Math.round(dice.scaled(4, 40)), processes)
+      disk.slow(Math.round(random.logUniform(4, 40)), processes)
       await sleep(10_000)
       disk.restoreSpeed()
     },

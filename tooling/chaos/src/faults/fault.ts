@@ -1,4 +1,4 @@
-import type { Dice } from '@synod/simulator/dice'
+import type { Random } from '@synod/simulator/random'
 import type { Cluster } from '../machines/cluster.ts'
 
 export interface Fault {
@@ -18,6 +18,6 @@ export interface Fault {
 
 interface Strike {
   readonly cluster: Cluster
-  readonly dice: Dice
+  readonly random: Random
   readonly markStart: () => void
 }

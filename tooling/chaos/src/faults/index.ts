@@ -17,7 +17,7 @@ const several: Fault = {
   name: 'several',
   does: 'two process, network or clock faults at the same time',
   async run(strike) {
-    const [one, other] = strike.dice.shuffled(combined)
+    const [one, other] = strike.random.shuffled(combined)
     await Promise.all([one?.run(strike), other?.run(strike)])
   },
 }

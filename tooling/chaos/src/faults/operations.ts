@@ -10,10 +10,10 @@ export const operationFaults: readonly Fault[] = [
   {
     name: 'clock-jump',
     does: 'the wall clock of one node is wrong by up to a day for 10 s',
-    async run({ cluster, dice, markStart }) {
-      const machine = dice.pick(cluster.machines)
+    async run({ cluster, random, markStart }) {
+      const machine = random.pick(cluster.machines)
       markStart()
-      machine.setClock(Math.round(dice.between(-day, day)))
+      machine.setClock(Math.round(random.between(-day, day)))
       await sleep(10_000)
       machine.setClock(0)
     },
@@ -34,9 +34,9 @@ export const operationFaults: readonly Fault[] = [
   {
     name: 'switch-protocol',
     does: 'the cluster is switched to another consensus protocol, and back',
-    async run({ cluster, dice, markStart }) {
+    async run({ cluster, random, markStart }) {
       const { consensus } = cluster
-      const other = dice.pick(['@synod/consensus-paxos', '@synod/consensus-raft'].filter((name) => name !== consensus.package))
+      const other = random.pick(['@synod/consensus-paxos', '@synod/consensus-raft'].filter((name) => name !== consensus.package))
       markStart()
       await cluster.synod('switch', '--consensus', other)
       await sleep(3_000)
@@ -46,8 +46,8 @@ export const operationFaults: readonly Fault[] = [
   {
     name: 'replace-member',
     does: 'one node loses everything, and "synod members replace" gives it a new store',
-    async run({ cluster, dice, markStart }) {
-      const machine = dice.pick(await cluster.followers())
+    async run({ cluster, random, markStart }) {
+      const machine = random.pick(await cluster.followers())
       markStart()
       await machine.holdDown()
       wipe(machine.data)

@@ -15,8 +15,8 @@ export const processFaults: readonly Fault[] = [
   {
     name: 'kill-follower',
     does: 'kill -9 of another node',
-    async run({ cluster, dice, markStart }) {
-      const machine = dice.pick(await cluster.followers())
+    async run({ cluster, random, markStart }) {
+      const machine = random.pick(await cluster.followers())
       markStart()
       await machine.killNode()
     },
@@ -41,11 +41,11 @@ export const processFaults: readonly Fault[] = [
   {
     name: 'pause-leader',
     does: 'the leader is paused for 0.1 to 20 s',
-    async run({ cluster, dice, markStart }) {
+    async run({ cluster, random, markStart }) {
       const leader = await cluster.leader()
       markStart()
       leader.signal('SIGSTOP')
-      await sleep(dice.scaled(100, 20_000))
+      await sleep(random.logUniform(100, 20_000))
       leader.signal('SIGCONT')
     },
   },

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { ConditionFailedError } from '@synod/client'
-import type { Dice } from '@synod/simulator/dice'
+import type { Random } from '@synod/simulator/random'
 import type { ChaosClient, History } from './history.ts'
 import type { Pace } from './pace.ts'
 
@@ -18,15 +18,15 @@ export async function claim(
   name: string,
   client: ChaosClient,
   history: History,
-  dice: Dice,
+  random: Random,
   pace: Pace,
   names: { next: number },
 ): Promise<void> {
   for (let count = 1; await pace.next(); count++) {
-    if (dice.chance(0.4)) names.next++
+    if (random.chance(0.4)) names.next++
     const identity = `${name}.${count}`
     const tags = [`name:${names.next}`]
-    const stream = `names-${dice.whole(0, 3)}`
+    const stream = `names-${random.integer(0, 3)}`
     const call = performance.now()
     const event = { id: randomUUID(), type: claimed, data: { identity: `${identity}/0`, ordinal: 0 }, tags }
     const operation = { client: name, call, identity, writes: [{ stream, expected: 'any', count: 1 }] } as const

@@ -1,5 +1,5 @@
 import { UnavailableError, type GroupDefinition } from '@synod/client'
-import type { Dice } from '@synod/simulator/dice'
+import type { Random } from '@synod/simulator/random'
 import { seen, type ChaosClient, type History } from './history.ts'
 
 export const group = 'readers'
@@ -11,7 +11,7 @@ export async function consume(
   name: string,
   client: ChaosClient,
   { group: seenBy }: History,
-  dice: Dice,
+  random: Random,
   signal: AbortSignal,
 ): Promise<void> {
   while (!signal.aborted) {
@@ -27,7 +27,7 @@ export async function consume(
           seenBy.unanswered.delete(position)
           seenBy.settled.push({ position, generation, at: performance.now() })
         })
-        if (dice.chance(0.0005)) break
+        if (random.chance(0.0005)) break
       }
     } catch (error) {
       if (!signal.aborted && !(error instanceof UnavailableError)) throw error

@@ -1,6 +1,6 @@
 /** The mixed load of a chaos run: which clients it consists of, and how they are stopped. */
 import { connect } from '@synod/client'
-import type { Dice } from '@synod/simulator/dice'
+import type { Random } from '@synod/simulator/random'
 import type { Cluster } from '../machines/cluster.ts'
 import { backUp } from './back-up.ts'
 import { claim } from './claims.ts'
@@ -29,10 +29,10 @@ export class Load {
     this.#clients = cluster.urls.map(() => connect<ChaosEvent>({ nodes: cluster.urls }))
   }
 
-  static async start(cluster: Cluster, dice: Dice, backups: string): Promise<Load> {
+  static async start(cluster: Cluster, random: Random, backups: string): Promise<Load> {
     const load = new Load(cluster)
     await load.#client(0).groups.put(group, definition)
-    load.#start(dice, backups)
+    load.#start(random, backups)
     return load
   }
 
@@ -54,7 +54,7 @@ export class Load {
     await Promise.all(this.#clients.map((client) => client.close()))
   }
 
-  #start(dice: Dice, backups: string): void {
+  #start(random: Random, backups: string): void {
     const { history } = this
     const writing = this.#writing.signal
     const reading = this.#reading.signal
@@ -63,14 +63,14 @@ export class Load {
     const several = (count: number, run: (at: number) => Promise<void>): Promise<void>[] =>
       Array.from({ length: count }, (_, at) => run(at))
     this.#writers = [
-      ...several(writers, (at) => write(`writer${at}`, this.#client(at), history, dice.named(`writer${at}`), pace(40))),
-      ...several(competitors, (at) => claim(`claimer${at}`, this.#client(at), history, dice.named(`claimer${at}`), pace(100), names)),
-      retain('retainer', this.#client(2), history, dice.named('retainer'), pace(100)),
+      ...several(writers, (at) => write(`writer${at}`, this.#client(at), history, random.named(`writer${at}`), pace(40))),
+      ...several(competitors, (at) => claim(`claimer${at}`, this.#client(at), history, random.named(`claimer${at}`), pace(100), names)),
+      retain('retainer', this.#client(2), history, random.named('retainer'), pace(100)),
       backUp(this.#cluster, backups, history, writing),
     ].map((running) => this.#watched(running))
     this.#readers = [
       follow(this.#client(1), history, reading),
-      ...several(consumers, (at) => consume(`consumer${at}`, this.#client(at), history, dice.named(`consumer${at}`), reading)),
+      ...several(consumers, (at) => consume(`consumer${at}`, this.#client(at), history, random.named(`consumer${at}`), reading)),
     ].map((running) => this.#watched(running))
   }
 

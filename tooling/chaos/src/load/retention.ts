@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { UnavailableError } from '@synod/client'
-import type { Dice } from '@synod/simulator/dice'
+import type { Random } from '@synod/simulator/random'
 import type { ChaosClient, History } from './history.ts'
 import type { Pace } from './pace.ts'
 
@@ -18,13 +18,13 @@ interface Cart {
 }
 
 /** Nobody else changes these streams, so this client knows which events are hidden. It records them in the history. */
-export async function retain(name: string, client: ChaosClient, history: History, dice: Dice, pace: Pace): Promise<void> {
+export async function retain(name: string, client: ChaosClient, history: History, random: Random, pace: Pace): Promise<void> {
   const carts = new Map<number, Cart>()
   const hide = ({ kept }: Cart, keep: number, since: number, isCertain: boolean): void => {
     while (kept.length > keep) history.hidden.set(kept.shift()!, { since, isCertain })
   }
   for (let count = 1; await pace.next(); count++) {
-    const number = dice.whole(1, streams)
+    const number = random.integer(1, streams)
     const cart = carts.get(number) ?? { stream: `cart-${count}`, kept: [], maxCount: Infinity }
     carts.set(number, cart)
     const { stream } = cart
@@ -42,10 +42,10 @@ export async function retain(name: string, client: ChaosClient, history: History
     const outcome = { kind: 'appended', revision: Number(answer.revision), position: Number(answer.position) } as const
     history.acknowledge(call, 1)
     history.appends.push({ ...operation, returned: performance.now(), outcome })
-    const change = dice.unit()
+    const change = random.unit()
     if (change >= 0.1) continue
     const isDeletion = change < 0.05
-    cart.maxCount = isDeletion ? Infinity : dice.whole(1, 20)
+    cart.maxCount = isDeletion ? Infinity : random.integer(1, 20)
     const since = performance.now()
     let isCertain = true
     try {

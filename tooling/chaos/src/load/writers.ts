@@ -3,18 +3,18 @@ import { randomUUID } from 'node:crypto'
 import { StreamNotFoundError, UnavailableError, WrongExpectedRevisionError, type RecordedEvent } from '@synod/client'
 import type { Consistency, Expected } from '@synod/event-record'
 import type { SeenEvent } from '@synod/simulator/checkers'
-import type { Dice } from '@synod/simulator/dice'
+import type { Random } from '@synod/simulator/random'
 import { seen, type ChaosClient, type ChaosEvent, type History } from './history.ts'
 import type { Pace } from './pace.ts'
 
 const streams = Array.from({ length: 12 }, (_, at) => `order-${at}`)
 const pageEvents = 10
 
-export async function write(name: string, client: ChaosClient, history: History, dice: Dice, pace: Pace): Promise<void> {
+export async function write(name: string, client: ChaosClient, history: History, random: Random, pace: Pace): Promise<void> {
   const known = new Map<string, number>()
   for (let count = 1; await pace.next(); count++) {
-    if (dice.chance(0.85)) await append(name, `${name}.${count}`, known, client, history, dice, pace)
-    else await read(name, client, history, dice)
+    if (random.chance(0.85)) await append(name, `${name}.${count}`, known, client, history, random, pace)
+    else await read(name, client, history, random)
   }
 }
 
@@ -24,16 +24,16 @@ async function append(
   known: Map<string, number>,
   client: ChaosClient,
   history: History,
-  dice: Dice,
+  random: Random,
   pace: Pace,
 ): Promise<void> {
-  const stream = dice.pick(streams)
+  const stream = random.pick(streams)
   const last = known.get(stream)
-  const expected: Expected = last === undefined ? 'any' : dice.pick(['any', 'any', 'streamExists', last, last + 1])
-  const count = dice.chance(0.8) ? 1 : dice.whole(2, 4)
+  const expected: Expected = last === undefined ? 'any' : random.pick(['any', 'any', 'streamExists', last, last + 1])
+  const count = random.chance(0.8) ? 1 : random.integer(2, 4)
   const events = Array.from({ length: count }, (_, ordinal) => ({
     id: randomUUID(),
-    type: dice.pick(['Placed', 'Paid', 'Sent']),
+    type: random.pick(['Placed', 'Paid', 'Sent']),
     data: { identity, ordinal },
   }))
   const call = performance.now()
@@ -57,13 +57,13 @@ async function append(
   }
 }
 
-async function read(name: string, client: ChaosClient, history: History, dice: Dice): Promise<void> {
+async function read(name: string, client: ChaosClient, history: History, random: Random): Promise<void> {
   const page = {
-    consistency: dice.pick<Consistency>(['linearizable', 'linearizable', 'local']),
+    consistency: random.pick<Consistency>(['linearizable', 'linearizable', 'local']),
     direction: 'backward',
     limit: pageEvents,
   } as const
-  const stream = dice.chance(0.5) ? undefined : dice.pick(streams)
+  const stream = random.chance(0.5) ? undefined : random.pick(streams)
   const call = performance.now()
   try {
     const events = await eventsOf(stream === undefined ? client.readAll(page) : client.readStream(stream, page))

@@ -51,12 +51,12 @@ export class NotHealthyError extends Error {
   override readonly name = 'NotHealthyError'
 }
 
-/** Waits until `troubleOf` returns undefined. @throws NotHealthyError with the problem, if the wait times out */
-export async function recovered(troubleOf: () => Promise<string | undefined> | string | undefined): Promise<void> {
+/** Waits until `findProblem` returns undefined. @throws NotHealthyError with the problem, if the wait times out */
+export async function recovered(findProblem: () => Promise<string | undefined> | string | undefined): Promise<void> {
   for (const deadline = performance.now() + recoveryMilliseconds; ; await sleep(100)) {
-    const trouble = await troubleOf()
-    if (trouble === undefined) return
-    if (performance.now() > deadline) throw new NotHealthyError(`still not healthy after ${recoveryMilliseconds / 1000} s: ${trouble}`)
+    const problem = await findProblem()
+    if (problem === undefined) return
+    if (performance.now() > deadline) throw new NotHealthyError(`still not healthy after ${recoveryMilliseconds / 1000} s: ${problem}`)
   }
 }
 
@@ -147,7 +147,7 @@ export class Cluster {
    * Returns why the cluster is not healthy. Returns undefined if every Postgres is running, every node serves, and no
    * node is far behind.
    */
-  async #trouble(): Promise<string | undefined> {
+  async #findProblem(): Promise<string | undefined> {
     const down = this.machines.find((machine) => !machine.isPostgresRunning)
     if (down !== undefined) return `the Postgres of ${down.id} is down`
     const seen = await Promise.all(this.urls.map((url) => this.describe(url)))
@@ -163,7 +163,7 @@ export class Cluster {
 
   /** Resolves when the cluster is healthy. @throws NotHealthyError with the problem, if the wait times out */
   healthy(): Promise<void> {
-    return recovered(() => this.#trouble())
+    return recovered(() => this.#findProblem())
   }
 
   /** Runs a command of `synod` that talks to the nodes, as an operator would. */

@@ -4,7 +4,7 @@ import { seededRandom } from '@synod/codec'
  * A random generator with a string as its seed. Each part of a run has its own generator, so an additional draw in one
  * part does not change the others.
  */
-export class Dice {
+export class Random {
   readonly #seed: string
   readonly #next: () => number
 
@@ -14,8 +14,8 @@ export class Dice {
   }
 
   /** Returns a generator for a part of the run. The same name always gives the same numbers. */
-  named(name: string): Dice {
-    return new Dice(`${this.#seed} ${name}`)
+  named(name: string): Random {
+    return new Random(`${this.#seed} ${name}`)
   }
 
   /** Returns a number in [0, 1). */
@@ -36,12 +36,12 @@ export class Dice {
    * Returns a random number on a logarithmic scale, so a result between 1 and 10 is as likely as one between 10
    * and 100. Both limits must be above 0.
    */
-  scaled(low: number, high: number): number {
+  logUniform(low: number, high: number): number {
     return low * (high / low) ** this.#next()
   }
 
-  /** Returns a whole number. Both limits are included. */
-  whole(low: number, high: number): number {
+  /** Returns an integer. Both limits are included. */
+  integer(low: number, high: number): number {
     return low + Math.floor(this.#next() * (high - low + 1))
   }
 
