@@ -261,7 +261,7 @@ export class ClusterConnections {
     this.#unreachableTicks = isCutOff ? this.#unreachableTicks + 1 : 0
     if (this.#unreachableTicks !== unreachableTicks) return
     const urls = this.#addresses.all().map(({ url }) => url)
-    // The caller's function may throw or reject. This code runs in a timer, where that would end a Node process.
+    // Ignore errors from the user's `warn` callback. In a timer, an uncaught error would crash a Node.js process.
     Promise.resolve(`no Synod node can be reached at ${urls.join(', ')}, so requests are waiting${this.why}`)
       .then(this.#dispatcher.settings.warn)
       .catch(() => undefined)

@@ -53,7 +53,7 @@ export async function checkUp(config: NodeConfig, node: ComposedNode | undefined
 async function findStoreProblem(node: ComposedNode, isJournalGone: boolean): Promise<string | undefined> {
   const { journalFolder } = node
   if (journalFolder !== undefined && !existsSync(journalFolder)) return `its journal folder ${journalFolder} is gone`
-  if (isJournalGone) return `its journal folder ${journalFolder} was emptied or replaced by a copy`
+  if (isJournalGone) return `its journal folder ${journalFolder} was emptied or replaced by a copy, or cannot be accessed`
   return atMost(systemScheduler, probeMilliseconds, node.probeStore()).then(
     (answer) => (answer === undefined ? `it has not answered within ${probeMilliseconds / 1000} s` : undefined),
     // Prefer the cause, because the store's own message advises a restart, which an idle node does not need.

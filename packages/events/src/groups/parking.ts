@@ -15,7 +15,9 @@ import type { Parked } from './partition-state.ts'
 interface OpenEvent {
   readonly event: { readonly position: number }
   readonly key: string
-  /** If the event was replayed, the generation that the replay started. Otherwise undefined. */
+  /**
+   * Each replay starts a new generation of the group. This is its number, or undefined if the event was not replayed.
+   */
   readonly replayedIn: number | undefined
 }
 

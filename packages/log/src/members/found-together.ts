@@ -30,7 +30,7 @@ export interface FoundTogetherOptions {
 
 const pauseMs = 250
 
-/** The new cluster as a member's config describes it. This is the body of a `found` question. */
+/** The cluster to be founded, according to one member's config. That member sends it to the others. */
 export interface Plan extends Founding {
   readonly cluster: string
   readonly members: readonly NodeId[]

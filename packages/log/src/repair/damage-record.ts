@@ -2,7 +2,10 @@
 import type { Piece } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 
-/** A damaged slot, or the damaged kept parts of the piece that begins at `index`. */
+/**
+ * The place where damage was found: one slot, or the data that was kept when a piece was reclaimed. For a piece,
+ * `index` is that of its first slot.
+ */
 export interface DamagedPart {
   /** Identifies the part, and names it in warnings. */
   readonly name: string
