@@ -27,7 +27,7 @@ export class Semaphore {
    * EventStoreError `aborted`.
    */
   async acquire(signal: AbortSignal | undefined): Promise<void> {
-    if (this.#free > 0) return void this.#free--
+    if (this.tryAcquire()) return
     if (signal?.aborted === true) throw abortedInQueue()
     const { promise, resolve, reject } = Promise.withResolvers<void>()
     const leave = (): void => {
@@ -36,6 +36,13 @@ export class Semaphore {
     this.#waiting.add(resolve)
     signal?.addEventListener('abort', leave)
     await promise.finally(() => signal?.removeEventListener('abort', leave))
+  }
+
+  /** Takes a permit and returns true, unless none is free. */
+  tryAcquire(): boolean {
+    if (this.#free === 0) return false
+    this.#free--
+    return true
   }
 
   release(): void {

@@ -1,15 +1,18 @@
 /** A node that spends too long on its readers in one turn of the event loop misses its heartbeats. */
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { EventReader } from '../src/read/event-reader.ts'
 import { FilteredPositions } from '../src/read/filtered-positions.ts'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
-import { StoreSubjects } from '../src/subjects/store-subjects.ts'
 import { appendEvents, event, eventsOf, openNode, take, toRequest } from './node.ts'
 import { isCaughtUp, turns } from './subscribing.ts'
 
-async function openStore() {
-  const { store } = await openNode()
+/** With this scheduler, the permits of large reads do not expire, however slow the machine is. */
+const withoutTimers: Scheduler = { ...systemScheduler, at: () => () => {} }
+
+async function openStore(options: { readonly scheduler?: Scheduler } = {}) {
+  const { store } = await openNode(options)
   onTestFinished(() => store.close())
   return store
 }
@@ -209,7 +212,7 @@ test('many conditions with dozens of types do not hold up a simple one', async (
 })
 
 test('many lists of streams are built over several turns', async () => {
-  const { store, machine } = await openNode()
+  const { store, machine } = await openNode({ scheduler: withoutTimers })
   onTestFinished(() => store.close())
   await Promise.all(Array.from({ length: 2000 }, (_, at) => appendEvents(store, { stream: `s${at}`, events: [event('A')] })))
   await store.retention.delete('s0', { isHard: false })
@@ -224,7 +227,7 @@ test('many lists of streams are built over several turns', async () => {
 const hidden = 12_000
 
 async function openWithHiddenEvents() {
-  const store = await openStore()
+  const store = await openStore({ scheduler: withoutTimers })
   for (let part = 0; part < 3; part++)
     await appendEvents(store, { stream: 'deleted', events: Array.from({ length: hidden / 3 }, () => event('A')) })
   await store.retention.delete('deleted', { isHard: false })
@@ -241,53 +244,6 @@ test.for(['readAll', 'query'] as const)('many callers of %s skip hidden events o
   await setImmediate()
   expect(answered).toBe(0)
   expect(await largestShare(() => answered, readers)).toBeLessThan(0.25)
-})
-
-describe.for([
-  { kind: 'many', count: 300, data: 1 },
-  { kind: 'large', count: 3, data: 'x'.repeat(100_000) },
-])('reads of $kind events', ({ count, data }) => {
-  /** Begins 40 reads, whose pages are not returned until `gate` settles. */
-  async function beginReads(method: 'readStream' | 'readAll' | 'query') {
-    const store = await openStore()
-    await appendEvents(store, { stream: 's', events: Array.from({ length: count }, () => event('A', data)) })
-    await appendEvents(store, { stream: 'small', events: [event('B')] })
-    const gate = Promise.withResolvers<void>()
-    const pages = vi.spyOn(StoreSubjects.prototype, 'decryptPage')
-    pages.mockImplementation((events) => (events.length === count ? gate.promise.then(() => events) : events))
-    onTestFinished(() => pages.mockRestore())
-    const read = (more: { signal?: AbortSignal } = {}): Promise<unknown> => {
-      const options = { filter: {}, limit: count, consistency: 'local', ...more } as const
-      return method === 'readStream' ? store.readStream('s', options) : store[method](options)
-    }
-    const reads = Array.from({ length: 40 }, () => read())
-    await turns()
-    return { store, gate, pages, read, reads }
-  }
-
-  test.for(['readStream', 'readAll', 'query'] as const)('hold at most 16 pages, and do not hold up small reads: %s', async (method) => {
-    const { store, gate, pages, reads } = await beginReads(method)
-    expect(pages.mock.calls.length).toBe(16)
-    const options = { limit: 4096, consistency: 'local' } as const
-    expect(await store.readStream('small', options)).toHaveLength(1)
-    expect(await store.readAll({ ...options, from: count + 1 })).toHaveLength(1)
-    expect((await store.query({ ...options, filter: { items: [{ types: ['B'] }] } })).events).toHaveLength(1)
-    gate.resolve()
-    await Promise.all(reads)
-  })
-
-  test('can be aborted while they wait, and make room for others when they fail', async () => {
-    const { gate, pages, read, reads } = await beginReads('readAll')
-    const leaving = new AbortController()
-    const aborted = Array.from({ length: 20 }, () => read({ signal: leaving.signal }).catch(({ code }: { code: string }) => code))
-    await turns()
-    leaving.abort()
-    expect(await Promise.race([Promise.all(aborted), turns()])).toEqual(aborted.map(() => 'aborted'))
-    gate.reject(new Error('a planted failure'))
-    await Promise.allSettled(reads)
-    pages.mockRestore()
-    expect(await read()).toHaveLength(count)
-  })
 })
 
 describe('many conditions that match only hidden events', () => {

@@ -109,7 +109,7 @@ test('questions that come while two calls of the read side run share the next ca
   expect(calls).toEqual([1, 1, 4])
 })
 
-test('an answer has no more positions than the question asks for, even if they are all in memory', async () => {
+test('a lookup copies no more positions from memory than it needs', async () => {
   const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5))
   const record = encodeRecord({ type: 'A', data: Uint8Array.of(1) }, drawUuid(), 0)
   for (let position = 1; position <= 9; position++) index.addEvent(position, new StreamState('s'), record, recordTagsAt(record))

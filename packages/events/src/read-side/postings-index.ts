@@ -160,7 +160,7 @@ export class PostingsIndex {
       if (place === undefined) return above[at]!
       const lower = below[place]!
       if (backward) return above[at]!.concat(lower)
-      return lower.concat(above[at]!).slice(0, limit)
+      return lower.length >= limit ? lower : lower.concat(above[at]!)
     })
   }
 

@@ -34,10 +34,10 @@ interface Page {
    */
   readonly signal?: AbortSignal | undefined
   /**
-   * Called before events are located, with their number, and before records are loaded, with their size in KiB. If it
-   * returns a promise, that work waits for the promise.
+   * Called with the cost of the read's work, and may throw to interrupt it (large-reads.ts). Locating an event costs 1,
+   * and so does loading a KiB of records.
    */
-  readonly beforeWork?: (cost: number) => Promise<void> | undefined
+  readonly charge?: (cost: number) => void
 }
 
 /** A request for a page whose range is given in positions rather than revisions. */
@@ -87,7 +87,7 @@ export class EventReader {
    */
   async stream(state: StreamState, page: Page): Promise<ScanResult> {
     const { from, to, backward } = page
-    if (page.beforeWork !== undefined) await page.beforeWork(to - from + 1)
+    page.charge?.(to - from + 1)
     const first = state.firstRecentRevision
     const upper = this.#fromTail(page, Math.max(from, first), (revision) => state.recentPosition(revision))
     const isEnough = from >= first || (backward && fills(upper, page))
@@ -131,7 +131,7 @@ export class EventReader {
       const chunk = backward
         ? { from: Math.max(from, next - count + 1), to: next, backward, bytesMax }
         : { from: next, to: Math.min(to, next + count - 1), backward, bytesMax }
-      if (page.beforeWork !== undefined) await page.beforeWork(chunk.to - chunk.from + 1)
+      page.charge?.(chunk.to - chunk.from + 1)
       const range = this.#range(chunk)
       const ascending = Array.isArray(range) ? range : await range
       next = backward ? (ascending[0]?.position ?? chunk.from) - 1 : (ascending.at(-1)?.position ?? chunk.to) + 1
@@ -156,14 +156,14 @@ export class EventReader {
 
   /** Like `filtered`, but does not add the records, and may return more events than the page can hold. */
   async find(filter: EventFilter, page: ScanPage): Promise<{ readonly found: LocatedEvent[]; readonly next: number }> {
-    const { from, to, backward, limit, scanMax } = page
+    const { from, to, backward, limit, scanMax, charge } = page
     const { postings, scheduler, visibility } = this.#index
-    const positions = new FilteredPositions({ postings, scheduler, filter, range: { from, to, backward }, stepsMax: scanMax })
+    const positions = new FilteredPositions({ postings, scheduler, filter, range: { from, to, backward }, stepsMax: scanMax, charge })
     const passes = filter.prefixes === undefined ? undefined : prefixMatcher(filter.prefixes)
     let found: LocatedEvent[] = []
     for (let wanted = limit; ;) {
       const taken = await positions.take(wanted)
-      if (page.beforeWork !== undefined) await page.beforeWork(taken.length)
+      charge?.(taken.length)
       const places = await this.#places(taken, backward)
       const shown = await this.#visible(passes === undefined ? places : places.filter(({ stream }) => passes(stream)))
       checkAborted(page)
@@ -299,8 +299,8 @@ export class EventReader {
     const isCut = kept.length < found.length && last !== undefined
     const end = isCut ? placeOf(last) + (backward ? -1 : 1) : next
     const kibibytes = kept.reduce((sum, { length }) => sum + length, 0) >> 10
-    const spend = (): Promise<void> | undefined => this.#filling.spend(kibibytes, page.signal)
-    const turn = page.beforeWork?.(kibibytes)?.then(spend) ?? spend()
+    page.charge?.(kibibytes)
+    const turn = this.#filling.spend(kibibytes, page.signal)
     return turn?.then(() => this.#fill(kept, end)) ?? this.#fill(kept, end)
   }
 

@@ -26,6 +26,8 @@ import type { Term, TermKind } from '../read-side/terms.ts'
 const fetchSteps = 32
 /** The number of steps after which the scan yields to other work. */
 const turnSteps = 2048
+/** The cost of a step, relative to that of locating an event. */
+const stepCost = 0.25
 /** How many postings to fetch at a time: few at first, and more each time the scan has consumed the previous batch. */
 const [firstFetch, lastFetch] = [64, 1024]
 /** The maximum number of individual ranks to look up at once. */
@@ -75,6 +77,8 @@ interface FilteredPositionsOptions {
   readonly filter: EventFilter
   readonly range: ScanRange
   readonly stepsMax: number
+  /** Called with the cost of the steps, and may throw to interrupt the scan (large-reads.ts). */
+  readonly charge: ((cost: number) => void) | undefined
 }
 
 export class FilteredPositions {
@@ -84,13 +88,14 @@ export class FilteredPositions {
   readonly #sign: 1 | -1
   readonly #last: number
   readonly #stepsMax: number
+  readonly #charge: FilteredPositionsOptions['charge']
   readonly #start: number
   /** The next rank to look at. */
   #rank: number
   #steps = 0
   #turnAt = turnSteps
 
-  constructor({ postings, scheduler, filter, range, stepsMax }: FilteredPositionsOptions) {
+  constructor({ postings, scheduler, filter, range, stepsMax, charge }: FilteredPositionsOptions) {
     const { from, to, backward } = range
     this.#scheduler = scheduler
     this.#lists = new TermLists(postings, range)
@@ -100,6 +105,7 @@ export class FilteredPositions {
     this.#start = this.#rank
     this.#last = backward ? -from : to
     this.#stepsMax = stepsMax
+    this.#charge = charge
   }
 
   /** True if the whole range was scanned. */
@@ -124,6 +130,7 @@ export class FilteredPositions {
   async take(count: number): Promise<number[]> {
     const found: number[] = []
     while (found.length < count && !this.isOver) {
+      const stepsBefore = this.#steps
       const result = this.#seekNext()
       if (result === missing) this.#steps += fetchSteps * (await this.#lists.fetch())
       else if (result.at > this.#last) this.#rank = this.#last + 1
@@ -131,6 +138,7 @@ export class FilteredPositions {
         this.#rank = result.at
         if (result.isHit) found.push(this.#rank++ * this.#sign)
       }
+      this.#charge?.((this.#steps - stepsBefore) * stepCost)
       if (this.#steps >= this.#turnAt) await this.#turn()
     }
     return found

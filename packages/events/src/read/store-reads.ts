@@ -12,7 +12,7 @@ import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { parseChangeCursor, StreamList } from './stream-list.ts'
-import { Semaphore } from '../semaphore.ts'
+import { LargeReads } from './large-reads.ts'
 import { sizeCost, TurnBudget } from '../turn-budget.ts'
 
 /** The maximum number of streams in a page of the stream list. Each stream's last event has to be looked up. */
@@ -27,16 +27,6 @@ const requestedEventsPerTurn = 65_536
  * JSON, which is slow.
  */
 const readEventsPerTurn = 4096
-/**
- * The maximum number of large reads that run at the same time. This limits the memory of their pages. Also, if hundreds
- * of them shared the processor, they could all time out.
- */
-const largeReadsAtOnceMax = 16
-/**
- * A read is large if it costs more than this. Each event that it looks at costs 1, and so does each KiB of its page.
- * Listing streams always counts as a large read.
- */
-const smallReadCostMax = 256
 
 type PageOptions = Omit<ScanPage, 'from' | 'to' | 'scanMax'>
 
@@ -45,14 +35,14 @@ export class StoreReads {
   readonly #list: StreamList
   readonly #building: TurnBudget
   readonly #answering: TurnBudget
-  readonly #large: Semaphore
+  readonly #large: LargeReads
 
   constructor(parts: StoreParts) {
     this.#parts = parts
     this.#list = new StreamList(parts.machine.index, parts.log, parts.reader)
     this.#building = new TurnBudget(parts.machine.index.scheduler, requestedEventsPerTurn)
     this.#answering = new TurnBudget(parts.machine.index.scheduler, readEventsPerTurn)
-    this.#large = new Semaphore(parts.machine.index.scheduler, largeReadsAtOnceMax)
+    this.#large = new LargeReads(parts.machine.index.scheduler)
   }
 
   async readStream(stream: string, options: ReadOptions): Promise<readonly StoredRecord[]> {
@@ -61,7 +51,7 @@ export class StoreReads {
     await this.#waitForState(options)
     await this.#turnToBuild(options)
     const { from = 0, signal } = options
-    try {
+    const { events } = await this.#readPage(options, async (page) => {
       let state = await this.#stream(stream)
       // The revision just before `from` has to exist. `from` itself need not exist yet, because a reader that has
       // reached the end of the stream continues at the next revision.
@@ -69,49 +59,39 @@ export class StoreReads {
         await this.#parts.barrier.requireRevisionBefore(stream, from, signal)
         state = await this.#stream(stream)
       }
-      return (await this.#readPage(options, (page) => this.#streamPage(state, options.from, page))).events
-    } catch (error) {
-      return failRead(error)
-    }
+      return this.#streamPage(state, options.from, page)
+    })
+    return events
   }
 
   async readAll(options: ReadOptions): Promise<readonly StoredRecord[]> {
     const backward = this.#checkRead(options)
     await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
-    let range = allRange(this.#parts.machine.position(), backward, options)
     const scanMax = Math.max(options.limit, this.#parts.limits.scanEventsMax)
     let considered: number | undefined
     try {
-      while (range.from <= range.to) {
-        const { events, next } = await this.#readPage(options, (page) => this.#parts.reader.all({ ...range, ...page, scanMax }))
+      for (let rest = options; ;) {
+        const result = await this.#scanPage(rest, (page) => this.#parts.reader.all({ ...page, scanMax }))
         // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (events.length > 0) return events
-        range = backward ? { ...range, to: next } : { ...range, from: next }
-        considered = backward ? next + 1 : next - 1
+        if (result.events.length > 0 || result.isEnd) return result.events
+        considered = result.considered
+        rest = { ...options, from: backward ? considered - 1 : considered + 1 }
       }
-      return []
     } catch (error) {
       // Report how far the read got, so that the caller can continue from there. A retry from the start would run out
       // of time at the same position again.
       if (considered !== undefined && options.signal?.aborted === true) throw new UnfinishedReadError(considered, backward)
-      return failRead(error)
+      throw error
     }
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {
-    const backward = this.#checkRead(options)
+    this.#checkRead(options)
     const filter = checkFilter(options.filter, this.#parts.limits)
     await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
-    const head = this.#parts.machine.position()
-    const range = allRange(head, backward, options)
-    if (range.from > range.to) return { events: [], considered: backward ? Math.min(1, head) : head, isEnd: true }
-    const scan = { ...range, scanMax: this.#parts.limits.scanEventsMax }
-    const { events, next } = await this.#readPage(options, (page) =>
-      this.#parts.reader.filtered(filter, { ...scan, ...page }).catch(failRead),
-    )
-    return { events, considered: backward ? next + 1 : next - 1, isEnd: next < range.from || next > range.to }
+    return this.#scanPage(options, (page) => this.#parts.reader.filtered(filter, { ...page, scanMax: this.#parts.limits.scanEventsMax }))
   }
 
   async streamInfo(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
@@ -133,11 +113,11 @@ export class StoreReads {
     const page = { prefixes: prefixes.length === 0 ? [''] : prefixes, limit, ...(signal !== undefined && { signal }) }
     if (order === 'name') {
       await this.#waitForState(options)
-      return this.#large.run(() => this.#list.byName(cursor ?? '', page), signal).catch(failRead)
+      return this.#listPage(() => this.#list.byName(cursor ?? '', page), signal)
     }
     const place = cursor === undefined ? undefined : parseChangeCursor(cursor)
     await this.#waitForState({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
-    return this.#large.run(() => this.#list.byLastChange(place, page), signal).catch(failRead)
+    return this.#listPage(() => this.#list.byLastChange(place, page), signal)
   }
 
   async #info(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
@@ -181,28 +161,45 @@ export class StoreReads {
     return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
   }
 
+  /** Reads a page of the positions between `options.from` and the end of the log, or its start for a backward read. */
+  #scanPage(options: ReadOptions, scan: (page: Omit<ScanPage, 'scanMax'>) => Promise<ScanResult>): Promise<QueryPage> {
+    return this.#readPage(options, async (page) => {
+      const { backward } = page
+      const head = this.#parts.machine.position()
+      const range = allRange(head, backward, options)
+      if (range.from > range.to) return { events: [], considered: backward ? Math.min(1, head) : head, isEnd: true }
+      const { events, next } = await scan({ ...range, ...page })
+      return { events, considered: backward ? next + 1 : next - 1, isEnd: next < range.from || next > range.to }
+    })
+  }
+
   /**
-   * Builds a page, waits for this read's turn to answer, and decrypts personal data. If the read turns out to be large,
-   * it needs a permit from then on. Small reads never wait for a permit.
+   * Builds a page, waits for this read's turn to answer, and decrypts personal data. `build` is called a second time if
+   * the read had to wait for a permit. Decryption holds no permit, so that it does not delay reads of other events.
    */
   async #readPage<R extends Pick<ScanResult, 'events'>>(options: ReadOptions, build: (page: PageOptions) => Promise<R>): Promise<R> {
     const { direction, limit, signal } = options
     const bytesMax = Math.min(options.bytesMax ?? Infinity, this.#parts.limits.pageBytesMax)
-    let [total, hasPermit] = [0, false]
-    const acquire = async (): Promise<void> => {
-      await this.#large.acquire(signal)
-      hasPermit = true
-      this.#parts.proposer.checkOpen()
-    }
-    const beforeWork = (cost: number): Promise<void> | undefined =>
-      (total += cost) > smallReadCostMax && !hasPermit ? acquire() : undefined
     try {
-      const page = await build({ backward: direction === 'backward', limit, bytesMax, signal, beforeWork })
-      await this.#answering.spend(page.events.length + sizeCost(page.events), signal)
-      return { ...page, events: await this.#parts.subjects.decryptPage(page.events, signal) }
-    } finally {
-      if (hasPermit) this.#large.release()
+      const result = await this.#large.run(async (charge) => {
+        this.#parts.proposer.checkOpen()
+        const built = await build({ backward: direction === 'backward', limit, bytesMax, signal, charge })
+        await this.#answering.spend(built.events.length + sizeCost(built.events), signal)
+        return built
+      }, signal)
+      return { ...result, events: await this.#parts.subjects.decryptPage(result.events, signal) }
+    } catch (error) {
+      return failRead(error)
     }
+  }
+
+  /** Listing streams always counts as a large read. */
+  #listPage(list: () => Promise<StreamPage>, signal: AbortSignal | undefined): Promise<StreamPage> {
+    return this.#large.run((charge) => {
+      this.#parts.proposer.checkOpen()
+      charge(Infinity)
+      return list().catch(failRead)
+    }, signal)
   }
 
   /** Throws if an option is invalid. Returns true if the read goes backward. */

@@ -1,0 +1,106 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { systemScheduler } from '@synod/scheduler'
+import { appendEvents, event, openNode } from './node.ts'
+import { turns } from './subscribing.ts'
+
+const options = { limit: 1000, consistency: 'local' } as const
+const events = (count: number, ...fields: Parameters<typeof event>) => Array.from({ length: count }, () => event(...fields))
+const codeOf = ({ code }: { readonly code: string }): string => code
+
+/** Opens a store in which 16 large reads are waiting for the disk. Later timers fire only when the test says so. */
+async function openBusyStore() {
+  const scheduler = { ...systemScheduler }
+  const { store, machine, log } = await openNode({ scheduler, machine: { tailBytesMax: 800_000, flushDelayMs: 0 } })
+  onTestFinished(() => store.close())
+  await appendEvents(store, { stream: 'old', events: events(1, 'Old', 'x'.repeat(900_000)) })
+  await appendEvents(store, { stream: 'many', events: events(300, 'Many') })
+  await appendEvents(store, { stream: 'large', events: events(3, 'Large', 'x'.repeat(100_000)) })
+  await appendEvents(store, { stream: 'small', events: events(1, 'Small') })
+  await machine.flush()
+  const disk = Promise.withResolvers<void>()
+  const slices = log.slices.bind(log)
+  vi.spyOn(log, 'slices').mockImplementation((...wanted) => disk.promise.then(() => slices(...wanted)))
+  const timers: (() => void)[] = []
+  scheduler.at = (_time, run) => {
+    timers.push(run)
+    return () => {}
+  }
+  void Promise.allSettled(Array.from({ length: 16 }, () => store.readStream('old', options)))
+  await turns()
+  return { store, disk, timers }
+}
+
+test('large reads wait for a permit, and small ones do not', async () => {
+  const { store, disk } = await openBusyStore()
+  await appendEvents(store, { stream: 's', events: Array.from({ length: 1000 }, (_, at) => event('A', 1, { tags: [`t${at % 2}`] })) })
+  const large = [
+    store.readStream('many', options),
+    store.readStream('large', options),
+    store.readAll({ ...options, from: 2, limit: 300 }),
+    store.query({ ...options, filter: { items: [{ types: ['Many'] }] } }),
+    store.query({ ...options, filter: { items: [{ tags: ['t0', 't1'] }] } }),
+    store.listStreams({ ...options, limit: 1 }),
+  ]
+  expect(await store.readStream('small', options)).toHaveLength(1)
+  expect(await store.readAll({ ...options, from: 1305 })).toHaveLength(1)
+  expect((await store.query({ ...options, filter: { items: [{ types: ['Small'] }] } })).events).toHaveLength(1)
+  expect(await Promise.race([...large, turns()])).toBeUndefined()
+  disk.resolve()
+  await Promise.all(large)
+})
+
+test.for(['fail', 'take too long'])('reads that %s give up their permits', async (how) => {
+  const { store, disk, timers } = await openBusyStore()
+  const read = store.readStream('many', options)
+  await turns()
+  if (how === 'fail') disk.reject(new Error('a planted failure'))
+  else for (const run of timers.splice(0)) run()
+  expect(await Promise.race([read, turns()])).toHaveLength(300)
+})
+
+test('an aborted read stops waiting, and takes no permit', async () => {
+  const { store, disk } = await openBusyStore()
+  const leaving = new AbortController()
+  const reads = Array.from({ length: 20 }, () => store.readStream('many', { ...options, signal: leaving.signal }).catch(codeOf))
+  await turns()
+  leaving.abort()
+  expect(await Promise.race([Promise.all(reads), turns()])).toEqual(reads.map(() => 'aborted'))
+  disk.resolve()
+  expect(await store.readStream('many', options)).toHaveLength(300)
+})
+
+test('a read sees the changes that were made while it waited', async () => {
+  const { store, disk } = await openBusyStore()
+  await store.retention.setMetadata('many', { maxCount: 300 })
+  const backward = { ...options, direction: 'backward' } as const
+  const reads = [
+    store.readStream('many', backward).then(({ length }) => length),
+    store.readAll(backward).then((page) => page.filter(({ stream }) => stream === 'many').length),
+    store.query({ ...backward, filter: { prefixes: ['many'] } }).then((page) => page.events.length),
+    store.readStream('large', options).catch(codeOf),
+  ]
+  await turns()
+  await appendEvents(store, { stream: 'many', events: events(299, 'Many') })
+  await store.retention.delete('large', { isHard: true })
+  disk.resolve()
+  expect(await Promise.all(reads)).toEqual([300, 300, 300, 'stream_tombstoned'])
+})
+
+test('waiting reads fail if the store has closed', async () => {
+  const { store, disk } = await openBusyStore()
+  const reads = [store.readStream('many', options), store.listStreams(options)].map((read) => read.catch(codeOf))
+  await turns()
+  await store.close()
+  disk.resolve()
+  expect(await Promise.all(reads)).toEqual(['unavailable', 'unavailable'])
+})
+
+test('a large read does not wait until other reads have decrypted their pages', async () => {
+  const { store } = await openNode()
+  onTestFinished(() => store.close())
+  await appendEvents(store, { stream: 'personal', events: events(1000, 'A', 1, { subject: 'ada' }) })
+  await appendEvents(store, { stream: 'plain', events: events(300, 'A') })
+  const reads = [...Array.from({ length: 16 }, () => store.readStream('personal', options)), store.readStream('plain', options)]
+  expect((await Promise.race(reads)).length).toBe(300)
+  await Promise.all(reads)
+})
