@@ -9,10 +9,10 @@ import type { ClientBase } from 'pg'
 import { writeOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { deleteDamagedRows, replaceTable, salvagePiece } from './salvage-piece.ts'
-import { readFence } from './fence-row.ts'
+import { beginOwned, readFence } from './fence-row.ts'
 
 /** The undecided slots of an epoch: their first index, and how many there were when the store was last written. */
-export interface Undecided {
+interface Undecided {
   readonly epoch: Epoch
   readonly from: Index
   readonly count: number
@@ -20,27 +20,31 @@ export interface Undecided {
 
 /**
  * Reads the slots that are not decided. If there are fewer than `count`, or if some are damaged, records the loss and
- * deletes the damaged ones. No write can run concurrently, because the caller has locked the fence row in another
- * transaction.
+ * deletes the damaged ones.
+ *
+ * `client` must be in the transaction that takes over the store. If a piece has to be salvaged, that transaction is
+ * committed and a new one is begun. The new table must not become visible before the new boot number does. Otherwise,
+ * the previous owner could drop the new table as unused, or keep writing to the old one.
  */
 export async function readUndecided(
   client: ClientBase,
   schema: string,
+  boot: number,
   directory: PieceDirectory,
   { epoch, from, count }: Undecided,
-  read: (from: Index, to: Index) => Promise<StoredSlot[]>,
+  read: (epoch: Epoch, from: Index) => Promise<StoredSlot[]>,
 ): Promise<StoredSlot[]> {
-  const found = await unlessUnreadable(() => read(from, Number.MAX_SAFE_INTEGER))
+  const found = await unlessUnreadable(() => read(epoch, from))
   if (found !== undefined && found.length >= count) return found
   for (const piece of directory.of(epoch).filter(({ slots, to }) => slots !== undefined && to >= from)) {
-    await client.query('begin')
     const slots = await salvagePiece(client, schema, piece)
     await deleteDamagedRows(client, `"${schema}".slots_${slots}`, epoch, from)
     await rememberLoss(client, schema)
     await client.query('commit')
     await replaceTable(client, schema, directory, piece, { ...piece, slots })
+    await beginOwned(client, schema, boot, 'update')
   }
-  return read(from, Number.MAX_SAFE_INTEGER)
+  return read(epoch, from)
 }
 
 /**

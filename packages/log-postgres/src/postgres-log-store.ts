@@ -26,7 +26,6 @@ import {
 import { DiskSpace, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
 import { firstUseOfSchema, migrate } from '@synod/postgres-schema'
 import { FencedWriter } from './fenced-writer.ts'
-import { readUndecided } from './lost-votes.ts'
 import { PieceDirectory } from './piece-directory.ts'
 import { dropTables, findUnnamedTables, PieceReclaimer } from './piece-reclaimer.ts'
 import type { PieceFill } from './piece-filler.ts'
@@ -218,10 +217,7 @@ class PostgresLogStore implements LogStore {
         cluster,
         usedBoot,
         this.#directory,
-        (undecided) =>
-          readUndecided(connection, this.#settings.schema, this.#directory, undecided, (first, last) =>
-            this.#readAll(undecided.epoch, first, last),
-          ),
+        (epoch, from) => this.#readAll(epoch, from, Number.MAX_SAFE_INTEGER),
       )
       const owned = { settings: this.#settings, boot: recovered.boot, directory: this.#directory, rowCounter: new RowCounter(recovered) }
       await dropTables(connection, this.#settings.schema, await findUnnamedTables(connection, owned))

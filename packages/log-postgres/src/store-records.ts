@@ -5,7 +5,7 @@ import { requireOwner } from '@synod/log/store-parts'
 import { inTransaction } from '@synod/postgres-schema'
 import type { ClientBase, Pool } from 'pg'
 import { genesisChecksum, metaChecksum } from './checksum.ts'
-import type { Undecided } from './lost-votes.ts'
+import { readUndecided } from './lost-votes.ts'
 import { isOwnValue, readOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { readCheckedPieces, savePieceCount } from './piece-tables.ts'
@@ -43,7 +43,8 @@ export async function foundStore(pool: Pool, schema: string, genesis: Genesis): 
 /**
  * Takes over the store and reads its contents, in one transaction. The transaction locks the fence row, so nobody else
  * can write until it ends. It also increases the boot number in that row, so previous owners cannot write afterwards
- * either. `readSlots` may therefore use another connection: no other process can change the slots.
+ * either. `readSlots` may therefore use another connection: no other process can change the slots. If votes are lost,
+ * more than one transaction is needed (see `readUndecided`).
  */
 export async function takeOver(
   pool: Pool,
@@ -52,7 +53,7 @@ export async function takeOver(
   cluster: string | undefined,
   usedBoot: number,
   directory: PieceDirectory,
-  readSlots: (undecided: Undecided) => Promise<StoredSlot[]>,
+  readSlots: (epoch: Epoch, from: Index) => Promise<StoredSlot[]>,
 ): Promise<{ readonly recovered: Recovered; readonly sequence: number }> {
   return inTransaction(pool, async (client) => {
     await client.query(durableCommit)
@@ -72,7 +73,8 @@ export async function takeOver(
     if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < counts.meta) throw lostRowsError(schema, 'meta')
     for (const [epoch, meta] of metaByEpoch) {
       const decidedThrough = decided.get(epoch) ?? 0
-      const window = await readSlots({ epoch, from: decidedThrough + 1, count: counts.undecided[epoch] ?? 0 })
+      const undecided = { epoch, from: decidedThrough + 1, count: counts.undecided[epoch] ?? 0 }
+      const window = await readUndecided(client, schema, boot, directory, undecided, readSlots)
       const reclaimedThrough = directory.reclaimedThrough(epoch)
       if (meta.size === 0 && decidedThrough === 0 && window.length === 0) continue
       epochs.push({ epoch, meta, decidedThrough, window, ...(reclaimedThrough > 0 && { reclaimedThrough }) })

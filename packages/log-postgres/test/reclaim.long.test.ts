@@ -182,6 +182,34 @@ it('a reclaim does not drop the table of a new piece whose commit has not been a
   await store.close()
 })
 
+it.each([
+  ['drop the new table', (former: LogStore) => former.reclaim(epoch, firstSlot, keepFirstSlot())],
+  ['write to the old table', (former: LogStore) => former.write([slot(3)])],
+])('if a process dies after its `open` has salvaged a piece, the previous owner cannot %s', async (_, act) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const proxy = await postgresProxy(database.port)
+  using _proxy = { [Symbol.dispose]: () => proxy.close() }
+  const former = postgresLogStore({ connectionString, pieceBytes: 1 })
+  const proxied = connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
+  const dying = postgresLogStore({ connectionString: proxied, reconnectTimeoutMs: 200 })
+  const next = postgresLogStore({ connectionString })
+  for (const store of [former, dying, next]) onTestFinished(() => store.close())
+  await former.open('n1')
+  // Slot 3 is written before slot 2, so they share a piece. Slot 3 becomes a damaged vote, so `open` salvages that piece.
+  for (const index of [1, 3, 2]) await former.write([slot(index)])
+  await former.write([{ op: 'decidedThrough', epoch, index: 2 }])
+  await run(connectionString, 'update synod_log.slots_2 set checksum = checksum # 1 where index = 3')
+  proxy.arm({ fault: 'slowStatement', text: 'drop table' })
+  const opening = dying.open('n1')
+  await expect.poll(() => proxy.armed()).toBe(0)
+  proxy.close()
+  await expect(opening).rejects.toThrow(StoreError)
+  await expect(act(former)).rejects.toMatchObject({ code: 'fenced' })
+  expect((await next.open('n1')).setBack).toMatch(/damaged/)
+  expect(await Array.fromAsync(next.read(epoch, 2, 3))).toMatchObject([[{ index: 2 }]])
+})
+
 it('a slow `open` does not drop the tables of a process that has taken the store over', async () => {
   await using database = await testDatabase()
   const proxy = await postgresProxy(database.port)
