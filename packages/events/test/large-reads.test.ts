@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { systemScheduler } from '@synod/scheduler'
+import { NodeKeys } from '../src/subjects/node-keys.ts'
 import { appendEvents, event, openNode } from './node.ts'
 import { turns } from './subscribing.ts'
 
@@ -102,5 +103,16 @@ test('a large read does not wait until other reads have decrypted their pages', 
   await appendEvents(store, { stream: 'plain', events: events(300, 'A') })
   const reads = [...Array.from({ length: 16 }, () => store.readStream('personal', options)), store.readStream('plain', options)]
   expect((await Promise.race(reads)).length).toBe(300)
+  await Promise.all(reads)
+})
+
+test('large pages are not all decrypted at the same time, because then their reads could all time out', async () => {
+  const { store } = await openNode()
+  onTestFinished(() => store.close())
+  await appendEvents(store, { stream: 'personal', events: events(1000, 'A', 1, { subject: 'ada' }) })
+  using key = vi.spyOn(NodeKeys.prototype, 'key')
+  const reads = Array.from({ length: 16 }, () => store.readStream('personal', options))
+  await Promise.race(reads)
+  expect(key.mock.calls.length).toBeLessThanOrEqual(4000)
   await Promise.all(reads)
 })

@@ -20,6 +20,7 @@ import {
   type StreamName,
   type StreamRow,
 } from '../read-side/read-side.ts'
+import { selectPositions } from '../read-side/postings-index.ts'
 import { checkSnapshotHeader, incomplete, snapshotHeader } from '../read-side/snapshot-header.ts'
 import type { Term } from '../read-side/terms.ts'
 
@@ -198,10 +199,7 @@ class MemoryReadSide implements ReadSide {
 
   async postingsOf(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
     await this.#turn()
-    return questions.map(({ term, from, to, backward, limit }) => {
-      const all = (this.#storage.postings.get(term) ?? []).filter((position) => position >= from && position <= to)
-      return backward ? all.toReversed().slice(0, limit) : all.slice(0, limit)
-    })
+    return questions.map((question) => selectPositions(this.#storage.postings.get(question.term) ?? [], question))
   }
 
   async cellsNamed(keys: readonly string[]): Promise<readonly Cell[]> {

@@ -142,11 +142,7 @@ export class PostingsIndex {
   async findAll(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
     const cut = this.#flushed
     // @fault filtered-page-loses-what-is-flushed
-    const above = questions.map(({ term, from, to, backward, limit }) => {
-      const recent = this.#recent.get(term)?.positions ?? none
-      const [start, end] = [countUpTo(recent, from - 1), countUpTo(recent, to)]
-      return backward ? recent.slice(Math.max(start, end - limit), end).reverse() : recent.slice(start, Math.min(end, start + limit))
-    })
+    const above = questions.map((question) => selectPositions(this.#recent.get(question.term)?.positions ?? none, question))
     const asked: PostingsQuestion[] = []
     const places = questions.map((question, at) => {
       const limit = question.backward ? question.limit - above[at]!.length : question.limit
@@ -234,6 +230,12 @@ export class PostingsIndex {
     }
     return due
   }
+}
+
+/** Answers a question from the positions of its term, which are in ascending order. */
+export function selectPositions(positions: readonly number[], { from, to, backward, limit }: PostingsQuestion): number[] {
+  const [start, end] = [countUpTo(positions, from - 1), countUpTo(positions, to)]
+  return backward ? positions.slice(Math.max(start, end - limit), end).reverse() : positions.slice(start, Math.min(end, start + limit))
 }
 
 /** Returns how many of `positions`, which are in ascending order, are at or below `position`. */

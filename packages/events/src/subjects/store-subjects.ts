@@ -25,6 +25,7 @@ import { EventStoreError } from '../event-store-error.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
+import { Semaphore } from '../semaphore.ts'
 import { TurnBudget } from '../turn-budget.ts'
 import { encodeSubjectCommand, forgottenSubjectsMax, type SubjectCommand } from './subjects-part.ts'
 
@@ -38,6 +39,8 @@ const timeoutMs = 3000
  * and computing a key takes 0.1 ms.
  */
 const eventsPerTurn = 256
+/** How many large pages are decrypted at the same time. If hundreds took turns, their reads could all time out. */
+const decryptedPagesAtOnceMax = 4
 
 /** Operations on subjects. They reject with an EventStoreError. */
 export interface Subjects {
@@ -54,12 +57,14 @@ export class StoreSubjects implements Subjects {
   // Separate budgets keep appends from waiting behind readers.
   readonly #encrypting: TurnBudget
   readonly #decrypting: TurnBudget
+  readonly #largePages: Semaphore
   #creatingKeys: Promise<void> | undefined
 
   constructor(parts: Pick<StoreParts, 'log' | 'machine' | 'proposer'>) {
     this.#parts = parts
     this.#encrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
     this.#decrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
+    this.#largePages = new Semaphore(parts.machine.index.scheduler, decryptedPagesAtOnceMax)
   }
 
   async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenSubject> {
@@ -96,7 +101,7 @@ export class StoreSubjects implements Subjects {
   /** Decrypts the result of a read. Spreads a large page over several turns. */
   decryptPage<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
     if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.#decryptBatch(events, signal)
-    return this.#decryptInTurns(events, signal)
+    return this.#largePages.run(() => this.#decryptInTurns(events, signal), signal)
   }
 
   async #decryptInTurns<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
