@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { systemScheduler } from '@synod/scheduler'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
@@ -96,11 +97,11 @@ test('waiting reads fail if the store has closed', async () => {
   expect(await Promise.all(reads)).toEqual(['unavailable', 'unavailable'])
 })
 
-test('a large read does not wait until other reads have decrypted their pages', async () => {
+test.for([0, 1])('a large read with %i personal events does not wait until other pages are decrypted', async (count) => {
   const { store } = await openNode()
   onTestFinished(() => store.close())
   await appendEvents(store, { stream: 'personal', events: events(1000, 'A', 1, { subject: 'ada' }) })
-  await appendEvents(store, { stream: 'plain', events: events(300, 'A') })
+  await appendEvents(store, { stream: 'plain', events: [...events(300 - count, 'A'), ...events(count, 'A', 1, { subject: 'ada' })] })
   const reads = [...Array.from({ length: 16 }, () => store.readStream('personal', options)), store.readStream('plain', options)]
   expect((await Promise.race(reads)).length).toBe(300)
   await Promise.all(reads)
@@ -115,4 +116,19 @@ test('large pages are not all decrypted at the same time, because then their rea
   await Promise.race(reads)
   expect(key.mock.calls.length).toBeLessThanOrEqual(4000)
   await Promise.all(reads)
+})
+
+test.for(['forward', 'backward'] as const)('a long read is not empty if its only event is replaced meanwhile: %s', async (direction) => {
+  const { store } = await openNode()
+  onTestFinished(() => store.close())
+  const replace = () => appendEvents(store, { stream: 'latest', events: events(1, 'A') })
+  await replace()
+  await store.retention.setMetadata('latest', { maxCount: 1 })
+  for (let part = 0; part < 3; part++) await appendEvents(store, { stream: 'deleted', events: events(4000, 'A') })
+  await store.retention.delete('deleted', { isHard: false })
+  if (direction === 'forward') await replace()
+  const read = store.readAll({ ...options, direction })
+  await setImmediate()
+  const { position } = await replace()
+  expect(await read).toMatchObject([{ position }])
 })

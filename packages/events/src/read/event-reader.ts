@@ -60,7 +60,7 @@ export interface ScanResult {
   readonly next: number
 }
 
-/** The maximum number of positions that `all` reads in one chunk. */
+/** The maximum number of positions that `all` reads in one chunk. It also yields after this many positions. */
 const chunkEvents = 4096
 /** Limits the total size of the pages that are filled in one turn, because their records may have to be copied. */
 const pageKibibytesPerTurn = 8192
@@ -126,6 +126,7 @@ export class EventReader {
   async all(page: ScanPage): Promise<ScanResult> {
     const { from, to, backward, limit, bytesMax, scanMax } = page
     let found: LocatedEvent[] = []
+    let sinceYield = 0
     for (let [left, next, least] = [scanMax, backward ? to : from, 1]; ; least = Math.min(1024, least * 64)) {
       const count = Math.min(left, chunkEvents, Math.max(limit - found.length, least))
       const chunk = backward
@@ -143,8 +144,11 @@ export class EventReader {
       left -= count
       if (found.length >= limit || (found.length > 0 && fills(found, page)) || left <= 0 || next < from || next > to)
         return this.#cut(found, next, page)
+      sinceYield += count
+      if (sinceYield < chunkEvents) continue
       // Let other work run, because skipping hidden events in memory never waits for I/O.
       await nextTurn(this.#index.scheduler)
+      sinceYield = 0
     }
   }
 

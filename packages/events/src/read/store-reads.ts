@@ -68,22 +68,12 @@ export class StoreReads {
     const backward = this.#checkRead(options)
     await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
-    const scanMax = Math.max(options.limit, this.#parts.limits.scanEventsMax)
-    let considered: number | undefined
-    try {
-      for (let rest = options; ;) {
-        const result = await this.#scanPage(rest, (page) => this.#parts.reader.all({ ...page, scanMax }))
-        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (result.events.length > 0 || result.isEnd) return result.events
-        considered = result.considered
-        rest = { ...options, from: backward ? considered - 1 : considered + 1 }
-      }
-    } catch (error) {
-      // Report how far the read got, so that the caller can continue from there. A retry from the start would run out
-      // of time at the same position again.
-      if (considered !== undefined && options.signal?.aborted === true) throw new UnfinishedReadError(considered, backward)
-      throw error
-    }
+    const head = this.#parts.machine.position()
+    const { events, considered } = await this.#skipHidden(options)
+    if (events.length > 0 || this.#parts.machine.position() === head) return events
+    // An append during the read may have replaced the last visible event (`maxCount`), so read the new events too.
+    if (backward && (options.from ?? Infinity) <= head) return []
+    return (await this.#skipHidden(backward ? options : { ...options, from: considered + 1 })).events
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {
@@ -159,6 +149,27 @@ export class StoreReads {
 
   #turnToBuild({ limit, signal }: ReadOptions): Promise<void> | undefined {
     return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
+  }
+
+  /** Reads pages of all streams until one has visible events, or is the last. */
+  async #skipHidden(options: ReadOptions): Promise<QueryPage> {
+    const backward = options.direction === 'backward'
+    const scanMax = Math.max(options.limit, this.#parts.limits.scanEventsMax)
+    let considered: number | undefined
+    try {
+      for (let rest = options; ;) {
+        const result = await this.#scanPage(rest, (page) => this.#parts.reader.all({ ...page, scanMax }))
+        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
+        if (result.events.length > 0 || result.isEnd) return result
+        considered = result.considered
+        rest = { ...options, from: backward ? considered - 1 : considered + 1 }
+      }
+    } catch (error) {
+      // Report how far the read got, so that the caller can continue from there. A retry from the start would run out
+      // of time at the same position again.
+      if (considered !== undefined && options.signal?.aborted === true) throw new UnfinishedReadError(considered, backward)
+      throw error
+    }
   }
 
   /** Reads a page of the positions between `options.from` and the end of the log, or its start for a backward read. */

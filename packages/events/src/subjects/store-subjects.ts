@@ -100,7 +100,7 @@ export class StoreSubjects implements Subjects {
 
   /** Decrypts the result of a read. Spreads a large page over several turns. */
   decryptPage<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
-    if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.#decryptBatch(events, signal)
+    if (countPersonal(events) <= eventsPerTurn) return this.#decryptBatch(events, signal)
     return this.#largePages.run(() => this.#decryptInTurns(events, signal), signal)
   }
 
@@ -116,7 +116,7 @@ export class StoreSubjects implements Subjects {
    * if the subject is forgotten while this call waits for its turn.
    */
   #decryptBatch<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
-    const count = events.reduce((sum, { record }) => sum + Number(hasSubject(record)), 0)
+    const count = countPersonal(events)
     if (count === 0) return events
     const run = (): readonly E[] =>
       events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#decrypt(event.record) } : event))
@@ -190,4 +190,8 @@ function decrypt(key: Bytes, ciphertext: Bytes, id: Bytes): Bytes {
       { cause },
     )
   }
+}
+
+function countPersonal(events: readonly StoredRecord[]): number {
+  return events.reduce((sum, { record }) => sum + Number(hasSubject(record)), 0)
 }
