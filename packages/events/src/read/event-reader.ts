@@ -302,7 +302,7 @@ export class EventReader {
     const last = kept.at(-1)
     const isCut = kept.length < found.length && last !== undefined
     const end = isCut ? placeOf(last) + (backward ? -1 : 1) : next
-    const kibibytes = kept.reduce((sum, { length }) => sum + length, 0) >> 10
+    const kibibytes = recordBytes(kept) >> 10
     page.charge?.(kibibytes)
     const turn = this.#filling.spend(kibibytes, page.signal)
     return turn?.then(() => this.#fill(kept, end)) ?? this.#fill(kept, end)
@@ -394,8 +394,12 @@ export function checkAborted({ signal }: Pick<ScanPage, 'signal'>): void {
   if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted')
 }
 
+function recordBytes(found: readonly LocatedEvent[]): number {
+  return found.reduce((sum, { length }) => sum + length, 0)
+}
+
 function fills(found: readonly LocatedEvent[], { bytesMax }: Pick<Page, 'bytesMax'>): boolean {
-  return found.reduce((sum, { length }) => sum + length, 0) > bytesMax
+  return recordBytes(found) > bytesMax
 }
 
 function cut(found: LocatedEvent[], bytesMax: number): LocatedEvent[] {

@@ -65,15 +65,15 @@ export class StoreReads {
   }
 
   async readAll(options: ReadOptions): Promise<readonly StoredRecord[]> {
-    const backward = this.#checkRead(options)
+    this.#checkRead(options)
     await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
     const head = this.#parts.machine.position()
     const { events, considered } = await this.#skipHidden(options)
     if (events.length > 0 || this.#parts.machine.position() === head) return events
     // An append during the read may have replaced the last visible event (`maxCount`), so read the new events too.
-    if (backward && (options.from ?? Infinity) <= head) return []
-    return (await this.#skipHidden(backward ? options : { ...options, from: considered + 1 })).events
+    if (options.direction !== 'backward') return (await this.#skipHidden({ ...options, from: considered + 1 })).events
+    return (options.from ?? Infinity) <= head ? [] : (await this.#skipHidden(options)).events
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {
@@ -213,8 +213,8 @@ export class StoreReads {
     }, signal)
   }
 
-  /** Throws if an option is invalid. Returns true if the read goes backward. */
-  #checkRead({ from, direction = 'forward', limit, consistency, atLeast, signal }: ReadOptions): boolean {
+  /** Throws if an option is invalid. */
+  #checkRead({ from, direction = 'forward', limit, consistency, atLeast, signal }: ReadOptions): void {
     this.#parts.proposer.checkOpen()
     checkCount('limit', limit, readEventsMax)
     if (from !== undefined) checkInteger('from', from)
@@ -222,7 +222,6 @@ export class StoreReads {
     if (!directions.includes(direction)) throw invalid(`direction must be ${directions.join(' or ')}, not ${String(direction)}`)
     checkConsistency(consistency)
     if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted before it began')
-    return direction === 'backward'
   }
 
   /**

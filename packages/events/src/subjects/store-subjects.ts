@@ -100,7 +100,8 @@ export class StoreSubjects implements Subjects {
 
   /** Decrypts the result of a read. Spreads a large page over several turns. */
   decryptPage<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
-    if (countPersonal(events) <= eventsPerTurn) return this.#decryptBatch(events, signal)
+    const count = countPersonal(events)
+    if (count <= eventsPerTurn) return this.#decryptBatch(events, signal, count)
     return this.#largePages.run(() => this.#decryptInTurns(events, signal), signal)
   }
 
@@ -115,8 +116,11 @@ export class StoreSubjects implements Subjects {
    * Decrypts the data of events, taking turns with all other readers. Events of forgotten subjects have no data, even
    * if the subject is forgotten while this call waits for its turn.
    */
-  #decryptBatch<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
-    const count = countPersonal(events)
+  #decryptBatch<E extends StoredRecord>(
+    events: readonly E[],
+    signal?: AbortSignal,
+    count = countPersonal(events),
+  ): readonly E[] | Promise<readonly E[]> {
     if (count === 0) return events
     const run = (): readonly E[] =>
       events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#decrypt(event.record) } : event))
