@@ -23,6 +23,8 @@ export class Hiding {
         return new Map([...this.#hidden].filter(([name]) => names.has(name)))
       },
       hidesNothing: true,
+      version: 0,
+      beforeAppend: () => {},
     }
     Object.defineProperty(visibility, 'hidesNothing', { get: () => this.hidesNothing })
     Object.assign(machine.index, { visibility })

@@ -97,6 +97,8 @@ test('a read of an uncached stream returns the later events if its first page is
     await store.retention.setMetadata('a', { truncateBefore: 2 })
     return streamEvents(...asked)
   })
+  // Let the read see the change, as it would if the events had expired.
+  vi.spyOn(machine.index.visibility, 'version', 'get').mockReturnValue(Infinity)
   expect(await store.readStream('a', { limit: 2, consistency: 'local' })).toMatchObject([{ revision: 2 }])
 })
 

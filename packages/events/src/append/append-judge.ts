@@ -228,6 +228,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
       const state = states[write]
       if (state === undefined) throw new Error(`write ${write} has no stream`)
       if (state.number === 0) this.#streams.create(state)
+      this.#visibility.beforeAppend(state)
       for (const end = event + count; event < end; event++) {
         const blob = blobs[event]
         if (blob === undefined) throw new Error(`event ${event} of ${blobs.length} is missing`)

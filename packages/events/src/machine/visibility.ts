@@ -1,7 +1,7 @@
 /**
  * Decides which events are hidden, by the rules in retention/retention-judge.ts. Each stream has two cut-off points: a
  * revision and a position. An event is visible if it comes after both. A command sees what was visible at its own place
- * in the log, and a reader sees what is visible now. Hidden events never come back.
+ * in the log, and a read sees what was visible when it began. Hidden events never come back.
  */
 import type { StreamState } from './stream-state.ts'
 
@@ -23,10 +23,14 @@ export interface Visibility {
    * callers can skip the check for each event.
    */
   readonly hidesNothing: boolean
+  /** Increases with each change that may hide events. Ageing does not count as a change. */
+  readonly version: number
   hiddenIn(stream: StreamState): Hidden
   /**
    * Like `hiddenIn`, but for streams given by name. Used by reads that span all streams. The result may omit streams
-   * that have no hidden events.
+   * that have no hidden events. If `asOf` is given, the changes made after that `version` are ignored.
    */
-  hiddenInNamed(streams: ReadonlySet<string>): Promise<ReadonlyMap<string, Hidden>>
+  hiddenInNamed(streams: ReadonlySet<string>, asOf?: number): Promise<ReadonlyMap<string, Hidden>>
+  /** Must be called before events are appended to the stream, because they may hide older ones. */
+  beforeAppend(stream: StreamState): void
 }

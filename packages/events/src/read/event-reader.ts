@@ -38,6 +38,8 @@ interface Page {
    * and so does loading a KiB of records.
    */
   readonly charge?: (cost: number) => void
+  /** The value of `Visibility.version` when the read began. If it is given, events that are hidden later stay in the page. */
+  readonly asOf?: number | undefined
 }
 
 /** A request for a page whose range is given in positions rather than revisions. */
@@ -93,7 +95,7 @@ export class EventReader {
     const isEnough = from >= first || (backward && fills(upper, page))
     const ascending = isEnough ? upper : (await this.#streamRows(state, from, Math.min(to, first - 1))).concat(upper)
     const next = backward ? (ascending[0]?.revision ?? from) - 1 : (ascending.at(-1)?.revision ?? to) + 1
-    const found = this.#index.visibility.hidesNothing ? ascending : await this.#visible(ascending)
+    const found = this.#index.visibility.hidesNothing ? ascending : await this.#visible(ascending, page.asOf)
     return this.#cut(backward ? found.toReversed() : found, next, page, ({ revision }) => revision)
   }
 
@@ -136,7 +138,7 @@ export class EventReader {
       const range = this.#range(chunk)
       const ascending = Array.isArray(range) ? range : await range
       next = backward ? (ascending[0]?.position ?? chunk.from) - 1 : (ascending.at(-1)?.position ?? chunk.to) + 1
-      const visible = this.#index.visibility.hidesNothing ? ascending : await this.#visible(ascending)
+      const visible = this.#index.visibility.hidesNothing ? ascending : await this.#visible(ascending, page.asOf)
       // @fault stream-page
       const shown = backward ? visible.toReversed() : visible
       checkAborted(page)
@@ -169,7 +171,7 @@ export class EventReader {
       const taken = await positions.take(wanted)
       charge?.(taken.length)
       const places = await this.#places(taken, backward)
-      const shown = await this.#visible(passes === undefined ? places : places.filter(({ stream }) => passes(stream)))
+      const shown = await this.#visible(passes === undefined ? places : places.filter(({ stream }) => passes(stream)), page.asOf)
       checkAborted(page)
       found = found.length === 0 ? shown : found.concat(shown)
       if (found.length >= limit || positions.isOver || fills(found, page)) return { found, next: positions.next }
@@ -278,11 +280,11 @@ export class EventReader {
     return backward ? upper.concat(lower.reverse()) : lower.concat(upper)
   }
 
-  /** Removes the events that are currently hidden by retention. */
-  async #visible(found: LocatedEvent[]): Promise<LocatedEvent[]> {
+  /** Removes the events that are hidden now, or that were hidden at version `asOf`. */
+  async #visible(found: LocatedEvent[], asOf?: number): Promise<LocatedEvent[]> {
     const { visibility } = this.#index
     if (visibility.hidesNothing || found.length === 0) return found
-    const hidden = await visibility.hiddenInNamed(new Set(found.map(({ stream }) => stream)))
+    const hidden = await visibility.hiddenInNamed(new Set(found.map(({ stream }) => stream)), asOf)
     if (hidden.size === 0) return found
     return found.filter(({ stream, revision, position }) => isVisible(hidden.get(stream), revision, position))
   }

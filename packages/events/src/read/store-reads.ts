@@ -68,12 +68,7 @@ export class StoreReads {
     this.#checkRead(options)
     await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
-    const head = this.#parts.machine.position()
-    const { events, considered } = await this.#skipHidden(options)
-    if (events.length > 0 || this.#parts.machine.position() === head) return events
-    // An append during the read may have replaced the last visible event (`maxCount`), so read the new events too.
-    if (options.direction !== 'backward') return (await this.#skipHidden({ ...options, from: considered + 1 })).events
-    return (options.from ?? Infinity) <= head ? [] : (await this.#skipHidden(options)).events
+    return (await this.#skipHidden(options)).events
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {
@@ -133,12 +128,13 @@ export class StoreReads {
 
   async #streamPage(state: StreamState, from: number | undefined, page: PageOptions): Promise<Pick<ScanResult, 'events'>> {
     for (let before = -1; ;) {
+      const last = state.revision
       const first = await this.#parts.reader.firstVisible(state)
-      const range = pageRange(first, state.revision, from, page)
+      const range = pageRange(first, last, from, page)
       if (range === undefined || first === before) return { events: [] }
       const { events } = await this.#parts.reader.stream(state, { ...range, ...page })
-      // Return the page unless it is empty. An empty page means that all its events were hidden in the meantime. There
-      // may be more events, so try again.
+      // Return the page unless it is empty. An empty page means that all its events expired or were reclaimed in the
+      // meantime. There may be more events, so try again.
       if (events.length > 0) return { events }
       before = first
       // Look up the stream's state again. The old `state` may be a temporary object, which does not reflect the change
@@ -156,9 +152,16 @@ export class StoreReads {
     const backward = options.direction === 'backward'
     const scanMax = Math.max(options.limit, this.#parts.limits.scanEventsMax)
     let considered: number | undefined
+    let asOf: number | undefined
+    const scan = (page: Omit<ScanPage, 'scanMax'>): Promise<ScanResult> => {
+      // A backward read never reaches the events that are appended after its first page. So it must keep the events
+      // that they replace.
+      if (!backward || considered === undefined) asOf = page.asOf
+      return this.#parts.reader.all({ ...page, scanMax, asOf })
+    }
     try {
       for (let rest = options; ;) {
-        const result = await this.#scanPage(rest, (page) => this.#parts.reader.all({ ...page, scanMax }))
+        const result = await this.#scanPage(rest, scan)
         // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
         if (result.events.length > 0 || result.isEnd) return result
         considered = result.considered
@@ -194,7 +197,8 @@ export class StoreReads {
     try {
       const result = await this.#large.run(async (charge) => {
         this.#parts.proposer.checkOpen()
-        const built = await build({ backward: direction === 'backward', limit, bytesMax, signal, charge })
+        const asOf = this.#parts.machine.index.visibility.version
+        const built = await build({ backward: direction === 'backward', limit, bytesMax, signal, charge, asOf })
         await this.#answering.spend(built.events.length + sizeCost(built.events), signal)
         return built
       }, signal)

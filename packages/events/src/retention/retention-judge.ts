@@ -17,6 +17,7 @@ import type { SlotBuilder } from '../machine/slot-builder.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import type { StreamTable } from '../machine/stream-table.ts'
 import type { Hidden, Visibility } from '../machine/visibility.ts'
+import { HiddenHistory } from './hidden-history.ts'
 import type { RetentionClock } from './retention-clock.ts'
 import { readRetentionCommand, type RetentionCommand, type RetentionVerdict } from './retention-command.ts'
 import { noMetadata, type StoredMetadata } from './stream-metadata.ts'
@@ -24,6 +25,8 @@ import { encodeRetentionState, keepsEverything, retentionCell, type RetentionSta
 
 const usedCell = 'retention/used'
 const hidesNone: Hidden = { belowRevision: 0, throughPosition: 0 }
+/** How many changes can be made during a read before the read may see some of them. */
+const rememberedChanges = 32_768
 
 export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility {
   readonly decode = readRetentionCommand
@@ -32,6 +35,7 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
   readonly #onTombstoned: (stream: string) => void
+  readonly #history = new HiddenHistory(rememberedChanges)
   /** How many streams have a `maxAge`. */
   #agedStreams = 0
   #shortestAgeSeconds = 0
@@ -77,6 +81,10 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     return !this.#streams.hasRetention
   }
 
+  get version(): number {
+    return this.#history.version
+  }
+
   hiddenIn(state: StreamState): Hidden {
     const { retention, revision } = state
     if (retention === keepsEverything) return hidesNone
@@ -86,9 +94,13 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     return { belowRevision: Math.min(below, revision + 1), throughPosition: Math.max(retention.throughPosition, through) }
   }
 
-  async hiddenInNamed(names: ReadonlySet<string>): Promise<ReadonlyMap<string, Hidden>> {
+  async hiddenInNamed(names: ReadonlySet<string>, asOf = Infinity): Promise<ReadonlyMap<string, Hidden>> {
     const found = await this.#streams.findRetained(names)
-    return new Map(found.entries().map(([name, state]) => [name, this.hiddenIn(state)]))
+    return new Map(found.entries().map(([name, state]) => [name, this.#history.at(name, asOf) ?? this.hiddenIn(state)]))
+  }
+
+  beforeAppend(state: StreamState): void {
+    if (state.retention.metadata.maxCount !== undefined) this.#history.add(state.name, this.hiddenIn(state))
   }
 
   #setMetadata(state: StreamState, { metadata }: Extract<RetentionCommand, { op: 'setMetadata' }>, at: CommandAt): RetentionVerdict {
@@ -120,6 +132,7 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
   #change(state: StreamState, retention: Omit<RetentionState, 'version'>, { slot }: CommandAt): RetentionVerdict {
     const next: RetentionState = { ...retention, version: state.retention.version + 1 }
     this.#use(state.retention.metadata, next.metadata)
+    this.#history.add(state.name, this.hiddenIn(state))
     this.#streams.retain(state, next, slot)
     this.#builder.cell(retentionCell(state.name), encodeRetentionState(next))
     return changed(state)
