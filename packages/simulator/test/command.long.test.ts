@@ -65,21 +65,28 @@ describe('pnpm simulate', () => {
     expect(text).toMatch(/^basic 1 /m)
   }, 240_000)
 
-  test('an interrupted run continues where it stopped, and remembers the failures', async () => {
-    const args = ['--protocol', 'basic', '--fault', 'send-before-sync', '--seeds', '5000', '--threads', '1']
-    const state = (): { failed: { seed: number }[]; figures: { basic: { seeds: number } } } =>
-      JSON.parse(readFileSync(join(folder, 'basic-send-before-sync.json'), 'utf8'))
-    const first = await interrupted(args, /^basic \d+ /m)
-    expect(first.text).toContain('Interrupted. Run the same command again to continue.')
-    expect(first.code).toBe(1)
-    const { failed, figures } = state()
-    expect(failed.length).toBeGreaterThan(0)
-    const second = await interrupted(args, /seeds, .* simulated hours/)
-    expect(second.text).toMatch(/^Continuing from seed /)
-    expect(second.code).toBe(1)
-    expect(second.text).toContain(`--seed ${failed[0]?.seed} `)
-    expect(state().figures.basic.seeds).toBeGreaterThan(figures.basic.seeds)
-  }, 240_000)
+  test.each([
+    { more: [], suffix: '' },
+    { more: ['--from', '2'], suffix: '-from-2' },
+  ])(
+    'an interrupted run continues where it stopped, and remembers the failures: $more',
+    async ({ more, suffix }) => {
+      const args = ['--protocol', 'basic', '--fault', 'send-before-sync', '--seeds', '5000', '--threads', '1', ...more]
+      const state = (): { failed: { seed: number }[]; figures: { basic: { seeds: number } } } =>
+        JSON.parse(readFileSync(join(folder, `basic-send-before-sync${suffix}.json`), 'utf8'))
+      const first = await interrupted(args, /^basic \d+ /m)
+      expect(first.text).toContain('Interrupted. Run the same command again to continue.')
+      expect(first.code).toBe(1)
+      const { failed, figures } = state()
+      expect(failed.length).toBeGreaterThan(0)
+      const second = await interrupted(args, /seeds, .* simulated hours/)
+      expect(second.text).toMatch(/^Continuing from seed /)
+      expect(second.code).toBe(1)
+      expect(second.text).toContain(`--seed ${failed[0]?.seed} `)
+      expect(state().figures.basic.seeds).toBeGreaterThan(figures.basic.seeds)
+    },
+    240_000,
+  )
 
   test.each([
     [['--seed', '1.5'], /'1\.5' is invalid\. Expected a whole number above 0/],
@@ -98,7 +105,7 @@ describe('pnpm simulate', () => {
     writeFileSync(join(folder, 'multi.json'), '{"version":2')
     const refused = await simulate(['--protocol', 'multi', '--seeds', '1', '--threads', '1'])
     expect(refused.code).toBe(1)
-    expect(refused.errors).toMatch(/^error: .*multi\.json is damaged: remove it, or start again with --from 1$/m)
+    expect(refused.errors).toMatch(/^error: .*multi\.json is damaged: remove it to start again$/m)
     expect(refused.text).toBe('')
   })
 

@@ -15,7 +15,7 @@ const command = new Command('simulate')
     new Option('--seed <number>', 'run only this seed, and write its trace').argParser(whole).conflicts(['seeds', 'minutes', 'from']),
   )
   .option('--minutes <minutes>', 'stop after this time; without --seeds, this is the only limit', positive)
-  .option('--from <number>', 'first seed (default: 1, or where the last run was interrupted)', whole)
+  .option('--from <number>', 'first seed (default: 1); repeating an interrupted command continues its run', whole)
   .option('--short', 'simulate only a quarter of the time per seed, which gives more seeds per hour')
   .option('--threads <count>', 'number of threads (default: one per core)', whole)
   .option('--fault <name...>', 'plant these faults in the product; the run should then fail; see docs/planted-faults.md', faultNames)

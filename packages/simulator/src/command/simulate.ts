@@ -51,11 +51,13 @@ async function runOne({ modes, isShort, folder }: SimulateOptions, seed: number)
 }
 
 async function runMany(options: SimulateOptions): Promise<number> {
-  const { modes, threads, isShort, folder, minutes, faultsPlanted } = options
-  const file = join(folder, `${[...modes, ...(isShort ? ['short'] : []), ...faultsPlanted].join('-')}.json`)
-  const known = options.from === undefined ? readState(file) : undefined
-  const state: SimulateState = known ?? { version: 2, next: options.from ?? 1, done: [], failed: [], figures: {} }
-  if (known !== undefined) console.log(`Continuing from seed ${known.next}, where the last run was interrupted (${file}).`)
+  const { modes, threads, isShort, folder, minutes, from, faultsPlanted } = options
+  const labels = [...modes, ...(isShort ? ['short'] : []), ...faultsPlanted, ...(from === undefined ? [] : ['from', from])]
+  const file = join(folder, `${labels.join('-')}.json`)
+  const known = readState(file)
+  const state: SimulateState = known ?? { version: 2, next: from ?? 1, done: [], failed: [], figures: {} }
+  if (known !== undefined)
+    console.log(`Continuing from seed ${known.next}, where the last run was interrupted. To start again, remove ${file}`)
   const wanted = options.seeds ?? (minutes === undefined ? seedsDefault : Infinity)
   const before = Object.values(state.figures).reduce((sum, { seeds }) => sum + seeds, 0)
   const left = Math.max(0, wanted - before)

@@ -44,9 +44,9 @@ export function readState(file: string): SimulateState | undefined {
   try {
     state = JSON.parse(text) as SimulateState
   } catch (error) {
-    throw new StateFileError(`${file} is damaged: remove it, or start again with --from 1`, { cause: error })
+    throw new StateFileError(`${file} is damaged: remove it to start again`, { cause: error })
   }
-  if (state.version !== 2) throw new StateFileError(`${file} was written by another version: remove it, or start again with --from 1`)
+  if (state.version !== 2) throw new StateFileError(`${file} was written by another version: remove it to start again`)
   return state
 }
 
