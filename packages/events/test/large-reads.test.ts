@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { systemScheduler } from '@synod/scheduler'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
+import type { StoreSubjects } from '../src/subjects/store-subjects.ts'
 import { appendEvents, event, openNode } from './node.ts'
 import { turns } from './subscribing.ts'
 
@@ -116,6 +117,26 @@ test('large pages are not all decrypted at the same time, because then their rea
   await Promise.race(reads)
   expect(key.mock.calls.length).toBeLessThanOrEqual(4000)
   await Promise.all(reads)
+})
+
+test('large pages are refused while too many bytes wait to be decrypted', async () => {
+  const { store, machine } = await openNode()
+  onTestFinished(() => store.close())
+  await appendEvents(store, { stream: 's', events: [event('A', 1, { subject: 'ada' }), event('A', 'x'.repeat(1_000_000))] })
+  const [personal, plain] = [machine.index.tail.event(1), machine.index.tail.event(2)]
+  const decrypt = async (page: (typeof plain)[], signal?: AbortSignal) =>
+    (await (store.subjects as StoreSubjects).decryptPage(page, signal)).length
+  const large = Array.from({ length: 400 }, (_, at) => (at < 50 ? plain : personal))
+  // The second round shows that pages no longer count after they have been decrypted, aborted or refused.
+  for (let round = 0; round < 2; round++) {
+    const reads = [large, large, large, large, large, large, large, [personal, plain], [personal], [plain]].map((page, at) => {
+      const leaving = new AbortController()
+      const read = decrypt(page, leaving.signal).catch(codeOf)
+      if (at === 5) leaving.abort()
+      return read
+    })
+    expect(await Promise.all(reads)).toEqual([400, 400, 400, 400, 400, 'aborted', 'busy', 'busy', 1, 1])
+  }
 })
 
 test.for(['forward', 'backward'] as const)('a long read is not empty if its only event is replaced meanwhile: %s', async (direction) => {

@@ -41,6 +41,12 @@ const timeoutMs = 3000
 const eventsPerTurn = 256
 /** How many large pages are decrypted at the same time. If hundreds took turns, their reads could all time out. */
 const decryptedPagesAtOnceMax = 4
+/** While the pages that wait for decryption take this much memory, further large pages are refused. */
+const encryptedPageBytesMax = 256 * 1024 * 1024
+/** Pages up to this size are never refused. */
+const smallPageBytesMax = 64 * 1024
+/** The approximate memory that an event takes in addition to its record. */
+const eventOverheadBytes = 256
 
 /** Operations on subjects. They reject with an EventStoreError. */
 export interface Subjects {
@@ -58,6 +64,7 @@ export class StoreSubjects implements Subjects {
   readonly #encrypting: TurnBudget
   readonly #decrypting: TurnBudget
   readonly #largePages: Semaphore
+  #pageBytes = 0
   #creatingKeys: Promise<void> | undefined
 
   constructor(parts: Pick<StoreParts, 'log' | 'machine' | 'proposer'>) {
@@ -98,11 +105,23 @@ export class StoreSubjects implements Subjects {
     return events instanceof Promise ? events.then((decrypted) => ({ ...message, events: decrypted })) : { ...message, events }
   }
 
-  /** Decrypts the result of a read. Spreads a large page over several turns. */
-  decryptPage<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
+  /**
+   * Decrypts the result of a read. Spreads a large page over several turns. Rejects with an EventStoreError `busy` if
+   * too many pages are waiting already.
+   */
+  async decryptPage<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
     const count = countPersonal(events)
-    if (count <= eventsPerTurn) return this.#decryptBatch(events, signal, count)
-    return this.#largePages.run(() => this.#decryptInTurns(events, signal), signal)
+    if (count === 0) return events
+    const bytes = events.reduce((sum, { record }) => sum + record.length + eventOverheadBytes, 0)
+    if (bytes > smallPageBytesMax && this.#pageBytes >= encryptedPageBytesMax)
+      throw new EventStoreError('busy', 'too many reads of personal data are in progress: try again in a moment, or use a lower limit')
+    this.#pageBytes += bytes
+    try {
+      if (count <= eventsPerTurn) return await this.#decryptBatch(events, signal, count)
+      return await this.#largePages.run(() => this.#decryptInTurns(events, signal), signal)
+    } finally {
+      this.#pageBytes -= bytes
+    }
   }
 
   async #decryptInTurns<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
