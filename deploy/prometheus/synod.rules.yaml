@@ -45,7 +45,8 @@ groups:
         labels: { severity: ticket }
         annotations: { summary: '{{ $labels.instance }} does not accept appends' }
       - alert: SynodNoLeader
-        expr: synod_leader_known == 0
+        # A node that takes no part in consensus knows no leader, even in a healthy cluster.
+        expr: synod_leader_known == 0 and ignoring (state) synod_state{state=~"serving|catchingUp|unavailable"} == 1
         for: 15s
         labels: { severity: ticket }
         annotations: { summary: '{{ $labels.instance }} knows no leader' }

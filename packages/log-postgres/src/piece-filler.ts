@@ -54,7 +54,7 @@ export class PieceFiller {
   }
 
   /**
-   * Called after a piece has been added at the end of the epoch. The new piece starts right after the index `below`.
+   * Called after a new piece has been appended to the epoch. Its first index is `below + 1`.
    */
   onBegun(epoch: Epoch, below: Index): void {
     this.#fill.set(epoch, { from: below + 1, bytes: 0, highest: Math.max(below, this.#fillOf(epoch).highest) })

@@ -81,7 +81,7 @@ export interface LogSpace {
    * log and the state machine have both made a later state durable.
    */
   reclaimableThrough(): Slot
-  /** Like `LogStore.pieces`, but in slots instead of indexes. */
+  /** Like `LogStore.pieces`, but covers all epochs, and therefore uses slot numbers instead of indexes. */
   pieces(through: Slot): readonly Piece[]
   /**
    * Like `LogStore.reclaim`. Also rejects with a RangeError if the piece ends after `reclaimableThrough`. After reading

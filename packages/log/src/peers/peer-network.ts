@@ -51,7 +51,7 @@ export interface PeerNetworkOptions {
   readonly warn?: ((message: string) => void) | undefined
 }
 
-/** Identifies one start of a node, in which one process opened the node's storage. */
+/** Identifies one start of a node. A new start begins each time a process opens the node's storage. */
 export interface NodeStart {
   readonly incarnation: Bytes
   readonly boot: number

@@ -23,7 +23,7 @@ export const clusterMetrics: readonly SampledMetric[] = [
     ['role'],
     ({ status }) => roles.map((role) => [{ role }, Number(status.role === role)]),
   ),
-  gauge('synod_leader_known', '1 if this node knows who the leader is, or if the protocol has no leader.', [], ({ status }) =>
+  gauge('synod_leader_known', '1 if this node knows who the leader is, or if its role is replica.', [], ({ status }) =>
     unlabelled(Number(status.leader !== null || status.role === 'replica')),
   ),
   gauge('synod_split', '1 if this node knows that the log has two branches, otherwise 0.', [], ({ status }) =>
