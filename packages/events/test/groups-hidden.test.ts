@@ -177,3 +177,19 @@ test('events that became hidden after they were read are neither retried nor del
   expect(told).toEqual(['gone@0', 'last@0'])
   end()
 })
+
+test('nothing follows an event that became hidden while its failing handler ran', async () => {
+  const { store } = await openNode({ limits: { groupProgressMs: 1_000_000 } })
+  await store.retention.setMetadata('a', { maxCount: 1 })
+  await store.groups.put('g', { partitions: 1 })
+  await append(store, 'a')
+  const { consumer, told, end } = consume(store, ({ position }) => (position === 1 ? undefined : 'acknowledge'))
+  await expect.poll(() => told).toEqual(['a@0'])
+  // Once `b` is delivered, the node has also read the second event of `a`.
+  await append(store, 'a', 'b')
+  await expect.poll(() => told).toContain('b@0')
+  consumer.reject((await store.groups.get('g')).generation, 1, 'park')
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ parked: 0, lag: 0 })
+  expect(told).toEqual(['a@0', 'b@0', 'a@1'])
+  end()
+})

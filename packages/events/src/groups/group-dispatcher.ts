@@ -317,7 +317,7 @@ export class GroupDispatcher {
       this.end(new EventStoreError('unavailable', `${what}: consume again`))
       return
     }
-    if (verdict.result === 'settled') settlement.onSettled()
+    if (verdict.result === 'settled') settlement.onSettled(this.#options.pages)
     else settlement.onStale()
     // `isStopped` means that an event must be parked, but the group has reached `parkedMax`. Retention may have hidden
     // some of the parked events by now, and settling those makes room.

@@ -3,6 +3,7 @@
  * of these partitions.
  */
 import type { GroupCommand, PartitionReport } from './group-command.ts'
+import type { GroupPages } from './group-pages.ts'
 import type { LocalGroup } from './local-group.ts'
 import type { PartitionFeed } from './partition-feed.ts'
 
@@ -48,8 +49,10 @@ export class GroupSettlement {
     return this.#feeds.some((feed) => feed.isStopped)
   }
 
-  onSettled(): void {
-    for (const feed of this.#feeds) {
+  onSettled(pages: Pick<GroupPages, 'isKnownHidden'>): void {
+    for (const [at, feed] of this.#feeds.entries()) {
+      // A failed event may have become hidden since it was delivered. Later events must not be parked because of it.
+      for (const failure of this.command.parts[at]!.failures) if (pages.isKnownHidden(failure)) feed.settle(failure.position)
       this.#local.notify('settled', feed, feed.applied())
       this.#local.wakeIfReady(feed)
     }
