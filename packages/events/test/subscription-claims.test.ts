@@ -1,7 +1,9 @@
-// Tests events that are appended while a subscription looks up the end of its stream. The subscription must not report
-// a position that covers these events before it has delivered them.
+// Tests streams that change while a subscription looks up their end, or waits to read a page. The subscription must not
+// report a position before it has delivered the events up to there.
 import { expect, test } from 'vitest'
+import type { EventStore, SubscriptionMessage } from '@synod/events'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
+import { turns } from './subscribing.ts'
 
 async function append({ store }: TestNode, stream: string): Promise<void> {
   await appendEvents(store, { stream, events: [event('E')], expected: 'any' })
@@ -36,4 +38,29 @@ test('an event that comes while the end of its stream is looked up is not claime
     return state
   }
   expect(await until(node, 's', 6)).toEqual(['event 1', 'caughtUp 5', 'checkpoint 5', 'event 6'])
+})
+
+/** Returns the first message of a subscription to a stream that keeps one event. `change` runs while it waits. */
+async function firstMessage(change: (store: EventStore) => Promise<unknown>): Promise<SubscriptionMessage | undefined> {
+  const { store } = await openNode()
+  await store.retention.setMetadata('a', { maxCount: 1 })
+  await appendEvents(store, { stream: 'a', events: [event('x')] })
+  // The subscription chooses its target only after its first page, so an append empties that page.
+  const changes = [() => appendEvents(store, { stream: 'a', events: [event('x')] }).then(turns), () => change(store)]
+  const room = (): Promise<number> => Promise.resolve(changes.shift()?.()).then(() => 1)
+  for await (const message of store.subscribe({ stream: 'a', room })) return message
+  return undefined
+}
+
+test('a subscription does not catch up without an event if an append hides the one that it was about to read', async () => {
+  const message = await firstMessage((store) => appendEvents(store, { stream: 'a', events: [event('x')] }))
+  expect(message).toMatchObject({ kind: 'events', events: [{ revision: 2 }] })
+})
+
+test('a subscription does not catch up if a tombstone hides the events that it was about to read', async () => {
+  await expect(firstMessage((store) => store.retention.delete('a', { isHard: true }))).rejects.toMatchObject({ code: 'stream_tombstoned' })
+})
+
+test('a subscription catches up if a deletion hides the events that it was about to read', async () => {
+  expect(await firstMessage((store) => store.retention.delete('a', {}))).toMatchObject({ kind: 'caughtUp', position: 2 })
 })

@@ -316,7 +316,9 @@ export class Subscription {
     held.release()
     this.#client.releaseRoom?.()
     this.#delivery = undefined
-    this.#phase = 'report'
+    // If the last events of a stream's page were not delivered, an append (`maxCount`) or a tombstone may have hidden
+    // them. Look at the stream again, because `caughtUp` would make it seem empty.
+    this.#phase = this.#range.stream !== undefined && !held.isEvicted && this.#next < next ? 'findEnd' : 'report'
     // Move the cursor past the page only if all its events were delivered. If the page was dropped from memory before
     // that, the remaining events are read again.
     if (!held.isEvicted) this.#next = Math.max(this.#next, next)
