@@ -149,10 +149,10 @@ export class ClusterConnections {
   onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void {
     const address = this.#addresses.get(connection.url)
     if (address?.connection !== connection) return
-    // The first node to answer determines the cluster id, even if it is not serving. Waiting for a serving node would
-    // be unsafe. During an election, no node of the right cluster is serving, so a node of another cluster at an
-    // outdated address could determine the id.
-    this.#cluster ??= topology.cluster
+    // Unless the cluster id was given, the first node to answer determines it, even if that node is not serving.
+    // Waiting for a serving node would be unsafe. During an election, no node of the right cluster is serving, so a
+    // node of another cluster at an outdated address could determine the id.
+    this.#cluster ??= this.#dispatcher.settings.cluster ?? topology.cluster
     if (topology.cluster !== this.#cluster) {
       return this.#drop(
         address,

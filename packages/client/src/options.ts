@@ -1,4 +1,4 @@
-import { toCount, wrongArgument } from './arguments.ts'
+import { toCount, toNonEmptyText, wrongArgument } from './arguments.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventSchemas, EventType, Upcasters } from './event-types.ts'
 
@@ -10,6 +10,11 @@ export interface ConnectOptions {
    * the other nodes. At most 64 addresses are allowed.
    */
   readonly nodes: readonly string[]
+  /**
+   * The id of the cluster, as in the nodes' config. The client sends no request to a node of any other cluster.
+   * Defaults to the cluster of the first node that answers.
+   */
+  readonly cluster?: string | undefined
   /**
    * The token with which this client proves who it is, if the nodes require one (docs/security.md). If you pass a
    * function, it is called for each new connection, so it can return a renewed token.
@@ -68,11 +73,12 @@ export interface UpcastOptions<E extends EventType = EventType> {
 }
 
 /** The numeric options, with the defaults filled in. */
-type ClientLimits = Required<Omit<ConnectOptions, 'nodes' | 'token' | 'parseJson' | 'warn'>>
+type ClientLimits = Required<Omit<ConnectOptions, 'nodes' | 'cluster' | 'token' | 'parseJson' | 'warn'>>
 
 /** The checked options for requests and connections. */
 export interface ClientSettings extends ClientLimits {
   readonly nodes: readonly string[]
+  readonly cluster: string | undefined
   /** Gets the token for a new connection. Undefined if the client has no token. */
   readonly token: (() => Promise<string>) | undefined
   readonly warn: (message: string) => void
@@ -98,13 +104,14 @@ const defaults: { -readonly [name in keyof ClientLimits]: number } = {
 export const optionValueMax = 2 ** 31 - 1
 
 /** All options that `connect` accepts. */
-export const connectKeys = ['nodes', 'token', 'events', 'undeclared', 'upcast', 'parseJson', 'warn', ...Object.keys(defaults)]
+export const connectKeys = ['nodes', 'cluster', 'token', 'events', 'undeclared', 'upcast', 'parseJson', 'warn', ...Object.keys(defaults)]
 
 /** @throws InvalidArgumentError that names the option */
 export function toSettings(options: ConnectOptions): ClientSettings {
-  const { warn = console.warn } = options
+  const { cluster, warn = console.warn } = options
+  if (cluster !== undefined) toNonEmptyText(cluster, 'cluster')
   if (typeof warn !== 'function') throw wrongArgument('warn', 'a function such as console.warn', warn)
-  const settings = { ...defaults, nodes: toNodes(options.nodes), token: toTokenSource(options.token), warn }
+  const settings = { ...defaults, nodes: toNodes(options.nodes), cluster, token: toTokenSource(options.token), warn }
   for (const name of Object.keys(defaults) as (keyof ClientLimits)[]) {
     const { [name]: value = defaults[name] } = options
     settings[name] = toCount(value, name, optionValueMax)

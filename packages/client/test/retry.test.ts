@@ -106,6 +106,14 @@ describe('finding nodes', { concurrent: true }, () => {
     await stranger.end()
   })
 
+  it('uses only the cluster that it was given, even if another one answers first', async ({ world }) => {
+    const [stranger, own] = await world.nodes(2)
+    stranger.cluster = 'd'
+    await world.client([stranger, own!], { cluster: 'c' }).append('a', event)
+    expect(stranger.messages('append')).toEqual([])
+    expect(own!.messages('append')).toHaveLength(1)
+  })
+
   it('does not append to another cluster while its own is not serving', async ({ world }) => {
     const [own, stranger] = await world.nodes(2)
     own.isServing = false

@@ -13,7 +13,7 @@ import {
 import { startMemoryNode } from 'synod/testing'
 
 /** The options of `connect`, without the nodes. */
-export type MemoryClientOptions = Omit<ConnectOptions, 'nodes'>
+export type MemoryClientOptions = Omit<ConnectOptions, 'nodes' | 'cluster'>
 
 /**
  * Starts an empty event store in this process, and resolves with a client for it. The store needs no Postgres, and

@@ -72,11 +72,12 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
   let exitCode: number
   try {
     await credentials.token?.() // fails now if the token file cannot be read
-    const { nodes, timeout } = options
+    const { nodes, cluster, timeout } = options
     const milliseconds = Math.max(1, Math.round(timeout * 1000))
     const client: CommandRun['client'] = connect<TextEventType>({
       warn: () => {}, // each command reports what it is waiting for
       nodes,
+      cluster,
       token: credentials.token,
       appendTimeout: milliseconds,
       readTimeout: milliseconds,

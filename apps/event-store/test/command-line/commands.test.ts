@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { startCluster, type LocalCluster } from '../fixtures/local-cluster.ts'
 import { openProxy, type SmallProxy } from '../fixtures/small-proxy.ts'
+import { writeSoloConfig } from '../fixtures/write-solo-config.ts'
 import { runSynodHere } from './run-synod-here.ts'
 import { jsonLines, main, runSynod, SynodProcess, type SynodResult } from './run-synod.ts'
 import { testStreamCommands } from './stream-commands.ts'
@@ -45,6 +46,20 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(placed).toMatchObject({ id, metadata: { by: 'ada' }, tags: ['x', 'y z'], recordedAt: expect.stringMatching(/^\d{4}-.*Z$/) })
     const text = await synod(['read', '--from', '2', '--limit', '1', '--local'])
     expect(text.out).toMatch(/^\S+ \S+Z +2 {2}orders@1 +Paid +\{"by":"card"\}\n$/)
+  })
+
+  test('a command with --config does not change another cluster', async () => {
+    using own = mkdtempDisposableSync(join(tmpdir(), 'synod-config-'))
+    const runFor = async (id: string, command: string): Promise<SynodResult> => {
+      const { file } = await writeSoloConfig(own.path, { cluster: id })
+      return synod([...command.split(' '), '--config', file, '--nodes', cluster.url('n1')])
+    }
+    const { cluster: id } = JSON.parse((await synod(['status', '--json'])).out) as { cluster: string }
+    // On a busy machine, the command may time out before the node has said which cluster it belongs to.
+    await expect
+      .poll(() => runFor('ab'.repeat(16), 'append guarded Guarded {} --timeout 0.5'), { timeout: 30_000, interval: 500 })
+      .toMatchObject({ code: 69, err: expect.stringContaining(`it belongs to cluster ${id}`) as string })
+    expect(await runFor(id, 'append guarded Guarded {} --expected noStream')).toMatchObject({ code: 0 })
   })
 
   test('read prints the stored text unchanged, one event per line', async () => {
