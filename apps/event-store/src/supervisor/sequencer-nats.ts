@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterFile } from './cluster-file.ts'
 import { requireFreePort, sequencerPort } from './ports.ts'
-import { readNatsUrl, SupervisedNats } from './supervised-nats.ts'
+import { readNatsUrl, SupervisedNats, type NatsSupervision } from './supervised-nats.ts'
 
 export const jetstreamPackage = '@synod/consensus-jetstream'
 
@@ -31,15 +31,11 @@ export function sequencerUrl(port: number, { NATS_URL }: NodeJS.ProcessEnv): str
   return NATS_URL || `nats://127.0.0.1:${sequencerPort(port)}`
 }
 
-export interface StartSequencerOptions {
+export interface StartSequencerOptions extends NatsSupervision {
   readonly file: ClusterFile
   /** The port of the first node. */
   readonly port: number
   readonly data: string
-  readonly restarts: boolean
-  readonly report: (message: string) => void
-  /** Aborts a download or a slow start of NATS. */
-  readonly signal: AbortSignal
   readonly environment: NodeJS.ProcessEnv
 }
 

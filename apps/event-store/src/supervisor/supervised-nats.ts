@@ -9,16 +9,20 @@ import { makeFolder } from '@synod/durable-files'
 import { RestartPause } from './restart-pause.ts'
 import { StartError } from './start-error.ts'
 
-export interface SupervisedNatsOptions {
+/** The settings that the supervisor gives to each of its NATS servers. */
+export interface NatsSupervision {
+  readonly restarts: boolean
+  readonly report: (message: string) => void
+  /** Aborts a download or a slow start of NATS. */
+  readonly signal: AbortSignal
+}
+
+export interface SupervisedNatsOptions extends NatsSupervision {
   /** The server's folder, inside the data folder. */
   readonly folder: string
   readonly port: number
   /** Whether to run JetStream, which stores its streams in `folder`. Defaults to false. */
   readonly jetstream?: boolean
-  readonly restarts: boolean
-  readonly report: (message: string) => void
-  /** Aborts a download or a slow start of NATS. */
-  readonly signal: AbortSignal
 }
 
 const restartMilliseconds = 200

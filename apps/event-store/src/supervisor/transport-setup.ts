@@ -9,7 +9,7 @@ import { freePort } from '@synod/local-servers'
 import { isLoopback } from '../config/is-loopback.ts'
 import type { ClusterFile } from './cluster-file.ts'
 import { transportPort } from './ports.ts'
-import { readNatsUrl, requireNats, SupervisedNats } from './supervised-nats.ts'
+import { readNatsUrl, requireNats, SupervisedNats, type NatsSupervision } from './supervised-nats.ts'
 
 export interface TransportSetup {
   readonly options: Readonly<Record<string, unknown>>
@@ -22,16 +22,12 @@ export interface TransportSetup {
   stop(): Promise<void>
 }
 
-export interface TransportSetupOptions {
+export interface TransportSetupOptions extends NatsSupervision {
   readonly transport: string
   readonly file: ClusterFile
   readonly data: string
   /** The host on which the nodes listen, in the form used in URLs. */
   readonly host: string
-  readonly restarts: boolean
-  readonly report: (message: string) => void
-  /** Aborts a download of NATS. */
-  readonly signal: AbortSignal
   readonly environment: NodeJS.ProcessEnv
 }
 
