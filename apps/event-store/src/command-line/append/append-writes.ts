@@ -11,14 +11,14 @@ import { appendShape } from '../../node/http/json/parse-append.ts'
 import { exitCodes } from '../../exit-codes.ts'
 import { CommandError, InputError } from '../command-errors.ts'
 import { toExpected, toNewEvent } from './event-line.ts'
-import { readInputText } from '../terminal/input.ts'
+import { nameOf, readInputText } from '../terminal/input.ts'
 import { toJsonText } from '../terminal/json-text.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions } from '../run-command.ts'
 
 export function appendWrites(file: string, options: ClusterOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
-    const asked = parseRequest(await readInputText(file, signal), file)
+    const asked = parseRequest(await readInputText(file, signal), nameOf(file))
     const appended = await client.append(asked, { signal }).catch((error: unknown) => {
       // This is not a usage error, because the mistake is in the document, not in the command line.
       throw error instanceof InvalidArgumentError ? new CommandError(error.code, exitCodes.failure, error.message) : error
@@ -30,8 +30,7 @@ export function appendWrites(file: string, options: ClusterOptions): Promise<num
 }
 
 /** @throws InputError that says what is wrong and where */
-function parseRequest(text: string, file: string): AppendRequest {
-  const name = file === '-' ? 'standard input' : file
+function parseRequest(text: string, name: string): AppendRequest {
   let document: unknown
   try {
     document = parseJsonExactly(text)

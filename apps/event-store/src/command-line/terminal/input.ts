@@ -8,12 +8,13 @@ import { InputError } from '../command-errors.ts'
  * The default size limit for input. A request is at most 8 MiB, but white space and escapes may make its text longer.
  */
 const inputBytesMax = 64 * 1024 * 1024
+const utf8 = new TextDecoder('utf-8', { fatal: true })
 
 /** Reads a whole file, or standard input for `-`. @throws InputError */
 export async function readInputText(file: string, signal: AbortSignal, bytesMax = inputBytesMax): Promise<string> {
   const bytes = await readInputBytes(file, signal, bytesMax)
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
+    return utf8.decode(bytes)
   } catch {
     throw new InputError(`${nameOf(file)} is not UTF-8`)
   }
@@ -69,7 +70,7 @@ function unreadable(file: string, error: unknown): InputError {
   return new InputError(`${nameOf(file)} cannot be read: ${(error as Error).message}`)
 }
 
-function nameOf(file: string): string {
+export function nameOf(file: string): string {
   return file === '-' ? 'standard input' : file
 }
 
@@ -88,7 +89,6 @@ export interface InputLine {
 /** The maximum length of a line. It is enough for the largest possible event (8 MiB) in base64. */
 const lineBytesMax = 16 * 1024 * 1024
 const lineFeed = 0x0a
-const utf8 = new TextDecoder('utf-8', { fatal: true })
 
 export async function* inputLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<InputLine, void, undefined> {
   let parts: Uint8Array[] = []

@@ -14,9 +14,7 @@ import { checkSelection } from './check-selection.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import type { Deadline } from './deadlines.ts'
 
-type MessageOf<K extends ClientMessage['kind']> = Extract<ClientMessage, { kind: K }>
-
-export type ReadMessage = MessageOf<'read' | 'call'>
+export type ReadMessage = Extract<ClientMessage, { kind: 'read' | 'call' }>
 
 /** The maximum number of reads that one connection runs at a time. Further reads wait. */
 const readsAtOnceMax = 4
