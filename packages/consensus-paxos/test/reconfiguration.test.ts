@@ -96,10 +96,18 @@ describe('switching the protocol', () => {
     expect(await change('n1', to('multi'))).toMatchObject({ epoch: 1 })
   })
 
-  test('is not confirmed by a member that has lost its store, because that member could not vote', async () => {
+  test.for(['empty', 'learning'])('is not confirmed by a member that has lost its store and its vote: %s', async (state) => {
     cluster = await LogCluster.open()
     await cluster.wipe('n2')
     await cluster.scheduler.run(5000)
+    if (state === 'learning') {
+      const interrupt = new AbortController()
+      const replaced = cluster.node('n1').log.reconfigure({ kind: 'replace', node: 'n2' }, { signal: interrupt.signal })
+      interrupt.abort()
+      await expect(cluster.wait(replaced)).rejects.toMatchObject({ code: 'unavailable' })
+      await cluster.scheduler.run(5000)
+      expect(cluster.node('n2').log.status()).toMatchObject({ role: 'learner', epoch: 1 })
+    }
     cluster.loadMs.set('n3', 60_000)
     await expect(cluster.wait(cluster.node('n1').log.reconfigure(to('basic')))).rejects.toThrow('too few have answered')
   })

@@ -56,7 +56,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   const diverged = await divergence(options.store, found, options.keepsHistory === true)
   const peers = openLogPeers(options, logIdentity(genesis.configuration), genesis.incarnation, boot)
   answerJoin(peers.exchange, genesis, knownFormats(machine), () => 0)
-  answerPrepare(peers.exchange, options.loadLoglet)
+  answerPrepare(peers.exchange, options.loadLoglet, self, genesis.incarnation)
   // This node may need a snapshot, and only members of the cluster send snapshots. The nodes listed in the config may
   // all have left the cluster by now. So also connect to the members that are recorded in this node's store.
   connectNodes(options, peers.network, voters)

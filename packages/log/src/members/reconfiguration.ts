@@ -397,14 +397,19 @@ export function answerJoin(exchange: LogExchange, { incarnation, configuration }
 
 /**
  * Answers requests to confirm that this node can load the protocol of a configuration. If the node cannot load it, the
- * request is refused. A node with an empty store passes its own id as `empty`, and does not answer if the configuration
- * lists it as a voter. Such a node has lost its vote, so it must not count towards the majority that confirms a switch
- * of protocol.
+ * request is refused. The node does not answer if the configuration lists another incarnation of it. Such a node has
+ * lost its vote, so it must not count towards the majority that confirms a switch of protocol. A node with an empty
+ * store has no `incarnation`.
  */
-export function answerPrepare(exchange: LogExchange, loadLoglet: ReconfigurationOptions['loadLoglet'], empty?: NodeId): void {
+export function answerPrepare(
+  exchange: LogExchange,
+  loadLoglet: ReconfigurationOptions['loadLoglet'],
+  self: NodeId,
+  incarnation?: string,
+): void {
   exchange.answer('prepare', async (_, body) => {
     const { protocol, protocolOptions, voters } = decode(configurationShape, body)
-    if (voters.some(({ node }) => node === empty)) return undefined
+    if (voters.some((voter) => voter.node === self && voter.incarnation !== incarnation)) return undefined
     await loadLoglet(protocol, protocolOptions)
     return new Uint8Array(0)
   })
