@@ -130,7 +130,7 @@ export class GroupHandling {
   #add(waiting: WaitingDelivery): void {
     if (this.#end !== undefined) return
     const { id, delivery } = waiting
-    const { partition, attempt } = delivery
+    const { partition } = delivery
     if (this.#unsettled.delete(id)) return this.#acknowledge(waiting)
     const queue = this.#queues.get(partition)
     if (queue?.[0]?.id === id) {
@@ -143,8 +143,14 @@ export class GroupHandling {
       }
       return
     }
-    const delay = attempt > 1 ? (this.#retryDelay?.(attempt - 1) ?? 0) : 0
-    if (delay <= 0) return this.#enqueue(waiting)
+    if (!this.#delay(waiting)) this.#enqueue(waiting)
+  }
+
+  /** If the delivery has to wait for `retryDelay`, enqueues it after that time, and returns true. */
+  #delay(waiting: WaitingDelivery): boolean {
+    const { id, delivery } = waiting
+    const delay = delivery.attempt > 1 ? (this.#retryDelay?.(delivery.attempt - 1) ?? 0) : 0
+    if (delay <= 0) return false
     // Cancel any retry timer that an earlier generation has left for this event.
     clearTimeout(this.#delays.get(id))
     const timer = setTimeout(
@@ -155,6 +161,7 @@ export class GroupHandling {
       Math.min(delay, optionValueMax),
     )
     this.#delays.set(id, timer)
+    return true
   }
 
   #enqueue(waiting: WaitingDelivery): void {
@@ -182,9 +189,17 @@ export class GroupHandling {
     let isDone = false
     try {
       await queue[0]!.begin()
-      if (queue[0]!.delivery.isCurrent) isDone = (await this.#handleFirst(queue)) !== 'retry'
+      if (queue[0]!.delivery.isCurrent) {
+        isDone = (await this.#handleFirst(queue)) !== 'retry'
+        // If the handler has missed its deadline, the next attempt is already in the queue.
+        if (!isDone && this.#end === undefined && queue[1]?.id === id && this.#delay(queue[1])) {
+          this.#unhandled--
+          queue.splice(1, 1)
+        }
+      }
     } catch (error) {
-      // `onFailure` threw, or the handler or `onFailure` gave an invalid `Rejection`. That is a bug in the caller's
+      // `onFailure` or `retryDelay` threw, or the handler or `onFailure` gave an invalid `Rejection`. That is a bug in
+      // the caller's
       // program, so the consumer stops.
       this.#stop(error)
     }
@@ -203,8 +218,7 @@ export class GroupHandling {
    * Handles the first event of the queue. By the time the handler is done, a newer delivery of the same event may have
    * taken its place in the queue. In that case, the newer delivery is acknowledged or rejected.
    *
-   * The first rejection counts, and it is only sent when the handler is done. If it were sent earlier, the retry could
-   * arrive while the handler is still running, and would skip its delay.
+   * The first rejection counts, and it is only sent when the handler is done.
    */
   async #handleFirst(queue: readonly WaitingDelivery[]): Promise<Rejection | void> {
     const { parts, problem } = queue[0]!

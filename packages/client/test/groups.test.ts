@@ -672,6 +672,26 @@ describe('handling', { concurrent: true }, () => {
     await expect(handled).rejects.toThrow('enough')
   })
 
+  it('also waits before the next attempt if the failed handler has missed its deadline', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const handler = async ({ position }: { readonly position: bigint }, { attempt }: GroupDelivery): Promise<void> => {
+      if (position !== 1n || attempt > 1) return
+      dispatcher.deliver(1, [1], () => 0, 2)
+      dispatcher.deliver(1, [2])
+      // Once this event of another partition is acknowledged, the other two have arrived.
+      dispatcher.deliver(1, [3], () => 1)
+      await until(() => expect(dispatcher.acknowledged).toEqual([3]))
+      throw new Error('failed')
+    }
+    const handled = world.client(nodes).groups.handle('g', handler, { retryDelay: () => 50, concurrencyMax: 2 })
+    void handled.catch(() => undefined)
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    await until(() => expect(dispatcher.acknowledged).toHaveLength(3))
+    expect(dispatcher.acknowledged).toEqual([3, 2, 1])
+  })
+
   it.for(['return', 'skip', 'throw'])('sends only the rejection that a handler passes to nack, followed by %s', async (end, { world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
