@@ -200,3 +200,11 @@ test('a read that returns only a part of its bytes is not mistaken for damage', 
   })
   expect(Buffer.from(saved.subarray()).toString()).toBe('secret')
 })
+
+test('files that somebody else has put into the folder are left alone', async () => {
+  const folder = await temporaryFolder()
+  await keyFolder(folder).load()
+  await writeFile(join(folder, 'keys.tar.gz'), 'the only copy')
+  expect(await contentsOf(keyFolder(folder))).toEqual({})
+  expect(await readFile(join(folder, 'keys.tar.gz'), 'utf8')).toBe('the only copy')
+})

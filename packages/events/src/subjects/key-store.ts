@@ -32,6 +32,7 @@ export interface KeyStore {
 const hashBytes = 32
 const blockBytes = 4096
 const ending = '.keys'
+const incompleteEnding = '.new'
 
 /**
  * Returns a key store that keeps its files in `folder`. The caller must ensure that only one process uses the folder.
@@ -51,8 +52,8 @@ export function keyFolder(folder: string): KeyStore {
       const contents = new Map<string, SavedKeys>()
       for (const file of await readdir(folder)) {
         // A crash may have left an incomplete file.
-        if (!file.endsWith(ending)) await destroy(join(folder, file))
-        else {
+        if (file.endsWith(incompleteEnding)) await destroy(join(folder, file))
+        else if (file.endsWith(ending)) {
           const bytes = await readFile(join(folder, file)).catch((error: unknown) => {
             if (isUnreadable(error)) return Buffer.alloc(0)
             throw error
@@ -67,7 +68,7 @@ export function keyFolder(folder: string): KeyStore {
     },
     async save(name, content) {
       await makeOnce()
-      const [path, next] = [pathOf(name), join(folder, `${name}.new`)]
+      const [path, next] = [pathOf(name), join(folder, name + incompleteEnding)]
       await using file = await open(next, 'w', 0o600)
       await file.writeFile(Buffer.concat([hash('sha256', content, 'buffer'), content]))
       await file.datasync()
