@@ -308,3 +308,18 @@ test('a subscription from a revision sends no checkpoint before its start while 
   await scheduler.run(5000)
   expect((await taken).at(-1)).toMatchObject({ kind: 'checkpoint', position: 3 })
 })
+
+test.for([
+  ['refused', { events: [personal('Ada')], expected: 'noStream' }],
+  ['recognised by its id', { events: [personal('Ada', { id: uuid(1) })] }],
+  ['recognised by its key', { events: [personal('Ada')], idempotencyKey: 'k' }],
+] as const)('forgetting again destroys the key of an append that was %s, because its data is in the log', async ([, request]) => {
+  const { store, machine } = await openNode()
+  for (const keyVersion of [0, 1]) {
+    await Promise.allSettled([appendEvents(store, { stream: 's', ...request })])
+    expect(machine.index.keys.key(subject, keyVersion)).toBeDefined()
+    await store.subjects.forget(subject)
+    expect(machine.index.keys.key(subject, keyVersion)).toBeUndefined()
+  }
+  expect(await read({ store })).toEqual(['gone'])
+})

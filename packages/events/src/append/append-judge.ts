@@ -35,10 +35,9 @@ type Violation = Extract<Verdict, { kind: 'violated' }>['revisions'][number]
 
 /**
  * These verdicts are not stored under an idempotency key, because they say nothing about the caller's request itself.
- * `malformed` means that the proposing node has a bug. After `conditionOutdated` or `keyOutdated`, the proposing node
- * proposes the append again.
+ * The node that received the append proposes it again.
  */
-type Unanswered = Extract<Verdict, { kind: 'malformed' | 'conditionOutdated' | 'keyOutdated' }>
+type Unanswered = Extract<Verdict, { kind: 'conditionOutdated' | 'keyOutdated' }>
 type JudgedAppend = AppendVerdict | Unanswered
 
 /** The state that `AppendJudge` reads and changes. */
@@ -50,7 +49,7 @@ interface AppendState {
   readonly postings: PostingsIndex
   readonly visibility: Visibility
   readonly window: ConditionWindow
-  readonly subjects: Pick<SubjectsPart, 'isCurrent' | 'onEvent'>
+  readonly subjects: Pick<SubjectsPart, 'isCurrent' | 'onLogged'>
 }
 
 export class AppendJudge implements CommandPart<AppendCommand> {
@@ -91,20 +90,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     return streams
   }
 
-  judge(command: Envelope, append: AppendCommand): Verdict {
-    const { key } = append
-    if (key === undefined) return this.#judgeEvents(append, command.blobs)
-    const known = this.#keys.answer(command.principal, key.key, key.digest)
-    if (known === 'other') return { kind: 'keyReused' }
-    if (known !== undefined) return appendVerdicts.decode(known)
-    const verdict = this.#judgeEvents(append, command.blobs)
-    if (isAnswer(verdict)) {
-      this.#builder.key(this.#keys.remember(command.principal, key.key, key.digest, appendVerdicts.encode(verdict)))
-    }
-    return verdict
-  }
-
-  #judgeEvents(append: AppendCommand, blobs: readonly Bytes[]): JudgedAppend {
+  judge({ principal, blobs }: Envelope, append: AppendCommand): Verdict {
     for (let event = 0; event < blobs.length; event++) {
       const tagsAt = recordTagsAt(blobs[event]!)
       if (tagsAt === 0) return { kind: 'malformed', why: 'an event is not a valid record of version 1' }
@@ -112,6 +98,21 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     }
     const encrypted = this.#encrypted(blobs)
     if (encrypted === undefined) return { kind: 'malformed', why: 'the data of a subject is not encrypted' }
+    // The data is in the log, even if the append turns out to be a retry or is refused.
+    for (const data of encrypted) this.#subjects.onLogged(data)
+    const { key } = append
+    if (key === undefined) return this.#judgeEvents(append, blobs, encrypted)
+    const known = this.#keys.answer(principal, key.key, key.digest)
+    if (known === 'other') return { kind: 'keyReused' }
+    if (known !== undefined) return appendVerdicts.decode(known)
+    const verdict = this.#judgeEvents(append, blobs, encrypted)
+    if (isAnswer(verdict)) {
+      this.#builder.key(this.#keys.remember(principal, key.key, key.digest, appendVerdicts.encode(verdict)))
+    }
+    return verdict
+  }
+
+  #judgeEvents(append: AppendCommand, blobs: readonly Bytes[], encrypted: readonly EncryptedData[]): JudgedAppend {
     const states = append.writes.map(({ stream }) => this.#state(stream))
     // @fault repeated-append
     const before = this.#appendedBefore(append, blobs, states)
@@ -119,7 +120,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     const tombstoned = this.#visibility.hidesNothing ? -1 : states.findIndex((state) => state.isTombstoned)
     if (tombstoned >= 0) return { kind: 'streamTombstoned', write: tombstoned }
     if (!encrypted.every((data) => this.#subjects.isCurrent(data))) return { kind: 'keyOutdated' }
-    return this.#refusal(append, states) ?? this.#append(append.writes, blobs, states, encrypted)
+    return this.#refusal(append, states) ?? this.#append(append.writes, blobs, states)
   }
 
   /**
@@ -216,13 +217,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     return { kind: 'appended', position: before, revisions }
   }
 
-  #append(
-    writes: readonly CommandWrite[],
-    blobs: readonly Bytes[],
-    states: readonly StreamState[],
-    encrypted: readonly EncryptedData[],
-  ): AppendVerdict {
-    for (const data of encrypted) this.#subjects.onEvent(data)
+  #append(writes: readonly CommandWrite[], blobs: readonly Bytes[], states: readonly StreamState[]): AppendVerdict {
     let event = 0
     const revisions = writes.map(({ count }, write) => {
       const state = states[write]
@@ -270,7 +265,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
 }
 
 function isAnswer(verdict: JudgedAppend): verdict is AppendVerdict {
-  return verdict.kind !== 'malformed' && verdict.kind !== 'conditionOutdated' && verdict.kind !== 'keyOutdated'
+  return verdict.kind !== 'conditionOutdated' && verdict.kind !== 'keyOutdated'
 }
 
 /**

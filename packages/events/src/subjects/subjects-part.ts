@@ -27,14 +27,14 @@ export type SubjectCommand =
 /** The state machine keeps this record for each subject that was forgotten at least once. */
 export interface SubjectState {
   readonly count: number
-  /** Whether the subject may have events that were appended since it was last forgotten. */
-  readonly hasEvents: boolean
+  /** Whether the log contains data that was encrypted with the subject's current key. */
+  readonly isKeyUsed: boolean
 }
 
 /**
  * The state that most forgotten subjects are in. They all share this one object, because there may be millions of them.
  */
-const onceForgotten: SubjectState = { count: 1, hasEvents: false }
+const onceForgotten: SubjectState = { count: 1, isKeyUsed: false }
 
 /** A Map cannot hold more entries than this. */
 export const forgottenSubjectsMax = 2 ** 24
@@ -43,7 +43,7 @@ const ops = { use: 1, forget: 2, renew: 3 } as const
 const treeCell = 'keys'
 const cellPrefix = 'forgotten/'
 const treeId = hex(treeIdBytes)
-const subjectState = record<SubjectState>({ count: u32, hasEvents: bool })
+const subjectState = record<SubjectState>({ count: u32, isKeyUsed: bool })
 
 export function encodeSubjectCommand(command: SubjectCommand): Bytes {
   const writer = kindWriter('subject').u8(ops[command.op])
@@ -121,10 +121,10 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     return keyVersion === this.keyVersionOf(subject)
   }
 
-  /** Called for every event with a subject. If the subject has been forgotten, records that it has events again. */
-  onEvent({ subject }: EncryptedData): void {
+  /** Called for all encrypted data in the log, so that the next request to forget its subject destroys its key. */
+  onLogged({ subject, keyVersion }: EncryptedData): void {
     const known = this.#forgotten.get(subject)
-    if (known !== undefined && !known.hasEvents) this.#set(subject, { ...known, hasEvents: true })
+    if (known?.count === keyVersion && !known.isKeyUsed) this.#set(subject, { ...known, isKeyUsed: true })
   }
 
   #use(tree: string): void {
@@ -139,16 +139,16 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
 
   #forget(subject: string): void {
     const known = this.#forgotten.get(subject)
-    if (known === undefined || known.hasEvents) this.#renew(subject, known?.count ?? 0)
+    if (known === undefined || known.isKeyUsed) this.#renew(subject, known?.count ?? 0)
   }
 
   #renew(subject: string, keyVersion: number): void {
-    this.#set(subject, { count: keyVersion + 1, hasEvents: false })
+    this.#set(subject, { count: keyVersion + 1, isKeyUsed: false })
     this.#keys.forget(subject, keyVersion)
   }
 
   #remember(subject: string, state: SubjectState): void {
-    this.#forgotten.set(subject, state.count === 1 && !state.hasEvents ? onceForgotten : state)
+    this.#forgotten.set(subject, state.count === 1 && !state.isKeyUsed ? onceForgotten : state)
   }
 
   #set(subject: string, state: SubjectState): void {

@@ -162,6 +162,7 @@ export class LogModel {
       const subject = subjectFormOf(blob) === 'none' ? undefined : encryptedData(blob, recordTagsAt(blob))
       return { type, tags, record: blob, subject, id: bytesToHex(blob.subarray(idOffset, idOffset + 16)) }
     })
+    for (const { subject } of events) if (subject !== undefined && this.subjects.isCurrent(subject)) this.subjects.add(subject)
     if (key === undefined) return this.#append(asked, events)
     const name = JSON.stringify([command.principal, key.key])
     const known = this.#keys.get(name)
@@ -196,7 +197,6 @@ export class LogModel {
     if (!subjects.every((subject) => this.subjects.isCurrent(subject))) return 'keyOutdated'
     const refused = this.#refusal(asked)
     if (refused !== undefined) return refused
-    for (const subject of subjects) this.subjects.add(subject)
     const before = this.#head
     const stored = events.map(({ type, tags, record, subject }, at) => {
       const stream = streams[at] ?? ''
