@@ -55,8 +55,8 @@ export class NodeFacade implements NodeView {
    * no certificate.
    */
   passes: NodePasses | undefined
-  /** The reason to report while the node is not open yet. */
-  #starting = 'try again in a moment'
+  /** Describes the progress of a snapshot that is installed before the node opens. */
+  #installing: string | undefined
 
   constructor(config: NodeConfig) {
     this.#config = config
@@ -87,12 +87,13 @@ export class NodeFacade implements NodeView {
   /** Called when the node's packages have been closed and will soon be reopened. */
   reopening(): void {
     this.#node = undefined
+    this.#installing = undefined
     this.#changed()
   }
 
   /** Reports progress while the node installs a snapshot before it opens. The installation may take a long time. */
   installing({ pagesInstalled, pages }: Pick<InstallProgress, 'pagesInstalled' | 'pages'>): void {
-    this.#starting = `it is installing a snapshot from another node, and has ${pagesInstalled} of ${pages} pages`
+    this.#installing = `it is installing a snapshot from another node, and has ${pagesInstalled} of ${pages} pages`
   }
 
   /** Called when the node begins to stop. It refuses new requests from now on and finishes those in progress. */
@@ -260,7 +261,7 @@ export class NodeFacade implements NodeView {
 
   #state(log = this.#node?.log.status()): Pick<NodeStatus, 'state' | 'why'> {
     if (this.#stopping) return { state: 'stopping', why: 'ask another node' }
-    if (log === undefined) return { state: 'starting', why: this.#starting }
+    if (log === undefined) return { state: 'starting', why: this.#installing ?? 'try again in a moment' }
     const { state, why, role } = log
     const isLearning = role === 'learner' && (state === 'unavailable' || state === 'catchingUp')
     // Also report why peers refuse to connect. If the message only said "no quorum", operators would look for a network

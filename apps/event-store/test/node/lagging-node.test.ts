@@ -54,3 +54,12 @@ test('the order of the keys does not matter in the options of a forced end', asy
   await life.reconfigure({ kind: 'force', to: { protocol: 'same', protocolOptions: '{"b":2,"a":1}' } }, new AbortController().signal)
   expect(changes).toMatchObject([{ to: { protocolOptions: '{"a":1,"b":2}' } }])
 })
+
+test('a node that reopens does not report the progress of an earlier snapshot', () => {
+  const life = lifeWith({})
+  life.reopening()
+  life.installing({ pagesInstalled: 3, pages: 3 })
+  expect(life.status().why).toContain('3 of 3 pages')
+  life.reopening()
+  expect(life.status().why).toBe('try again in a moment')
+})

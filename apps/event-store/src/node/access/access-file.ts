@@ -123,7 +123,7 @@ export class AccessFile implements Access {
     if (name === undefined)
       throw unauthenticated(
         certificateProblem(socket) ??
-          'this node requires authentication: send a token as Authorization: Bearer, or set SYNOD_TOKEN for synod and its client',
+          'this node requires authentication: send a token as Authorization: Bearer, pass it to connect() as token, or set SYNOD_TOKEN for the synod command',
       )
     const known = this.#names.get(name)
     if (known === undefined) throw unauthenticated(`the certificate of this client is for ${name}, but that name is not in the access file`)
