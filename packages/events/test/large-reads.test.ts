@@ -127,15 +127,16 @@ test('large pages are refused while too many bytes wait to be decrypted', async 
   const decrypt = async (page: (typeof plain)[], signal?: AbortSignal) =>
     (await (store.subjects as StoreSubjects).decryptPage(page, signal)).length
   const large = Array.from({ length: 400 }, (_, at) => (at < 50 ? plain : personal))
+  const mostlyPlain = [personal, ...Array.from({ length: 250 }, () => plain)]
   // The second round shows that pages no longer count after they have been decrypted, aborted or refused.
   for (let round = 0; round < 2; round++) {
-    const reads = [large, large, large, large, large, large, large, [personal, plain], [personal], [plain]].map((page, at) => {
+    const reads = [large, large, large, large, large, large, large, mostlyPlain, [personal], [plain]].map((page, at) => {
       const leaving = new AbortController()
       const read = decrypt(page, leaving.signal).catch(codeOf)
       if (at === 5) leaving.abort()
       return read
     })
-    expect(await Promise.all(reads)).toEqual([400, 400, 400, 400, 400, 'aborted', 'busy', 'busy', 1, 1])
+    expect(await Promise.all(reads)).toEqual([400, 400, 400, 400, 400, 'aborted', 'busy', 251, 'busy', 1])
   }
 })
 

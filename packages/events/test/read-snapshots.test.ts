@@ -3,9 +3,14 @@ import { directions } from '@synod/event-record'
 import type { EventMachine, EventStore } from '@synod/events'
 import { HiddenHistory } from '../src/retention/hidden-history.ts'
 import { appendEvents, event, openNode } from './node.ts'
+import { freshRemains, ReclaimingNode } from './reclaiming-node.ts'
 
 const append = (store: EventStore, count: number, stream = 'latest') =>
   appendEvents(store, { stream, events: Array.from({ length: count }, () => event('A')) })
+
+async function fillPieces(store: EventStore): Promise<void> {
+  for (let count = 0; count < 40; count++) await appendEvents(store, { stream: 'latest', events: [event('A', 'x'.repeat(100))] })
+}
 
 /** Makes a change after the next read has chosen its range, but before it removes the hidden events. */
 function duringNextRead({ index: { visibility } }: EventMachine, change: () => Promise<unknown>): void {
@@ -51,6 +56,16 @@ describe.for(directions)('a read keeps the events that are hidden while it runs:
     })
   })
 
+  test('if its events are reclaimed too, the read returns the newer ones', async () => {
+    const node = await ReclaimingNode.open(freshRemains())
+    onTestFinished(() => node.close())
+    await node.store.retention.setMetadata('latest', { maxCount: 1 })
+    await append(node.store, 1)
+    await node.machine.flush()
+    duringNextRead(node.machine, () => fillPieces(node.store).then(() => node.reclaimAll()))
+    expect(await node.store.readAll(options)).toMatchObject([{ revision: 40 }])
+  })
+
   test('a read that skips several pages of hidden events', async () => {
     const { store, machine } = await openNode({ limits: { scanEventsMax: 10 } })
     onTestFinished(() => store.close())
@@ -63,6 +78,21 @@ describe.for(directions)('a read keeps the events that are hidden while it runs:
     // A forward read takes a new snapshot for each page.
     expect(await store.readAll(options)).toMatchObject([{ stream: 'latest', revision: direction === 'forward' ? 1 : 0 }])
   })
+})
+
+test('a page has no gap if only some of its hidden events are reclaimed during the read', async () => {
+  const node = await ReclaimingNode.open(freshRemains())
+  onTestFinished(() => node.close())
+  const { store, machine } = node
+  await store.retention.setMetadata('latest', {})
+  await append(store, 1)
+  // This visible event keeps the piece with revision 0 from being reclaimed.
+  await appendEvents(store, { stream: 'kept', events: [event('A', 'x'.repeat(4000))] })
+  await fillPieces(store)
+  await machine.flush()
+  duringNextRead(machine, () => store.retention.setMetadata('latest', { truncateBefore: 38 }).then(() => node.reclaimAll()))
+  const page = await store.readStream('latest', { limit: 100, consistency: 'local' })
+  expect(page.map(({ revision }) => revision)).toEqual([38, 39, 40])
 })
 
 test('the history forgets old changes, and then answers with a later state', () => {

@@ -310,17 +310,19 @@ export class EventReader {
     return turn?.then(() => this.#fill(kept, end)) ?? this.#fill(kept, end)
   }
 
-  #fill(found: readonly LocatedEvent[], next: number): ScanResult | Promise<ScanResult> {
+  #fill(found: LocatedEvent[], next: number): ScanResult | Promise<ScanResult> {
     const events = withRecords(this.#log, found)
     return Array.isArray(events) ? { events, next } : this.#fetched(found, events, next)
   }
 
   /** Waits for the records to be fetched. A record may be missing only if its event is now hidden. */
-  async #fetched(found: readonly LocatedEvent[], fetching: Promise<StoredRecord[]>, next: number): Promise<ScanResult> {
+  async #fetched(found: LocatedEvent[], fetching: Promise<StoredRecord[]>, next: number): Promise<ScanResult> {
     const events = await fetching
     if (events.length === found.length) return { events, next }
     const here = new Set(events.map(({ position }) => position))
-    return (await this.repairMissing(found.filter(({ position }) => !here.has(position)))) ? this.#fill(found, next) : { events, next }
+    if (await this.repairMissing(found.filter(({ position }) => !here.has(position)))) return this.#fill(found, next)
+    // Some events were hidden and reclaimed during the read. Remove all hidden events, so that no stream has a gap.
+    return this.#fill(await this.#visible(found), next)
   }
 
   async #streamRows(state: StreamState, from: number, to: number): Promise<LocatedEvent[]> {

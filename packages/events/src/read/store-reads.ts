@@ -68,7 +68,12 @@ export class StoreReads {
     this.#checkRead(options)
     await this.#waitForState(options, options.from)
     await this.#turnToBuild(options)
-    return (await this.#skipHidden(options)).events
+    const head = this.#parts.machine.position()
+    const { events, considered } = await this.#skipHidden(options)
+    if (events.length > 0 || this.#parts.machine.position() === head) return events
+    // The last visible event may have expired or been reclaimed during the read, so read the new events too.
+    if (options.direction !== 'backward') return (await this.#skipHidden({ ...options, from: considered + 1 })).events
+    return (options.from ?? Infinity) <= head ? [] : (await this.#skipHidden(options)).events
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {

@@ -41,10 +41,11 @@ const timeoutMs = 3000
 const eventsPerTurn = 256
 /** How many large pages are decrypted at the same time. If hundreds took turns, their reads could all time out. */
 const decryptedPagesAtOnceMax = 4
-/** While the pages that wait for decryption take this much memory, further large pages are refused. */
+/**
+ * While the pages that wait for decryption take this much memory, further large pages are refused. Pages with few
+ * personal events are refused only at twice this size, so that bulk readers cannot lock them out.
+ */
 const encryptedPageBytesMax = 256 * 1024 * 1024
-/** Pages up to this size are never refused. */
-const smallPageBytesMax = 64 * 1024
 /** The approximate memory that an event takes in addition to its record. */
 const eventOverheadBytes = 256
 
@@ -114,11 +115,12 @@ export class StoreSubjects implements Subjects {
     const count = countPersonal(events)
     if (count === 0) return events
     const bytes = events.reduce((sum, { record }) => sum + record.length + eventOverheadBytes, 0)
-    if (bytes > smallPageBytesMax && this.#pageBytes >= encryptedPageBytesMax)
-      throw new EventStoreError('busy', 'too many reads of personal data are in progress: try again in a moment, or use a lower limit')
+    const isLarge = count > eventsPerTurn
+    if (this.#pageBytes >= encryptedPageBytesMax * (isLarge ? 1 : 2))
+      throw new EventStoreError('busy', 'too many reads of personal data are in progress: try again in a moment')
     this.#pageBytes += bytes
     try {
-      if (count <= eventsPerTurn) return await this.#decryptBatch(events, signal, count)
+      if (!isLarge) return await this.#decryptBatch(events, signal, count)
       return await this.#largePages.run(() => this.#decryptInTurns(events, signal), signal)
     } finally {
       this.#pageBytes -= bytes

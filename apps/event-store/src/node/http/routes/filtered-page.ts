@@ -1,4 +1,4 @@
-import { UnfinishedReadError, type EventStore, type QueryOptions, type QueryPage } from '@synod/events'
+import { EventStoreError, UnfinishedReadError, type EventStore, type QueryOptions, type QueryPage } from '@synod/events'
 import { HttpError } from '../http-error.ts'
 
 /**
@@ -21,7 +21,8 @@ export async function filteredPage(store: Pick<EventStore, 'query'>, options: Qu
       if (isLate()) throw new UnfinishedReadError(considered, isBackward)
       // Tell the client how far the search got, so that it can continue from there. Each step counts against the
       // caller's rate limit, so a search that started over would hit the limit at the same position again.
-      if (error instanceof HttpError && error.code === 'busy') throw new HttpError(503, 'busy', error.message, { considered })
+      if ((error instanceof HttpError || error instanceof EventStoreError) && error.code === 'busy')
+        throw new HttpError(503, 'busy', error.message, { considered })
       throw error
     }
     if (page.events.length > 0 || page.isEnd) return page
