@@ -588,7 +588,7 @@ async function backupFolder(): Promise<BackupFolder> {
   return new BackupFolder(path)
 }
 
-it('a backup removes all unreadable pages before it fetches one, because the node may have dropped its snapshot', async () => {
+it('a backup finds all unreadable pages before it fetches one, because the node may have dropped its snapshot', async () => {
   const ask = asking(sourceOf(await sender(new Sequencer())), true)
   const folder = await backupFolder()
   const { pages, bytes } = await takeBackup({ folder, node: 'n1', ask })
@@ -596,6 +596,20 @@ it('a backup removes all unreadable pages before it fetches one, because the nod
   const add = vi.spyOn(folder, 'addPage')
   expect(await takeBackup({ folder, node: 'n1', ask })).toMatchObject({ pagesStored: pages, bytes })
   expect(read.mock.invocationCallOrder.at(-1)).toBeLessThan(add.mock.invocationCallOrder[0]!)
+})
+
+it('a page that could not be read is kept until its replacement has arrived, even in a later attempt', async () => {
+  const ask = asking(sourceOf(await sender(new Sequencer())), true)
+  const folder = await backupFolder()
+  const [digest] = (await takeBackup({ folder, node: 'n1', ask })).manifest.logPages
+  const backUpDespite = (failure: Error) => {
+    vi.spyOn(folder, 'page').mockRejectedValueOnce(Object.assign(new Error('the share is offline'), { code: 'EIO' }))
+    vi.spyOn(folder, 'addPage').mockRejectedValueOnce(failure)
+    return takeBackup({ folder, node: 'n1', ask })
+  }
+  await expect(backUpDespite(new Error('interrupted'))).rejects.toThrow('interrupted')
+  expect(await folder.page(digest!)).toHaveLength(digest!.size)
+  expect(await backUpDespite(new SnapshotError('unavailable', 'the snapshot is gone'))).toMatchObject({ bytes: digest!.size })
 })
 
 it('an old backup is deleted if the disk cannot read its manifest, but not if another build has written it', async () => {

@@ -30,7 +30,7 @@ const pageForm = /^[0-9a-f]{64}/
 const fileForm = /^([\d-]+)T(\d\d)-(\d\d)-([\d.]+Z)_(.+)_([0-9a-f]{64})\.backup$/
 
 /** Where a backup is stored: in a folder, or in anything else that can hold its files. */
-export type BackupTarget = Pick<BackupFolder, 'hasPage' | 'addPage' | 'add'> & Partial<Pick<BackupFolder, 'removeIfDamaged'>>
+export type BackupTarget = Pick<BackupFolder, 'hasPage' | 'addPage' | 'add'> & Partial<Pick<BackupFolder, 'isDamaged'>>
 
 export class BackupFolder {
   readonly path: string
@@ -82,15 +82,15 @@ export class BackupFolder {
   }
 
   /**
-   * Reads a page. If the page is missing, has changed or cannot be read from disk, deletes its file and returns true.
+   * Reads a page. Returns true if it is missing, has changed or cannot be read from disk. The file is kept, because
+   * a read error may be temporary, and earlier backups need the page.
    */
-  async removeIfDamaged(digest: PageDigest): Promise<boolean> {
+  async isDamaged(digest: PageDigest): Promise<boolean> {
     try {
       await this.page(digest)
       return false
     } catch (error) {
       if (!isUnusable(error)) throw error
-      await rm(this.#pathOf(digest), { force: true })
       return true
     }
   }

@@ -3,7 +3,7 @@ import type { Manifest, PageDigest } from '../snapshot/manifest.ts'
 import { PeerSnapshot, type AskForSnapshot } from '../snapshot/peer-snapshot.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
 import type { SnapshotPart } from '../snapshot/snapshot-messages.ts'
-import type { Backup, BackupTarget } from './backup-folder.ts'
+import { pagePath, type Backup, type BackupTarget } from './backup-folder.ts'
 
 export interface BackupProgress {
   /** The number of pages that the backup needs. */
@@ -63,10 +63,11 @@ const keepAliveMs = 60_000
  */
 export async function takeBackup(options: TakeBackupOptions): Promise<TakenBackup> {
   const ask = withRetries(options)
+  const damaged = new Set<string>()
   for (let attempt = 1; ; attempt++) {
     const peer = new PeerSnapshot(ask)
     try {
-      return await take(peer, options)
+      return await take(peer, options, damaged)
     } catch (error) {
       options.signal?.throwIfAborted()
       const mayHelp = error instanceof SnapshotError && error.code === 'unavailable'
@@ -102,7 +103,8 @@ function withRetries({ ask, scheduler = systemScheduler, signal }: TakeBackupOpt
   }
 }
 
-async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<TakenBackup> {
+/** `damaged` has the paths of the pages that still have to be replaced. All attempts share it. */
+async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set<string>): Promise<TakenBackup> {
   const { folder, node, scheduler = systemScheduler, now = () => new Date(), signal, onProgress = () => {} } = options
   const takenAt = now()
   let manifest = await peer.latest('fresh')
@@ -116,7 +118,10 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
   const progress = { pages: wanted.length, pagesStored: 0, bytes: 0 }
   const store = async ({ part, place, digest }: WantedPage, isMissing: boolean): Promise<void> => {
     signal?.throwIfAborted()
-    if (isMissing) await folder.addPage(digest, await peer.page(part, place, digest))
+    if (isMissing) {
+      await folder.addPage(digest, await peer.page(part, place, digest))
+      damaged.delete(pagePath(digest))
+    }
     const bytes = isMissing ? digest.size : 0
     progress.bytes += bytes
     await pace(bytes)
@@ -132,18 +137,20 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
       await peer.page(page.part, page.place, page.digest)
       keptAliveAt = scheduler.now()
     }
-    if (await folder.hasPage(page.digest)) found.push(page)
+    if (!damaged.has(pagePath(page.digest)) && (await folder.hasPage(page.digest))) found.push(page)
     else await store(page, true)
   }
   // Check the pages that were already in the folder, because a damaged page would make every later backup unusable.
   // This check comes after the missing pages have been fetched, because it may take so long that the node drops its
-  // snapshot. If the snapshot is gone after the check, the next attempt fetches the pages that were removed as damaged.
-  const damaged: WantedPage[] = []
+  // snapshot. If the snapshot is gone after the check, the next attempt fetches the damaged pages first.
+  const toReplace: WantedPage[] = []
   for (const page of found) {
-    if ((await folder.removeIfDamaged?.(page.digest)) === true) damaged.push(page)
-    else await store(page, false)
+    if ((await folder.isDamaged?.(page.digest)) === true) {
+      damaged.add(pagePath(page.digest))
+      toReplace.push(page)
+    } else await store(page, false)
   }
-  for (const page of damaged) await store(page, true)
+  for (const page of toReplace) await store(page, true)
   return { ...progress, manifest, backup: await folder.add(peer.encoded, node, takenAt) }
 }
 
