@@ -3,6 +3,7 @@
  * The code that appends the events usually lacks this information, so the metadata travels with the asynchronous call
  * context. Browsers have no such context, so no metadata is added in a browser.
  */
+import { drawUuid, formatUuid } from '@synod/event-record'
 
 export type AddedMetadata = Readonly<Record<string, unknown>>
 
@@ -34,8 +35,7 @@ const storage = AsyncLocalStorage && new AsyncLocalStorage()
  * it. Keys of `metadata` whose value is undefined are ignored. In a browser, no metadata is added at all.
  */
 export function withMetadata<T>(metadata: AddedMetadata, run: () => T): T {
-  const known = Object.entries(metadata).filter(([, value]) => value !== undefined)
-  return withOnlyMetadata({ ...addedMetadata(), ...Object.fromEntries(known) }, run)
+  return withOnlyMetadata({ ...addedMetadata(), ...withoutUndefined(metadata) }, run)
 }
 
 /** Like `withMetadata`, but does not inherit the metadata of enclosing calls. */
@@ -50,7 +50,7 @@ export function addedMetadata(): AddedMetadata | undefined {
 
 /** Ensures that all events that are appended while `run` runs have the same correlation id. */
 export function withCorrelation<T>(run: () => T): T {
-  return addedMetadata()?.['correlationId'] === undefined ? withMetadata({ correlationId: crypto.randomUUID() }, run) : run()
+  return addedMetadata()?.['correlationId'] === undefined ? withMetadata({ correlationId: formatUuid(drawUuid()) }, run) : run()
 }
 
 /** Merges metadata into the metadata that an event already has. */
@@ -60,5 +60,9 @@ export function mergeMetadata(given: unknown, added: AddedMetadata | undefined):
   // An object counts as plain if its prototype chain has at most one link. The usual comparison with `Object.prototype`
   // would fail in Jest, where the object may come from another realm with its own `Object`.
   const isPlain = typeof given === 'object' && Object.getPrototypeOf(Object.getPrototypeOf(given) ?? given) === null
-  return isPlain ? { ...added, ...given } : given
+  return isPlain ? { ...added, ...withoutUndefined(given) } : given
+}
+
+function withoutUndefined(metadata: object): AddedMetadata {
+  return Object.fromEntries(Object.entries(metadata).filter(([, value]) => value !== undefined))
 }

@@ -264,6 +264,21 @@ describe('connect', () => {
   })
 })
 
+it("an undefined value in an event's metadata does not erase the added one", async ({ world }) => {
+  const client = world.client(await world.nodes(1))
+  await withMetadata({ a: 1, b: 2 }, () => client.append('a', { type: 'T', data: 1, metadata: { a: undefined, b: null } }))
+  expect(await all(client.readStream('a'))).toMatchObject([{ metadata: { a: 1, b: null } }])
+})
+
+it('decides without crypto.randomUUID, which browsers offer only on secure pages', async ({ world }) => {
+  const client = world.client(await world.nodes(1))
+  const event = { type: 'T', data: 1 }
+  await client.append('a', event)
+  using randomUUID = vi.spyOn(crypto, 'randomUUID')
+  await client.decide('a', { initialState: () => 0, evolve: (state) => state, decide: () => event })
+  expect(randomUUID).not.toHaveBeenCalled()
+})
+
 // Jest and jsdom give the code under test its own built-in classes, which differ from Node's.
 describe('a value from another realm', () => {
   it('gets the added metadata if it is a plain object', async ({ world }) => {
