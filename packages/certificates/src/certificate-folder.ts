@@ -96,8 +96,8 @@ export class CertificateFolder {
   }
 }
 
-/** A file name has at most 255 bytes. That includes the prefix `client-` and the temporary suffix `.pem.new`. */
-const encodedLengthMax = 240
+/** A file name has at most 255 bytes. That includes the prefix `client-` and the temporary suffix `.pem.synod-tmp`. */
+const encodedLengthMax = 234
 
 /** Encodes the name of a client for use in a file name. If the result is too long, a hash replaces its end. */
 function toFileName(client: string): string {

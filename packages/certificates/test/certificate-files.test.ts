@@ -69,7 +69,7 @@ test('a node has a certificate with its name, and only the owner can read the ke
 test('a renewed file can be read by the same group as before, and by nobody else', async () => {
   const path = certificates.pathOf('n1')
   chmodSync(path, 0o644)
-  writeFileSync(`${path}.new`, '', { mode: 0o666 })
+  writeFileSync(`${path}.synod-tmp`, '', { mode: 0o666 })
   await certificates.issue('n1', 40)
   expect(statSync(path).mode & 0o777).toBe(0o640)
 })

@@ -72,8 +72,11 @@ export function readAt(path: string, at: number, length: number): Buffer {
   return bytes
 }
 
+/** Marks files that are still being written. Leftovers are deleted, so this must be an ending that no user would choose. */
+export const temporaryEnding = '.synod-tmp'
+
 export interface WriteOptions {
-  /** The file that is written first, and then renamed. It must be in the same folder. Defaults to `<path>.new`. */
+  /** The file that is written first, and then renamed. It must be in the same folder. Defaults to `<path>.synod-tmp`. */
   readonly temporary?: string
   /** The permissions of the file. The umask applies. Defaults to 0o666. */
   readonly mode?: number
@@ -94,7 +97,7 @@ export interface WriteOptions {
  * is then renamed. So a crash never leaves an incomplete file at `path`, and a reader never sees one.
  */
 export async function writeWhole(path: string, content: Uint8Array | string, options: WriteOptions = {}): Promise<void> {
-  const { temporary = `${path}.new`, mode = 0o666, owner, keepsReaders = false, beforeRename } = options
+  const { temporary = path + temporaryEnding, mode = 0o666, owner, keepsReaders = false, beforeRename } = options
   // Remove any leftover temporary file. If it were reused, it would keep its old permissions, which could be too broad.
   await rm(temporary, { force: true })
   await using file = await open(temporary, 'wx', mode)

@@ -22,7 +22,7 @@ function found(): object {
 }
 
 test('a secret does not get the permissions of a leftover temporary file', async () => {
-  writeFileSync(`${path}.new`, 'left over', { mode: 0o644 })
+  writeFileSync(`${path}.synod-tmp`, 'left over', { mode: 0o644 })
   await writeWhole(path, 'secret', { mode: 0o600 })
   expect(found()).toMatchObject({ content: 'secret', mode: 0o600, names: ['token'] })
 })
@@ -45,4 +45,10 @@ test('the old file stays, and the temporary file is removed, if the new content 
   const beforeRename = (temporary: string): Promise<void> => Promise.reject(new Error(`refused: ${readFileSync(temporary, 'utf8')}`))
   await expect(writeWhole(path, 'new', { beforeRename })).rejects.toThrow('refused: new')
   expect(found()).toMatchObject({ content: 'old', names: ['token'] })
+})
+
+test("a user's draft of the file is left alone", async () => {
+  writeFileSync(`${path}.new`, 'draft')
+  await writeWhole(path, 'secret')
+  expect(readFileSync(`${path}.new`, 'utf8')).toBe('draft')
 })

@@ -10,7 +10,7 @@ import { closeSync, constants, fsyncSync, openSync, readdirSync, renameSync, rmS
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readFully, syncFolder } from '@synod/durable-files'
+import { readFully, syncFolder, temporaryEnding } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
 import { endBytes } from './journal-record.ts'
 import { hasRecords, readSegmentHeader, type FoundSegment } from './recover-journal.ts'
@@ -67,7 +67,7 @@ export class JournalFolder {
       writeSync(this.#owner, this.#mark, 0, ownerBytes, 0)
       fsyncSync(this.#owner)
       // The previous owner may have left incomplete files.
-      for (const unready of filesIn(this.path, '.new')) rmSync(unready, { force: true })
+      for (const unready of filesIn(this.path, temporaryEnding)) rmSync(unready, { force: true })
     } catch (error) {
       this.close()
       throw error
@@ -98,7 +98,7 @@ export class JournalFolder {
     const bytes = Math.max(ordinary, headerBytes + recordBytes + endBytes)
     // The previous owner of the folder may still be running, and preparing segments too. A random temporary name keeps
     // the two processes from using the same file.
-    const ready = join(this.path, `${randomBytes(6).toString('hex')}.new`)
+    const ready = join(this.path, randomBytes(6).toString('hex') + temporaryEnding)
     const path = join(this.path, `${header.boot}-${header.number}.segment`)
     let file: SegmentFile | undefined
     try {

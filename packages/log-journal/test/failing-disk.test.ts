@@ -75,7 +75,7 @@ it('acknowledges nothing once its folder is replaced by a copy, as after a move 
   const away = await mkdtemp(join(tmpdir(), 'synod-journal-'))
   onTestFinished(() => rm(away, { recursive: true }))
   // Leave out the next segment while it is being prepared, because it may be renamed during the copy.
-  await cp(folder, away, { recursive: true, filter: (path) => !path.endsWith('.new') })
+  await cp(folder, away, { recursive: true, filter: (path) => !path.endsWith('.synod-tmp') })
   await rm(folder, { recursive: true, maxRetries: 5 })
   await cp(away, folder, { recursive: true })
   await expect(store.write([slot(2)])).rejects.toThrow('is gone')
@@ -130,7 +130,7 @@ it('a disk that was full only while the next segment was prepared does not fail 
   await failed.promise
   for (let index = 1; index <= 12; index++) await store.write([slot(index)])
   await store.close()
-  expect((await readdir(folder)).filter((name) => name.endsWith('.new'))).toEqual([])
+  expect((await readdir(folder)).filter((name) => name.endsWith('.synod-tmp'))).toEqual([])
   const again = journaledLogStore(database.store(), { folder, segmentBytes: 8 * 1024 })
   stores.push(again)
   expect((await again.open('n1')).setBack).toBeUndefined()

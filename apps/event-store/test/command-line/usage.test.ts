@@ -259,7 +259,7 @@ test('init --new names the config file that is invalid, not its temporary copy',
   writeFileSync(join(folder.path, 'n1.json'), '{"id": 1}')
   const { err } = await runSynodHere(['init', '--new', '--config', join(folder.path, 'n1.json')], nowhere)
   expect(err).toContain('n1.json')
-  expect(err).not.toContain('n1.json.new')
+  expect(err).not.toContain('n1.json.synod-tmp')
 })
 
 test('--new is refused if SYNOD_CLUSTER would replace the new id', async () => {

@@ -174,6 +174,12 @@ describe('a command', () => {
     expect(granted).toMatchObject({ code: 1, err: expect.stringContaining('EROFS: rename') as string })
   })
 
+  test('saves a checkpoint in the target of a symbolic link', async () => {
+    symlinkSync(disk.path('volume'), disk.path('link'))
+    for (const name of ['volume', 'link']) await (await CheckpointFile.open(disk.path(name), undefined, undefined)).save(name)
+    expect((await CheckpointFile.open(disk.path('volume'), undefined, undefined)).checkpoint).toBe('link')
+  })
+
   test('saves a checkpoint durably', async () => {
     await (await CheckpointFile.open(disk.path('checkpoint'), undefined, undefined)).save('17')
     expect(disk.atRisk()).toEqual([])
@@ -286,7 +292,7 @@ describe('a backup', () => {
   test('deletes only its own files from a folder that already has a folder named pages', async () => {
     await append()
     fs.mkdirSync(disk.path('pages/01'), { recursive: true })
-    for (const name of ['index.html', `${'01'.repeat(32)}.new`]) writeFileSync(disk.path(`pages/01/${name}`), '')
+    for (const name of ['index.html', `${'01'.repeat(32)}.synod-tmp`]) writeFileSync(disk.path(`pages/01/${name}`), '')
     await take(disk.path(), 1)
     expect(fs.readdirSync(disk.path('pages/01')).filter((name) => name.includes('.'))).toEqual(['index.html'])
   })
@@ -390,7 +396,7 @@ describe('a node', () => {
     await store.open(soloGenesis.node)
     await store.write([{ op: 'slot', epoch: 1, index: 1, header: Uint8Array.of(1), entry: Uint8Array.of(2) }])
     // The journal prepares its next segment in the background, and no write depends on that file yet.
-    const atRisk = disk.atRisk().filter((risk) => !/(\.new|-2\.segment)$/.test(risk))
+    const atRisk = disk.atRisk().filter((risk) => !/(\.synod-tmp|-2\.segment)$/.test(risk))
     await store.close()
     expect(atRisk).toEqual([])
   }

@@ -132,7 +132,7 @@ test.for([
 
 test('`start` describes a file system error without a stack trace', async () => {
   const failed = writeClusterFile('/nowhere', openClusterFile('/nowhere', { nodes: 1, consensus: {} }))
-  expect(await failed.catch(describeFailure)).toMatch(/^ENOENT.*cluster.json.new'$/)
+  expect(await failed.catch(describeFailure)).toMatch(/^ENOENT.*cluster.json.synod-tmp'$/)
 })
 
 test('`start` does not mistake temporarily inaccessible files for missing ones', async () => {

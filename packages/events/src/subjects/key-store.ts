@@ -4,7 +4,7 @@ import { open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Bytes } from '@synod/codec'
-import { makeFolder, readAt, syncFolder } from '@synod/durable-files'
+import { makeFolder, readAt, syncFolder, temporaryEnding } from '@synod/durable-files'
 import { StoreError } from '@synod/log'
 
 /**
@@ -32,7 +32,6 @@ export interface KeyStore {
 const hashBytes = 32
 const blockBytes = 4096
 const ending = '.keys'
-const incompleteEnding = '.new'
 
 /**
  * Returns a key store that keeps its files in `folder`. The caller must ensure that only one process uses the folder.
@@ -52,7 +51,7 @@ export function keyFolder(folder: string): KeyStore {
       const contents = new Map<string, SavedKeys>()
       for (const file of await readdir(folder)) {
         // A crash may have left an incomplete file.
-        if (file.endsWith(incompleteEnding)) await destroy(join(folder, file))
+        if (file.endsWith(temporaryEnding)) await destroy(join(folder, file))
         else if (file.endsWith(ending)) {
           const bytes = await readFile(join(folder, file)).catch((error: unknown) => {
             if (isUnreadable(error)) return Buffer.alloc(0)
@@ -68,7 +67,7 @@ export function keyFolder(folder: string): KeyStore {
     },
     async save(name, content) {
       await makeOnce()
-      const [path, next] = [pathOf(name), join(folder, name + incompleteEnding)]
+      const [path, next] = [pathOf(name), join(folder, name + temporaryEnding)]
       await using file = await open(next, 'w', 0o600)
       await file.writeFile(Buffer.concat([hash('sha256', content, 'buffer'), content]))
       await file.datasync()

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import { readFileSync, realpathSync, statSync } from 'node:fs'
-import { writeWhole } from '@synod/durable-files'
+import { temporaryEnding, writeWhole } from '@synod/durable-files'
 import { initStore } from '../../node/found-store.ts'
 import { ConfigError } from '../../config/config-error.ts'
 import type { NodeConfig } from '../../config/node-config.ts'
@@ -68,7 +68,7 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
   let config: NodeConfig | undefined
   const { mode, uid } = statSync(configFile)
   const path = realpathSync(configFile)
-  const temporary = `${path}.new`
+  const temporary = path + temporaryEnding
   await writeWhole(path, withNewIds(readFileSync(configFile, 'utf8'), cluster), {
     temporary,
     mode,

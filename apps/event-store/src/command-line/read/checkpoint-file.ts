@@ -3,7 +3,7 @@
  * temporary name and then renamed, so it is always complete. A checkpoint is saved only after the events up to it were
  * printed. So after a crash, some events may be printed again, but none is missing.
  */
-import { readFile } from 'node:fs/promises'
+import { readFile, realpath } from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { EventFilter } from '@synod/client'
@@ -51,7 +51,8 @@ export class CheckpointFile {
       const name = (of: unknown): string => (of === undefined ? 'no filter' : `filter ${JSON.stringify(of)}`)
       throw new InputError(`${file} is a checkpoint with ${name(known.filter)}, not with ${name(filter)}: choose another file`)
     }
-    return new CheckpointFile(file, stream, filter, known)
+    // Resolve a symbolic link, because saving would replace the link instead of its target.
+    return new CheckpointFile(known === undefined ? file : await realpath(file), stream, filter, known)
   }
 
   /** The checkpoint to resume after. Undefined if there is none yet. */
