@@ -1,5 +1,5 @@
 /** Damages each of the small files that Synod reads. The error must name the file, and say what to do. */
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -152,4 +152,12 @@ test('a folder in place of a lock is not mistaken for a lock that is in use', as
 
 test.for(['', '\0'.repeat(12), '123456'])('a lock with the content %j counts as left behind by a crash', (content) => {
   expect(() => lockFolder(written('lock', content)).release()).not.toThrow()
+})
+
+test('a checkpoint is saved in the target of a symbolic link, even if that target is missing', async () => {
+  symlinkSync('volume', join(folder, 'link'))
+  for (const checkpoint of ['first', 'second']) {
+    await (await CheckpointFile.open(join(folder, 'link'), undefined, undefined)).save(checkpoint)
+    expect(readFileSync(join(folder, 'volume'), 'utf8')).toContain(checkpoint)
+  }
 })

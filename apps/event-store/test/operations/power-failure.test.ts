@@ -174,12 +174,6 @@ describe('a command', () => {
     expect(granted).toMatchObject({ code: 1, err: expect.stringContaining('EROFS: rename') as string })
   })
 
-  test('saves a checkpoint in the target of a symbolic link', async () => {
-    symlinkSync(disk.path('volume'), disk.path('link'))
-    for (const name of ['volume', 'link']) await (await CheckpointFile.open(disk.path(name), undefined, undefined)).save(name)
-    expect((await CheckpointFile.open(disk.path('volume'), undefined, undefined)).checkpoint).toBe('link')
-  })
-
   test('saves a checkpoint durably', async () => {
     await (await CheckpointFile.open(disk.path('checkpoint'), undefined, undefined)).save('17')
     expect(disk.atRisk()).toEqual([])

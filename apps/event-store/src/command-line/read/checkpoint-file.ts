@@ -3,7 +3,8 @@
  * temporary name and then renamed, so it is always complete. A checkpoint is saved only after the events up to it were
  * printed. So after a crash, some events may be printed again, but none is missing.
  */
-import { readFile, realpath } from 'node:fs/promises'
+import { readFile, readlink, realpath } from 'node:fs/promises'
+import { dirname, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { EventFilter } from '@synod/client'
@@ -52,7 +53,7 @@ export class CheckpointFile {
       throw new InputError(`${file} is a checkpoint with ${name(known.filter)}, not with ${name(filter)}: choose another file`)
     }
     // Resolve a symbolic link, because saving would replace the link instead of its target.
-    return new CheckpointFile(known === undefined ? file : await realpath(file), stream, filter, known)
+    return new CheckpointFile(await followLinks(file), stream, filter, known)
   }
 
   /** The checkpoint to resume after. Undefined if there is none yet. */
@@ -72,6 +73,14 @@ export class CheckpointFile {
     }
     this.#checkpoint = checkpoint
   }
+}
+
+/** Unlike `realpath`, this function also follows a link whose target does not exist yet. */
+function followLinks(file: string): Promise<string> {
+  return readlink(file).then(
+    async (target) => followLinks(resolve(await realpath(dirname(file)), target)),
+    () => file,
+  )
 }
 
 async function readCheckpoint(file: string): Promise<z.infer<typeof content> | undefined> {
