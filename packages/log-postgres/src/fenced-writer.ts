@@ -50,6 +50,7 @@ export interface OwnedStore {
   readonly boot: number
   readonly directory: PieceDirectory
   readonly rowCounter: RowCounter
+  readonly warn: (message: string) => void
 }
 
 interface WriterOptions extends OwnedStore {

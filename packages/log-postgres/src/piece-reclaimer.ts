@@ -217,7 +217,7 @@ export class PieceReclaimer {
  * Returns the tables that are not in the directory, newest first. A reclaim or a repair may have left them. Returns
  * none if another process has taken over the store, because the tables that it has added would look unused.
  */
-export async function findUnnamedTables(client: ClientBase, { settings, boot, directory }: OwnedStore): Promise<readonly string[]> {
+export async function findUnnamedTables(client: ClientBase, { settings, boot, directory, warn }: OwnedStore): Promise<readonly string[]> {
   const { schema } = settings
   const named = directory.tables
   const { rows } = await client.query<{ name: string }>(
@@ -227,8 +227,13 @@ export async function findUnnamedTables(client: ClientBase, { settings, boot, di
     [schema, boot],
   )
   const unnamed = new Set(rows.map(({ name }) => name))
+  const missing = named.filter((name) => !unnamed.delete(name))
+  // A write may have replaced a table during the query. That table is no longer in the directory, and is not lost.
+  const lost = missing.find((name) => directory.tables.includes(name))
+  if (lost !== undefined && unnamed.size > 0)
+    warn(`the table ${schema}.${lost} is missing, so reclaiming frees no space: check the disk, and replace this node`)
   // If a piece has no table of its own, its row may be damaged. A table that looks unused may then hold its slots.
-  return named.every((name) => unnamed.delete(name)) ? [...unnamed] : []
+  return missing.length === 0 ? [...unnamed] : []
 }
 
 /**

@@ -218,7 +218,8 @@ class PostgresLogStore implements LogStore {
         this.#directory,
         (epoch, from) => this.#readAll(epoch, from, Number.MAX_SAFE_INTEGER),
       )
-      const owned = { settings: this.#settings, boot: recovered.boot, directory: this.#directory, rowCounter: new RowCounter(recovered) }
+      const rowCounter = new RowCounter(recovered)
+      const owned = { settings: this.#settings, boot: recovered.boot, directory: this.#directory, rowCounter, warn: this.#warn }
       await dropTables(connection, this.#settings.schema, await findUnnamedTables(connection, owned))
       const repairer = new SlotRepairer(owned)
       const writer = new FencedWriter({

@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream'
 import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase } from '@synod/local-servers'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { run, slot } from './store-fixture.ts'
 
 /** Writes five pieces with one slot each, and reclaims the first two. */
@@ -69,4 +69,19 @@ it.each([
   await run(connectionString, `update synod_log.pieces set slots = ${number} where slots = 3`)
   await reopen(connectionString)
   expect(await run(connectionString, 'select from synod_log.slots_3')).toHaveLength(1)
+})
+
+it('warns when it opens and when it reclaims, if a missing table keeps it from freeing space', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  await fill(connectionString)
+  await run(connectionString, 'update synod_log.pieces set slots = 67 where slots = 4')
+  const warnings: string[] = []
+  const store = postgresLogStore({ connectionString }, (message) => warnings.push(message))
+  onTestFinished(() => store.close())
+  await store.open('n1')
+  expect(warnings.splice(0)).toContainEqual(expect.stringContaining('synod_log.slots_67'))
+  await store.reclaim(1, { from: 3, to: 3 }, Readable.from([]))
+  expect(warnings).toContainEqual(expect.stringContaining('synod_log.slots_67'))
+  expect(await run(connectionString, 'select from synod_log.slots_4')).toHaveLength(1)
 })
