@@ -77,6 +77,11 @@ export async function readCheckedPieces(client: ClientBase, schema: string): Pro
   const count = await readOwnValue(client, schema, 'piece_count')
   if (count === undefined) throw lostRowsError(schema, 'meta')
   if (pieces.length < Number(count)) throw lostRowsError(schema, 'pieces')
+  // If two pieces name the same table, one row is damaged. Reclaiming or repairing either piece could drop the
+  // other's slots.
+  const tables = pieces.flatMap(({ slots, kept }) => slots ?? kept ?? [])
+  if (new Set(tables).size < tables.length)
+    throw new StoreError('damaged', `two rows of ${schema}.pieces name the same table: replace this node`)
   return pieces
 }
 

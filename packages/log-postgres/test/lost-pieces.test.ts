@@ -33,6 +33,8 @@ it.each([
   ['the piece after a reclaimed one', lose(3)],
   ['the last piece', lose(5)],
   ['a piece and the count', `${lose(3)}; delete from synod_log.meta`],
+  ['a table number, so that two pieces share a table,', 'update synod_log.pieces set slots = 4 where slots = 3'],
+  ['a table number, so that two reclaimed pieces share a table,', 'update synod_log.pieces set kept = 7 where kept = 6'],
 ])('a store that has lost %s does not open, and drops no table', async (_, damage) => {
   await using database = await testDatabase()
   const { connectionString } = database
@@ -59,14 +61,11 @@ it.each([
   await expect(reopen(connectionString)).rejects.toMatchObject({ code: 'damaged' })
 })
 
-it.each([
-  ['a table that does not exist', 67],
-  ['the table of another piece', 4],
-])('the table of a piece is not dropped if its damaged row names %s', async (_, number) => {
+it('the table of a piece is not dropped if its damaged row names a table that does not exist', async () => {
   await using database = await testDatabase()
   const { connectionString } = database
   await fill(connectionString)
-  await run(connectionString, `update synod_log.pieces set slots = ${number} where slots = 3`)
+  await run(connectionString, 'update synod_log.pieces set slots = 67 where slots = 3')
   await reopen(connectionString)
   expect(await run(connectionString, 'select from synod_log.slots_3')).toHaveLength(1)
 })
