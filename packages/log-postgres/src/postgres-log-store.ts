@@ -216,7 +216,7 @@ class PostgresLogStore implements LogStore {
         self,
         cluster,
         this.#directory,
-        (epoch, from) => this.#readAll(epoch, from, Number.MAX_SAFE_INTEGER),
+        (epoch, from) => this.#readAll(epoch, from),
       )
       const rowCounter = new RowCounter(recovered)
       const owned = { settings: this.#settings, boot: recovered.boot, directory: this.#directory, rowCounter, warn: this.#warn }
@@ -245,7 +245,8 @@ class PostgresLogStore implements LogStore {
     return migrate(this.#reader.pool, this.#settings.schema, migrations, refusal)
   }
 
-  async #readAll(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {
+  async #readAll(epoch: Epoch, from: Index): Promise<StoredSlot[]> {
+    const to = Number.MAX_SAFE_INTEGER
     return (await Array.fromAsync(readInBatches(from, to, (next) => this.#reader.batch(epoch, next, to)))).flat()
   }
 

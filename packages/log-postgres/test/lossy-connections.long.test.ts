@@ -36,7 +36,7 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
   await using database = await testDatabase()
   let isLossy = false
   let delivery: NodeJS.Timeout | undefined
-  const proxy = await postgresProxy(database.port, (message) => {
+  const proxy = await postgresProxy(database, (message) => {
     const text = message.toString('latin1')
     // Only statements get faults. Statements that make a change final get faults more often.
     if (!isLossy || !/^[QPB]/.test(text) || faultRandom(text.includes('commit\0') || text.includes('delete') ? 4 : 100) > 0)
@@ -48,7 +48,7 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
     }
     return fault
   })
-  const options = { connectionString: database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`), pieceBytes: 1200 }
+  const options = { connectionString: proxy.connectionString, pieceBytes: 1200 }
   let store: LogStore = postgresLogStore(options)
   onTestFinished(() => store.close().finally(() => proxy.close()))
   await store.open('n1')

@@ -1,4 +1,5 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
+import type { TestDatabase } from '@synod/local-servers'
 
 /**
  * A fault for the next matching statement:
@@ -10,8 +11,9 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
  */
 type Fault = 'lostAnswer' | 'lostStatement' | 'lateStatement' | 'slowStatement' | 'noAnswer'
 
-export interface PostgresProxy {
-  readonly port: number
+export interface PostgresProxy extends Disposable {
+  /** Connects to the database through this proxy. */
+  readonly connectionString: string
   /**
    * Prepares faults, which happen in the given order. Each fault happens once, to the next statement that contains its
    * `text`.
@@ -28,12 +30,12 @@ export interface PostgresProxy {
  * A proxy between a client and a Postgres server on the loopback interface. While no fault is armed, `draw` may choose
  * a fault for each message of a client.
  */
-export async function postgresProxy(serverPort: number, draw?: (message: Buffer) => Fault | undefined): Promise<PostgresProxy> {
+export async function postgresProxy(database: TestDatabase, draw?: (message: Buffer) => Fault | undefined): Promise<PostgresProxy> {
   const armed: { readonly fault: Fault; readonly text: string }[] = []
   const sockets = new Set<Socket>()
   const late: (() => Promise<void>)[] = []
   const proxy = createServer((client) => {
-    const server = connect({ port: serverPort, host: '127.0.0.1' })
+    const server = connect({ port: database.port, host: '127.0.0.1' })
     let swallowing: Fault | undefined
     for (const socket of [client, server]) {
       sockets.add(socket)
@@ -75,13 +77,16 @@ export async function postgresProxy(serverPort: number, draw?: (message: Buffer)
   })
   await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve))
   return {
-    port: (proxy.address() as AddressInfo).port,
+    connectionString: database.connectionString.replace(`:${database.port}/`, `:${(proxy.address() as AddressInfo).port}/`),
     arm: (...faults) => void armed.push(...faults),
     armed: () => armed.length,
     deliverLate: async () => void (await Promise.all(late.splice(0).map((deliver) => deliver()))),
     close: () => {
       proxy.close()
       for (const socket of sockets) socket.destroy()
+    },
+    [Symbol.dispose](this: PostgresProxy) {
+      this.close()
     },
   }
 }

@@ -168,9 +168,8 @@ it('the table that a repair has left during a dump is dropped by the next reclai
 
 it('a reclaim does not drop the table of a new piece whose commit has not been answered', async () => {
   await using database = await testDatabase()
-  const proxy = await postgresProxy(database.port)
-  using _proxy = { [Symbol.dispose]: () => proxy.close() }
-  const connectionString = database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
+  using proxy = await postgresProxy(database)
+  const { connectionString } = proxy
   const store = postgresLogStore({ connectionString, pieceBytes: 1, statementTimeoutMs: 3000 })
   await store.open('n1')
   await fill(store, 2)
@@ -188,11 +187,9 @@ it.each([
 ])('if a process dies after its `open` has salvaged a piece, the previous owner cannot %s', async (_, act) => {
   await using database = await testDatabase()
   const { connectionString } = database
-  const proxy = await postgresProxy(database.port)
-  using _proxy = { [Symbol.dispose]: () => proxy.close() }
+  using proxy = await postgresProxy(database)
   const former = postgresLogStore({ connectionString, pieceBytes: 1 })
-  const proxied = connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
-  const dying = postgresLogStore({ connectionString: proxied, reconnectTimeoutMs: 200 })
+  const dying = postgresLogStore({ connectionString: proxy.connectionString, reconnectTimeoutMs: 200 })
   const next = postgresLogStore({ connectionString })
   for (const store of [former, dying, next]) onTestFinished(() => store.close())
   await former.open('n1')
@@ -212,9 +209,8 @@ it.each([
 
 it('a slow `open` does not drop the tables of a process that has taken the store over', async () => {
   await using database = await testDatabase()
-  const proxy = await postgresProxy(database.port)
-  using _proxy = { [Symbol.dispose]: () => proxy.close() }
-  const slow = postgresLogStore({ connectionString: database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`) })
+  using proxy = await postgresProxy(database)
+  const slow = postgresLogStore({ connectionString: proxy.connectionString })
   proxy.arm({ fault: 'slowStatement', text: 'c.relname as name' })
   const opening = slow.open('n1')
   await expect.poll(() => proxy.armed()).toBe(0)
@@ -326,9 +322,8 @@ describe('an interrupted reclaim', () => {
 
   it.each(['lostStatement', 'lateStatement'] as const)('leaves exactly one copy after a retry if its commit is a %s', async (fault) => {
     await using database = await testDatabase()
-    const proxy = await postgresProxy(database.port)
-    using _proxy = { [Symbol.dispose]: () => proxy.close() }
-    const connectionString = database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
+    using proxy = await postgresProxy(database)
+    const { connectionString } = proxy
     const store = postgresLogStore({ connectionString, pieceBytes: 1 })
     await store.open('n1')
     await fill(store, 2)
@@ -369,9 +364,8 @@ describe('an interrupted reclaim', () => {
     ['next', 1],
   ])('loses nothing if the answer to its commit was lost, and the %s piece is reclaimed next', async (_, other) => {
     await using database = await testDatabase()
-    const proxy = await postgresProxy(database.port)
-    using _proxy = { [Symbol.dispose]: () => proxy.close() }
-    const options = { connectionString: database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`), pieceBytes: 100_000 }
+    using proxy = await postgresProxy(database)
+    const options = { connectionString: proxy.connectionString, pieceBytes: 100_000 }
     const store = postgresLogStore(options)
     await store.open('n1')
     for (let index = 1; index <= 32; index++) await store.write([slot(index), { op: 'decidedThrough', epoch, index }])
@@ -396,12 +390,8 @@ describe('an interrupted reclaim', () => {
 
   it('has no effect if a statement reaches the server after the piece was reclaimed again', async () => {
     await using database = await testDatabase()
-    const proxy = await postgresProxy(database.port)
-    using _proxy = { [Symbol.dispose]: () => proxy.close() }
-    const store = postgresLogStore({
-      connectionString: database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`),
-      pieceBytes: 100_000,
-    })
+    using proxy = await postgresProxy(database)
+    const store = postgresLogStore({ connectionString: proxy.connectionString, pieceBytes: 100_000 })
     await store.open('n1')
     await fill(store, 16)
     const [first, second] = store.pieces(epoch, 15)
@@ -428,9 +418,8 @@ describe('an interrupted reclaim', () => {
 
   it('does not kill the store if Postgres has not noticed that the connection was lost', async () => {
     await using database = await testDatabase()
-    const proxy = await postgresProxy(database.port)
-    using _proxy = { [Symbol.dispose]: () => proxy.close() }
-    const connectionString = database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
+    using proxy = await postgresProxy(database)
+    const { connectionString } = proxy
     const store = postgresLogStore({ connectionString, pieceBytes: 1 })
     await store.open('n1')
     await fill(store, 2)
@@ -445,9 +434,8 @@ describe('an interrupted reclaim', () => {
 
   it('is complete if its change was committed but the answer was lost', async () => {
     await using database = await testDatabase()
-    const proxy = await postgresProxy(database.port)
-    using _proxy = { [Symbol.dispose]: () => proxy.close() }
-    const connectionString = database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
+    using proxy = await postgresProxy(database)
+    const { connectionString } = proxy
     const store = postgresLogStore({ connectionString, pieceBytes: MiB / 2 })
     await store.open('n1')
     await fill(store, 256)

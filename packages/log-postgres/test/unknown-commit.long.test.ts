@@ -14,7 +14,7 @@ describe('a write whose answer was lost', () => {
   const write = { text: 'synod_write' }
 
   const openStore = async (options: { statementTimeoutMs?: number; reconnectTimeoutMs?: number } = {}): Promise<LogStore> => {
-    store = postgresLogStore({ connectionString: throughProxy(database, proxy), ...options })
+    store = postgresLogStore({ connectionString: proxy.connectionString, ...options })
     await store.open('n1')
     await store.write([slot(1)])
     return store
@@ -22,7 +22,7 @@ describe('a write whose answer was lost', () => {
 
   beforeEach(async () => {
     database = await testDatabase()
-    proxy = await postgresProxy(database.port)
+    proxy = await postgresProxy(database)
   })
   afterEach(async () => {
     await store.close()
@@ -248,9 +248,9 @@ describe('a failover to a standby that lacks the last commit', () => {
 describe('a server that fails under load', () => {
   it('a read is repeated although its connection is only found to be lost after the statement timeout', async () => {
     await using database = await testDatabase()
-    const proxy = await postgresProxy(database.port)
+    const proxy = await postgresProxy(database)
     onTestFinished(() => proxy.close())
-    const store = postgresLogStore({ connectionString: throughProxy(database, proxy) })
+    const store = postgresLogStore({ connectionString: proxy.connectionString })
     await store.open('n1')
     await store.write([slot(1)])
     vi.useFakeTimers({ toFake: ['performance'] })
@@ -347,10 +347,6 @@ const damagingTrigger = (event: 'insert' | 'update'): string => `
 /** Reclaims a piece that has one slot, and keeps the first byte of its entry. */
 function reclaim(store: LogStore, index: number): Promise<void> {
   return store.reclaim(1, { from: index, to: index }, Readable.from([[{ index, parts: [{ offset: 0, length: 1 }] }]]))
-}
-
-function throughProxy(database: TestDatabase, proxy: PostgresProxy): string {
-  return database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
 }
 
 /**

@@ -100,6 +100,20 @@ it.each(['fence', 'meta', 'epochs', 'pieces'])('a store whose table %s is zeroed
   })
 })
 
+it('the lost count of pieces is not confused with the value that has taken its place', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const [former, next] = [postgresLogStore({ connectionString }), postgresLogStore({ connectionString })]
+  for (const store of [former, next]) onTestFinished(() => store.close())
+  await former.open('n1')
+  await former.write([{ op: 'meta', epoch: 0, key: 'other', value: Buffer.from('0') }])
+  await former.close()
+  await run(connectionString, `create table saved as select * from synod_log.meta where key = 'other'`)
+  await zeroPage(connectionString, 'synod_log.meta', 0)
+  await run(connectionString, 'insert into synod_log.meta select * from saved')
+  await expect(next.open('n1')).rejects.toThrow('missing from the table synod_log.meta')
+})
+
 it('neither a read nor a repair confuses a large entry with the entry that has taken its place', async () => {
   const [first, second] = ['a', 'b'].map((letter) => letter.repeat(9000)) as [string, string]
   const { store, connectionString } = await zeroed('toast', (former) => former.write([slot(1, first), decided(1)]))
