@@ -20,16 +20,22 @@ const refusedFunctions = [
   'sqlite_source_id',
   'sqlite_compileoption_get',
   'sqlite_compileoption_used',
+  'fts5_source_id',
+  'fts3_tokenizer',
 ]
 
 /** Replaces the functions whose results could differ. `command` returns the command that is being applied. */
 export function replaceFunctions(database: DatabaseSync, command: () => Command): void {
   // Replace the refused functions with ones that throw. `authorize` is not enough, because SQLite does not call it for
   // the functions in a column's DEFAULT.
-  for (const name of refusedFunctions)
-    database.function(name, { varargs: true }, () => {
+  for (const name of refusedFunctions) {
+    const refuse = (): never => {
       throw new Error(`${name}() is not supported, because its result may differ between nodes`)
-    })
+    }
+    // An extension's function is replaced only by one with the same number of parameters.
+    for (const replacement of [refuse, (_one: unknown) => refuse(), (_one: unknown, _two: unknown) => refuse()])
+      database.function(name, replacement)
+  }
 
   const original = new DatabaseSync(':memory:', { readBigInts: true })
   const now = (): string => new Date(command().time).toISOString()

@@ -60,6 +60,8 @@ it.each([
   ['INSERT INTO refused VALUES (last_insert_rowid())', /last_insert_rowid/],
   ['INSERT INTO refused VALUES (changes())', /changes/],
   ['INSERT INTO refused VALUES (sqlite_version())', /sqlite_version/],
+  ['INSERT INTO refused VALUES (fts5_source_id())', /fts5_source_id/],
+  ["INSERT INTO refused VALUES (fts3_tokenizer('simple'))", /fts3_tokenizer/],
   [`INSERT INTO refused VALUES (datetime('now', 'LocalTime'))`, /time zone/],
   [`INSERT INTO refused VALUES (date(x'6e6f77'))`, /no blobs/],
   [`INSERT INTO refused VALUES (date('now' || char(0) || '!'))`, /no blobs/],
