@@ -199,8 +199,7 @@ export class GroupHandling {
       }
     } catch (error) {
       // `onFailure` or `retryDelay` threw, or the handler or `onFailure` gave an invalid `Rejection`. That is a bug in
-      // the caller's
-      // program, so the consumer stops.
+      // the caller's program, so the consumer stops.
       this.#stop(error)
     }
     this.#running.delete(partition)

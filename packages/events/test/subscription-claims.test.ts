@@ -2,7 +2,7 @@
 // report a position before it has delivered the events up to there.
 import { expect, test } from 'vitest'
 import type { EventStore, SubscriptionMessage } from '@synod/events'
-import { appendEvents, event, openNode, type TestNode } from './node.ts'
+import { appendEvents, event, openNode, take, type TestNode } from './node.ts'
 import { turns } from './subscribing.ts'
 
 async function append({ store }: TestNode, stream: string): Promise<void> {
@@ -40,20 +40,25 @@ test('an event that comes while the end of its stream is looked up is not claime
   expect(await until(node, 's', 6)).toEqual(['event 1', 'caughtUp 5', 'checkpoint 5', 'event 6'])
 })
 
-/** Returns the first message of a subscription to a stream that keeps one event. `change` runs while it waits. */
+/** Appends an event, and hides all earlier ones. */
+async function replace(store: EventStore): Promise<void> {
+  const { revision } = await appendEvents(store, { stream: 'a', events: [event('x')] })
+  await store.retention.setMetadata('a', { truncateBefore: revision })
+}
+
+/** Returns the first message of a subscription to a stream with one visible event. `change` runs while it waits. */
 async function firstMessage(change: (store: EventStore) => Promise<unknown>): Promise<SubscriptionMessage | undefined> {
   const { store } = await openNode()
-  await store.retention.setMetadata('a', { maxCount: 1 })
-  await appendEvents(store, { stream: 'a', events: [event('x')] })
-  // The subscription chooses its target only after its first page, so an append empties that page.
-  const changes = [() => appendEvents(store, { stream: 'a', events: [event('x')] }).then(turns), () => change(store)]
+  await replace(store)
+  // The subscription chooses its target only after its first page, so the first change empties that page.
+  const changes = [() => replace(store).then(turns), () => change(store)]
   const room = (): Promise<number> => Promise.resolve(changes.shift()?.()).then(() => 1)
   for await (const message of store.subscribe({ stream: 'a', room })) return message
   return undefined
 }
 
-test('a subscription does not catch up without an event if an append hides the one that it was about to read', async () => {
-  const message = await firstMessage((store) => appendEvents(store, { stream: 'a', events: [event('x')] }))
+test('a subscription does not catch up without an event if a newer one replaces the one that it was about to read', async () => {
+  const message = await firstMessage(replace)
   expect(message).toMatchObject({ kind: 'events', events: [{ revision: 2 }] })
 })
 
@@ -63,4 +68,13 @@ test('a subscription does not catch up if a tombstone hides the events that it w
 
 test('a subscription catches up if a deletion hides the events that it was about to read', async () => {
   expect(await firstMessage((store) => store.retention.delete('a', {}))).toMatchObject({ kind: 'caughtUp', position: 2 })
+})
+
+test('a subscription gets events even if an append hides the last one each time that it waits', async () => {
+  const node = await openNode()
+  await node.store.retention.setMetadata('a', { maxCount: 1 })
+  await append(node, 'a')
+  let waits = 0
+  const room = () => (waits++ < 20 ? append(node, 'a').then(() => 1) : 1)
+  expect(await take(node.store.subscribe({ stream: 'a', room }), () => true)).toMatchObject([{ events: [{ revision: 1 }] }])
 })

@@ -54,8 +54,7 @@ export interface Subjects {
   /**
    * Destroys the key of a subject. From now on, every read shows its events without their data. Later events get a new
    * key. Does nothing if no append has used the subject's key since it was last forgotten. A subject that never had
-   * events
-   * is recorded as forgotten like any other.
+   * events is recorded as forgotten like any other.
    */
   forget(subject: string, options?: ChangeOptions): Promise<ForgottenSubject>
 }

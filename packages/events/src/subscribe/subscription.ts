@@ -278,6 +278,8 @@ export class Subscription {
     const bytesMax = typeof room === 'number' ? room : await untilAborted(this.#signal, room, 0)
     if (this.#signal.aborted) return nothing
     const state = stream === undefined ? undefined : (index.streams.get(stream) ?? (await index.streams.find(stream)))
+    // Appends during the waits above may have hidden all events up to the old end, so include the new events.
+    if (state?.retention.metadata.maxCount !== undefined) this.#end = { ...this.#end, last: state.revision }
     // At the end of the log, no page is read ahead. `reading` is then undefined, which saves an `await`.
     const reading = this.#ahead.take(this.#next)
     const ahead = reading && (await reading)
@@ -316,8 +318,8 @@ export class Subscription {
     held.release()
     this.#client.releaseRoom?.()
     this.#delivery = undefined
-    // If the last events of a stream's page were not delivered, an append (`maxCount`) or a tombstone may have hidden
-    // them. Look at the stream again, because `caughtUp` would make it seem empty.
+    // If the last events of a stream's page were not delivered, they may have been replaced by newer ones, or the
+    // stream may have been tombstoned. Look at the stream again, because `caughtUp` would make it seem empty.
     this.#phase = this.#range.stream !== undefined && !held.isEvicted && this.#next < next ? 'findEnd' : 'report'
     // Move the cursor past the page only if all its events were delivered. If the page was dropped from memory before
     // that, the remaining events are read again.
