@@ -153,7 +153,7 @@ export function hasJournalRecords(folder: string): boolean {
   }
 }
 
-function segmentsIn(folder: string): readonly FoundSegment[] {
+export function segmentsIn(folder: string): readonly FoundSegment[] {
   return filesIn(folder, '.segment').flatMap((path) => {
     const header = readSegmentHeader(path)
     return header === undefined ? [] : [{ path, header }]

@@ -5,13 +5,9 @@
  */
 import { ByteReader, ByteWriter, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import type { StoreOperation } from '@synod/log'
-import { usedBootKey } from '@synod/log/store-parts'
 
-/** The metadata key under which the link is stored, in epoch 0. */
+/** The metadata key under which the link is stored, in epoch 0. It is hidden from users of the store. */
 export const linkKey = 'journal'
-
-/** The keys of epoch 0 that users of the store do not see. */
-export const hiddenKeys: readonly string[] = [linkKey, usedBootKey]
 
 export interface JournalLink {
   /** The name of the journal: 32 hexadecimal digits. */

@@ -24,19 +24,11 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import {
-  DiskSpace,
-  GroupCommit,
-  missingSlice,
-  payloadBytes,
-  readInBatches,
-  StoreOperationChecker,
-  usedBootOperation,
-} from '@synod/log/store-parts'
+import { DiskSpace, GroupCommit, missingSlice, payloadBytes, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
 import { makeFolder } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
-import { JournalFolder } from './journal-folder.ts'
-import { hiddenKeys, linkOperation } from './journal-link.ts'
+import { JournalFolder, segmentsIn } from './journal-folder.ts'
+import { linkKey, linkOperation } from './journal-link.ts'
 import type { JournalOperation } from './journal-record.ts'
 import { JournalWriter } from './journal-writer.ts'
 import { lastBoot } from './recover-journal.ts'
@@ -71,8 +63,6 @@ interface Opened {
   readonly writer: JournalWriter
   readonly checker: StoreOperationChecker
   readonly journal: string
-  /** Saves this boot's number in the inner store. Empty if the inner store chose the number itself. */
-  readonly raiseBoot: readonly StoreOperation[]
 }
 
 /** The delay between a write and the next copy into the inner store, in milliseconds. */
@@ -126,7 +116,7 @@ class JournaledLogStore implements LogStore {
     return this.#inner.genesis()
   }
 
-  async open(self: Genesis['node'], cluster?: string): Promise<Recovered> {
+  async open(self: Genesis['node'], cluster?: string, usedBoot = 0): Promise<Recovered> {
     const { folder, lock } = this.#options
     try {
       await makeFolder(folder)
@@ -135,7 +125,10 @@ class JournaledLogStore implements LogStore {
       // process fails here, before it can take the store away from the first process.
       this.#lock = lock?.(join(folder, 'lock'))
       await this.#disk.measure()
-      return await this.#openJournal(await this.#inner.open(self, cluster))
+      // If the database is an older copy, its next boot number may already have been used. The peers would then mistake
+      // this process for an old copy of the node. The database saves the higher number, so it outlasts the journal.
+      const found = await this.#inner.open(self, cluster, Math.max(usedBoot, lastBoot(segmentsIn(folder))))
+      return await this.#openJournal(found)
     } catch (error) {
       throw journalError(error, folder)
     }
@@ -147,13 +140,8 @@ class JournaledLogStore implements LogStore {
     const segments = folder.segments()
     const { recovered, link } = await replayJournal(this.#inner, found, segments)
     const journal = link?.journal ?? randomBytes(16).toString('hex')
-    // If the database is an older copy, its boot number may already have been used. The peers would then mistake this
-    // process for an old copy of the node.
+    // Without a lock, another process may have begun a boot since `open` looked at the segments.
     const boot = Math.max(found.boot, lastBoot(segments) + 1)
-    // The database saves the higher number, but not before it has caught up or has recorded a new incarnation (its
-    // first write). If the journal is removed before then, only the low number reveals the older copy to the peers.
-    const raiseBoot = boot > found.boot ? [usedBootOperation(boot)] : []
-    if (link !== undefined && raiseBoot.length > 0) await this.#inner.write(raiseBoot)
     const former = segments.map(({ path }) => path)
     const releaser = new SegmentReleaser(this.#inner, folder, this.#options.bytesMax ?? 1024 ** 3, former)
     const writer = await JournalWriter.begin({
@@ -164,7 +152,7 @@ class JournaledLogStore implements LogStore {
       onFilled: (path, last) => releaser.onFilled(path, last),
     })
     this.#isLinked = link !== undefined
-    this.#opened = { releaser, writer, journal, raiseBoot, checker: new StoreOperationChecker(recovered.epochs) }
+    this.#opened = { releaser, writer, journal, checker: new StoreOperationChecker(recovered.epochs) }
     return { ...recovered, boot }
   }
 
@@ -208,7 +196,7 @@ class JournaledLogStore implements LogStore {
     this.#usable()
     const unsaved = this.#unsaved.meta(epoch)
     const values = new Map([...(await this.#inner.meta(epoch)), ...unsaved])
-    if (epoch === 0) for (const key of hiddenKeys) values.delete(key)
+    if (epoch === 0) values.delete(linkKey)
     return values
   }
 
@@ -270,7 +258,7 @@ class JournaledLogStore implements LogStore {
   }
 
   async #commit(operations: readonly JournalOperation[]): Promise<void> {
-    const { writer, journal, raiseBoot } = this.#opened!
+    const { writer, journal } = this.#opened!
     while (this.#unsaved.bytes > unsavedBytesMax) await this.#copyAll()
     const toSave = operations.filter((operation) => operation.op !== 'kept')
     if (this.#isLinked) {
@@ -283,7 +271,7 @@ class JournaledLogStore implements LogStore {
       this.#unsaved.add(writer.sequence, toSave, bytes)
       this.#copyTimer ??= setTimeout(() => void this.#copyAll().catch(() => {}), copyPauseMs)
     } else {
-      await this.#inner.write([...toSave, ...raiseBoot, linkOperation({ journal, sequence: writer.sequence })])
+      await this.#inner.write([...toSave, linkOperation({ journal, sequence: writer.sequence })])
       this.#isLinked = true
     }
   }

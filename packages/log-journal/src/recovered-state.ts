@@ -1,10 +1,10 @@
 /**
  * The state after recovery: what the inner store contained when it was opened, plus the journal records that it was
- * missing. The journal's own values are left out, because they are hidden from users of the store.
+ * missing. The link to the journal is left out, because it is hidden from users of the store.
  */
 import type { Epoch, Index, Recovered, StoreOperation } from '@synod/log'
 import { MergedOperations } from '@synod/log/store-parts'
-import { hiddenKeys } from './journal-link.ts'
+import { linkKey } from './journal-link.ts'
 
 export class RecoveredState {
   readonly #opened: Recovered
@@ -17,7 +17,7 @@ export class RecoveredState {
       for (const [key, value] of meta) this.apply({ op: 'meta', epoch, key, value })
       for (const slot of window) this.apply({ op: 'slot', epoch, ...slot })
     }
-    for (const key of hiddenKeys) this.#merged.of(0).meta.delete(key)
+    this.#merged.of(0).meta.delete(linkKey)
   }
 
   decidedThrough(epoch: Epoch): Index {

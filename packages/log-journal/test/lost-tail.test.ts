@@ -100,27 +100,6 @@ describe('the database forgot its last commits', () => {
     expect(next.boot).toBeGreaterThan(boot)
   })
 
-  // Without the journal, only a low boot number tells the peers that the database is an older copy.
-  it.for([0, 1])('keeps its low boot number if it is a copy with %i writes, and a start saves nothing', async (writes) => {
-    for (const index of [1, 2, 3, 4]) await writeAndDie(index, index)
-    database.setBack(writes, 1)
-    const failing = Object.assign(database.store(), { write: () => Promise.reject(new Error('crashed')) })
-    const store = journaledLogStore(failing, { folder, segmentBytes: 16 * 1024 })
-    stores.push(store)
-    await expect(store.open('n1').then(() => store.write([slot(5)]))).rejects.toThrow('crashed')
-    expect((await database.store().open('n1')).boot).toBeLessThan(4)
-  })
-
-  it('saves the higher boot number with its first write if it is set back', async () => {
-    for (const index of [1, 2, 3]) await writeAndDie(index, index)
-    database.setBack(0, 0)
-    const { store, recovered } = await open()
-    expect(database.writes).toBe(0)
-    await store.write([slot(1)])
-    expect(database.writes).toBe(1)
-    expect((await database.store().open('n1')).boot).toBeGreaterThan(recovered.boot)
-  })
-
   it('is set back if the journal is gone, or is another one', async () => {
     await writeAndDie(1, 20)
     await Promise.all(stores.splice(0).map((store) => store.close()))

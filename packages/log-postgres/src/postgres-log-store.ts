@@ -105,12 +105,12 @@ class PostgresLogStore implements LogStore {
     }
   }
 
-  async open(self: Genesis['node'], cluster?: string): Promise<Recovered> {
+  async open(self: Genesis['node'], cluster?: string, usedBoot = 0): Promise<Recovered> {
     this.#refuseClosed()
     if (this.#isOpening || this.#opened !== undefined) throw new StoreError('fenced', 'this store is already open: create another one')
     this.#isOpening = true
     try {
-      return await this.#open(self, cluster)
+      return await this.#open(self, cluster, usedBoot)
     } catch (error) {
       throw storeErrorOf(error)
     } finally {
@@ -206,7 +206,7 @@ class PostgresLogStore implements LogStore {
     return this.#closing
   }
 
-  async #open(self: Genesis['node'], cluster: string | undefined): Promise<Recovered> {
+  async #open(self: Genesis['node'], cluster: string | undefined, usedBoot: number): Promise<Recovered> {
     const connection = await connectForWriting(this.#settings, this.#warn)
     try {
       await this.#migrate()
@@ -215,6 +215,7 @@ class PostgresLogStore implements LogStore {
         this.#settings.schema,
         self,
         cluster,
+        usedBoot,
         this.#directory,
         (epoch, from) => this.#readAll(epoch, from),
       )

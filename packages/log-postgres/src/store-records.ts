@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { plainBytes, type Bytes } from '@synod/codec'
 import { StoreError, type Epoch, type Genesis, type Index, type Recovered, type RecoveredEpoch, type StoredSlot } from '@synod/log'
-import { nextBoot, requireOwner } from '@synod/log/store-parts'
+import { requireOwner } from '@synod/log/store-parts'
 import { inTransaction } from '@synod/postgres-schema'
 import type { ClientBase, Pool } from 'pg'
 import { genesisChecksum, metaChecksum } from './checksum.ts'
@@ -51,6 +51,7 @@ export async function takeOver(
   schema: string,
   self: Genesis['node'],
   cluster: string | undefined,
+  usedBoot: number,
   directory: PieceDirectory,
   readSlots: (epoch: Epoch, from: Index) => Promise<StoredSlot[]>,
 ): Promise<{ readonly recovered: Recovered; readonly sequence: number }> {
@@ -60,6 +61,8 @@ export async function takeOver(
     const genesis = await readGenesis(client, schema)
     requireOwner(genesis, self, cluster)
     const counts = parseRowCounts(fence.rowCounts)
+    const boot = Math.max(fence.boot, usedBoot) + 1
+    await client.query(`update "${schema}".fence set boot = $1`, [boot])
     if (fence.boot === 0) await savePieceCount(client, schema, 0)
     directory.load(await readCheckedPieces(client, schema))
     const epochs: RecoveredEpoch[] = []
@@ -68,8 +71,6 @@ export async function takeOver(
     const metaByEpoch = new Map<Epoch, ReadonlyMap<string, Bytes>>()
     for (const epoch of await readEpochs(client, schema, directory, decided)) metaByEpoch.set(epoch, await readMeta(client, schema, epoch))
     if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < counts.meta) throw lostRowsError(schema, 'meta')
-    const boot = nextBoot(fence.boot, metaByEpoch.get(0))
-    await client.query(`update "${schema}".fence set boot = $1`, [boot])
     for (const [epoch, meta] of metaByEpoch) {
       const decidedThrough = decided.get(epoch) ?? 0
       const undecided = { epoch, from: decidedThrough + 1, count: counts.undecided[epoch] ?? 0 }

@@ -20,7 +20,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import { nextBoot, reclaimedError, requireOwner } from '@synod/log/store-parts'
+import { reclaimedError, requireOwner } from '@synod/log/store-parts'
 import { Pieces } from './pieces.ts'
 import { keepTally, recordsFound, votesFound } from './tally.ts'
 
@@ -133,13 +133,13 @@ export class LogFile {
     this.#writeNode(this.boot, JSON.stringify(genesis))
   }
 
-  takeOver(self: NodeId, cluster: string | undefined): Recovered {
+  takeOver(self: NodeId, cluster: string | undefined, usedBoot: number): Recovered {
     const genesis = this.genesis()
     requireOwner(genesis, self, cluster)
     const matches = this.#sql(`SELECT records = ${recordsFound} AS records, votes = (${votesFound}) AS votes FROM node`).get()!
     if (matches['records'] !== 1)
       throw new StoreError('damaged', 'values, decided indexes or pieces of this store are missing or have changed: replace this node')
-    this.#writeNode(nextBoot(this.boot, this.meta(0)), this.#node().genesis)
+    this.#writeNode(Math.max(this.boot, usedBoot) + 1, this.#node().genesis)
     const rows = this.#sql('SELECT epoch FROM epoch ORDER BY epoch').all() as { epoch: Epoch }[]
     const epochs = rows.map(({ epoch }) => this.#recover(epoch, this.decided(epoch)))
     this.#isSetBack = this.#lost.length > 0 || matches['votes'] !== 1

@@ -81,10 +81,10 @@ class SqliteLogStore implements LogStore {
     this.#attempt((file) => file.transaction(() => file.writeGenesis(genesis)))
   }
 
-  async open(self: NodeId, cluster?: string): Promise<Recovered> {
+  async open(self: NodeId, cluster?: string, usedBoot = 0): Promise<Recovered> {
     return this.#attempt((file) => {
       if (this.#opened !== undefined) throw new StoreError('fenced', 'this store is already open: create another one')
-      const recovered = file.transaction(() => file.takeOver(self, cluster))
+      const recovered = file.transaction(() => file.takeOver(self, cluster, usedBoot))
       this.#opened = { file, boot: recovered.boot, checker: new StoreOperationChecker(recovered.epochs) }
       return recovered
     })

@@ -90,10 +90,10 @@ export interface LogStore {
    * StoreError: `wrong_node` or `wrong_cluster` (in which case nothing was changed), `unsafe_settings`,
    * `unknown_version`, `damaged`, or `unavailable`.
    *
-   * The new `boot` must also be higher than one that a journal has saved in the store: use `nextBoot` from
-   * `@synod/log/store-parts`.
+   * The new `boot` is also higher than `usedBoot`. A journal passes the highest boot number that it knows, because the
+   * store may be an older copy.
    */
-  open(self: NodeId, cluster?: string): Promise<Recovered>
+  open(self: NodeId, cluster?: string, usedBoot?: number): Promise<Recovered>
   /**
    * Writes the genesis record into an empty store. Does nothing if the store already has the same record. Throws a
    * StoreError `already_founded` if the store contains anything else. A process that has the store open sees the record

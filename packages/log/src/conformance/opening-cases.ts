@@ -1,6 +1,5 @@
 /** Test cases for founding, opening and taking over a store. They are part of the suite in log-store-conformance.ts. */
 import { describe, expect, it } from 'vitest'
-import { usedBootOperation } from '../store/used-boot.ts'
 import type { StoreFixture } from './log-store-disk.ts'
 import { plainSlots, readAll } from './plain.ts'
 import { genesis, slot, stored } from './store-operations.ts'
@@ -17,11 +16,8 @@ export function openingCases({ newDisk, newStore, opened }: StoreFixture): void 
 
     it('skips the boot numbers that the caller has used, and never goes back', async () => {
       const disk = await newDisk()
-      await (await opened(disk)).store.write([usedBootOperation(7)])
-      const { store, recovered } = await opened(disk)
-      expect(recovered.boot).toBe(8)
-      await store.write([usedBootOperation(3)])
-      expect((await opened(disk)).recovered.boot).toBe(9)
+      expect((await (await newStore(disk)).open(genesis.node, undefined, 7)).boot).toBe(8)
+      expect((await (await newStore(disk)).open(genesis.node, undefined, 3)).boot).toBe(9)
     })
 
     it('is founded once: writing the same record again has no effect, and a different one is refused', async () => {

@@ -17,7 +17,6 @@ import {
 } from '../log-store.ts'
 import { MemoryPieces } from './memory-pieces.ts'
 import type { Epoch, Index } from '../slot.ts'
-import { nextBoot } from '../store/used-boot.ts'
 import { checkKept } from '../store/store-operation-checker.ts'
 
 interface EpochRecords {
@@ -146,7 +145,7 @@ export class MemoryDisk {
     this.#genesis = structuredClone(genesis)
   }
 
-  takeOver(self: NodeId, cluster: string | undefined): Recovered {
+  takeOver(self: NodeId, cluster: string | undefined, usedBoot = 0): Recovered {
     requireOwner(this.#genesis, self, cluster)
     const epochs = [...this.#epochs.keys()]
       .toSorted((left, right) => left - right)
@@ -158,7 +157,7 @@ export class MemoryDisk {
         const isEmpty = meta.size === 0 && decidedThrough === 0 && window.length === 0
         return isEmpty ? [] : [{ epoch, meta: new Map(meta), decidedThrough, window, ...(reclaimedThrough > 0 && { reclaimedThrough }) }]
       })
-    this.#boot = nextBoot(this.#boot, this.meta(0))
+    this.#boot = Math.max(this.#boot, usedBoot) + 1
     return {
       boot: this.#boot,
       ...(this.#genesis && { genesis: structuredClone(this.#genesis) }),

@@ -80,10 +80,10 @@ class MemoryLogStore implements LogStore {
     this.#disk.writeGenesis(genesis)
   }
 
-  async open(self: NodeId, cluster?: string): Promise<Recovered> {
+  async open(self: NodeId, cluster?: string, usedBoot = 0): Promise<Recovered> {
     this.#refuseClosed()
     if (this.#opened !== undefined) throw new StoreError('fenced', 'this store is already open: create another one')
-    const recovered = this.#disk.takeOver(self, cluster)
+    const recovered = this.#disk.takeOver(self, cluster, usedBoot)
     this.#opened = { boot: recovered.boot, crashes: this.#disk.crashes, checker: new StoreOperationChecker(recovered.epochs) }
     return recovered
   }

@@ -217,8 +217,8 @@ export class RepairingLogStore implements LogStore {
     return this.#store.writeGenesis(genesis)
   }
 
-  open(self: Genesis['node'], cluster?: string): Promise<Recovered> {
-    return this.#store.open(self, cluster)
+  open(self: Genesis['node'], cluster?: string, usedBoot = 0): Promise<Recovered> {
+    return this.#store.open(self, cluster, usedBoot)
   }
 
   pieces(epoch: Epoch, through: Index): readonly Piece[] {

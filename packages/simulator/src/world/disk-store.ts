@@ -73,9 +73,9 @@ export class DiskStore implements LogStore {
     this.#options.onFounded(genesis)
   }
 
-  async open(self: NodeId, cluster?: string): Promise<Recovered> {
+  async open(self: NodeId, cluster?: string, usedBoot?: number): Promise<Recovered> {
     await this.#read()
-    const recovered = this.#options.disk.takeOver(self, cluster)
+    const recovered = this.#options.disk.takeOver(self, cluster, usedBoot)
     this.#boot = recovered.boot
     this.#checker = new StoreOperationChecker(recovered.epochs)
     return recovered
