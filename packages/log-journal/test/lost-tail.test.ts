@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { journaledLogStore, openSegment, type SegmentFile } from '@synod/log-journal'
 import type { Genesis, LogStore, Recovered, StoreOperation } from '@synod/log'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { StoreWithHistory } from './store-with-history.ts'
 
 const incarnation = '0123456789abcdef0123456789abcdef'
@@ -98,6 +98,17 @@ describe('the database forgot its last commits', () => {
     await rm(folder, { recursive: true })
     const next = how === 'deleted' ? (await open()).recovered : await database.store().open('n1')
     expect(next.boot).toBeGreaterThan(boot)
+  })
+
+  it('takes the higher boot number at once if it is an older copy, because that number fences earlier processes', async () => {
+    for (const index of [1, 2, 3]) await writeAndDie(index, index)
+    database.setBack(1, 1)
+    const inner = database.store()
+    const opened = vi.spyOn(inner, 'open')
+    const store = journaledLogStore(inner, { folder, segmentBytes: 16 * 1024 })
+    stores.push(store)
+    await store.open('n1')
+    expect(opened).toHaveResolvedWith(expect.objectContaining({ boot: 4 }))
   })
 
   it('is set back if the journal is gone, or is another one', async () => {
