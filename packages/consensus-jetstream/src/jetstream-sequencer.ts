@@ -101,7 +101,7 @@ class JetstreamSequencer implements Sequencer {
     const { answerMsMax } = options
     this.#connection = new PersistentConnection({
       name: `synod ${self}`,
-      dial: { pingMs: answerMsMax, dialMsMax: answerMsMax, ...nats.credentials },
+      dial: { pingMs: answerMsMax, dialMsMax: answerMsMax, ...nats.login },
       servers: [...servers.slice(at), ...servers.slice(0, at)],
       onOpen: (connection) => this.#onOpen(connection),
       onClosed: (connection) => this.#onClosed(connection),

@@ -25,6 +25,8 @@ export interface DialOptions {
   readonly user?: string
   readonly password?: string
   readonly token?: string
+  /** Whether to refuse a server that does not offer TLS. By default, the server decides. */
+  readonly requireTls?: boolean
 }
 
 const attempts = new AsyncLocalStorage<Attempt>()
@@ -72,7 +74,7 @@ export class Attempt {
   }
 
   async #connect(servers: readonly string[], name: string, options: DialOptions): Promise<NatsConnection> {
-    const { user, password, token, dialMsMax, pingMs } = options
+    const { user, password, token, requireTls, dialMsMax, pingMs } = options
     try {
       this.#opened = await connect({
         servers: [...servers],
@@ -88,6 +90,7 @@ export class Attempt {
         ...(user !== undefined && { user }),
         ...(password !== undefined && { pass: password }),
         ...(token !== undefined && { token }),
+        ...(requireTls === true && { authenticator: () => this.#refusePlainText() }),
       })
       // An earlier server may have been unreachable, and nats.js leaves the socket to that server open.
       for (const socket of this.#sockets) if (socket.connecting) socket.destroy()
@@ -98,6 +101,15 @@ export class Attempt {
     } finally {
       this.#over = true
     }
+  }
+
+  /**
+   * nats.js calls this just before it sends the credentials. Until then, it writes nothing but the TLS handshake. Its
+   * own option `tls` is not enough, because it still sends plain text if the server greets with `"tls_available": 1`.
+   */
+  #refusePlainText(): void {
+    if ([...this.#sockets].at(-1)?.bytesWritten) return
+    throw new Error('the NATS server does not offer TLS, which this node requires: turn TLS on in the server')
   }
 }
 

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { createServer, Socket, type AddressInfo, type Server } from 'node:net'
 import { Attempt } from '@synod/nats-dial'
+import { parseNatsUrl } from '@synod/nats-dial/nats-url'
 import { startNats } from '@synod/local-servers'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
@@ -57,4 +58,24 @@ test('a successful attempt closes the socket to an earlier server that it could 
   const connection = await new Attempt([address(), `127.0.0.1:${nats.port}`], 'test', patient).connection
   await connection.close()
   expect(connect.mock.contexts[0]).toMatchObject({ destroyed: true })
+})
+
+test.for([{}, { tls_available: 1 }, { tls_available: 'true' }])(
+  'a server that greets with %j gets no password if TLS is required',
+  async (offer) => {
+    let received = ''
+    silent.on('connection', (socket) => {
+      socket.on('data', (bytes) => (received += String(bytes)))
+      const greeting = `INFO ${JSON.stringify({ version: '2.10.0', proto: 1, ...offer })}\r\n`
+      socket.write(`${greeting}PING\r\n${greeting}PONG\r\n`)
+    })
+    const { servers, login } = parseNatsUrl(`tls://user:secret@${address()}`)
+    await expect(new Attempt(servers, 'test', { ...patient, ...login }).connection).rejects.toThrow('does not offer TLS')
+    await vi.waitFor(() => expect(sockets.size).toBe(0), 10_000)
+    expect(received).not.toContain('secret')
+  },
+)
+
+test('NATS_URL cannot require TLS for only some of its servers', () => {
+  expect(() => parseNatsUrl('nats://a,tls://b')).toThrow('use the same')
 })

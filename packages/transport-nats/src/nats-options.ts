@@ -18,13 +18,15 @@ export function parseNatsOptions(given: unknown): NatsOptions {
     pingMs: { initial: 1000, min: 20, max: 60_000 },
     dialMsMax: { initial: 1000, min: 20, max: 60_000 },
   }
-  const numbers = parseLinkOptions<LinkOptions & Pick<DialOptions, 'dialMsMax'>>(ranges, given, textNames)
+  const numbers = parseLinkOptions<LinkOptions & Pick<DialOptions, 'dialMsMax'>>(ranges, given, [...textNames, 'requireTls'])
   const fields = new Map<string, unknown>(Object.entries(given ?? {}))
   const texts = textNames.flatMap((name) => (fields.get(name) === undefined ? [] : [[name, textIn(name, fields.get(name))]]))
   if (fields.get('token') !== undefined && texts.length > 1)
     throw invalidOption('.token cannot be combined with user and password: give one or the other')
   if (fields.get('password') !== undefined && fields.get('user') === undefined) throw invalidOption('.password needs a user')
-  return { ...numbers, ...Object.fromEntries(texts) }
+  const requireTls = fields.get('requireTls')
+  if (requireTls !== undefined && typeof requireTls !== 'boolean') throw invalidOption('.requireTls must be true or false')
+  return { ...numbers, ...Object.fromEntries(texts), ...(requireTls && { requireTls }) }
 }
 
 /** Validates a string option. The error message does not quote the value, which may be a secret. */

@@ -218,6 +218,13 @@ test('the certificate of a server that is reached by its IP address must name th
   await expect(dial('localhost')).rejects.toThrow(/IP: 127.0.0.1 is not in the cert's list/)
 })
 
+test('a server that offers TLS is accepted if TLS is required', async () => {
+  const port = await hangingServer(certificates.of('n1').current())
+  const connection = await new Attempt([`localhost:${port}`], 'test', { pingMs: 60_000, dialMsMax: 30_000, requireTls: true }).connection
+  expect(connection.isClosed()).toBe(false)
+  await connection.close()
+})
+
 test('a TLS connection to a server that has stopped reading is abandoned without an uncaught error', async () => {
   const port = await hangingServer(certificates.of('n1').current())
   const attempt = new Attempt([`localhost:${port}`], 'test', { pingMs: 60_000, dialMsMax: 10_000 })

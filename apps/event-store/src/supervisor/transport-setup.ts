@@ -55,7 +55,7 @@ export async function setUpTransport(options: TransportSetupOptions): Promise<Tr
     await requireNats(given)
     report(`NATS at ${given.servers.join(', ')} (NATS_URL)`)
     return {
-      options: given.credentials,
+      options: given.login,
       isReachable: true,
       usesCertificates: true,
       addressOf: (id) => address(given.servers, id),
