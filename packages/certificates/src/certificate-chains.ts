@@ -1,6 +1,9 @@
 /** Finds out whether a chain of certificates leads to an authority. */
 import { X509Certificate } from 'node:crypto'
 
+/** The maximum number of certificates in a node's chain, including its own. */
+export const chainMax = 5
+
 /** Returns all certificates in a PEM text. Throws an OpenSSL error if one of them is damaged. */
 export function parseCertificates(pem: string): readonly X509Certificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []

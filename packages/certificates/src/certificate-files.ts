@@ -10,9 +10,9 @@ import { createSecureContext } from 'node:tls'
 import type { NodeId } from '@synod/codec'
 import { WarningThrottle, type Certificates, type Credentials } from '@synod/transport'
 import { nameProblem } from '@synod/transport/tls'
-import { isTrusted, parseCertificates, pathToAuthority, usableAuthorities } from './certificate-chains.ts'
+import { chainMax, isTrusted, parseCertificates, pathToAuthority, usableAuthorities } from './certificate-chains.ts'
 import { CertificateError } from './certificate-error.ts'
-import { nodeName } from './names.ts'
+import { clientAuth, nodeName, serverAuth } from './names.ts'
 import { keyType, signatureAlgorithm } from './signature-algorithm.ts'
 
 export interface CertificateFilesOptions {
@@ -37,8 +37,8 @@ interface ValidCertificates extends Certificates {
 
 /** The minimum time between two reads of the files. */
 const readMilliseconds = 1_000
-/** The extended key usages `serverAuth` and `clientAuth`. A node needs both, as it accepts and opens connections. */
-const neededUsages = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']
+/** A node needs both usages, because it accepts and opens connections. */
+const neededUsages = [serverAuth, clientAuth]
 const renewalAdvice = 'make a new one with "synod certificates node" or with your own authority'
 /**
  * Maps a system error code to advice for the operator. Codes that are not listed get no advice, because they may have
@@ -125,6 +125,10 @@ export class CertificateFiles implements Credentials {
     const validUntil = ({ validFrom, validTo }: X509Certificate): number => (Date.parse(validFrom) > Date.now() ? 0 : Date.parse(validTo))
     const authorities = usable.toSorted((left, right) => validUntil(right) - validUntil(left))
     const [own, ...chain] = parse(certificate, cert)
+    if (1 + chain.length > chainMax)
+      throw new CertificateError(
+        `${certificate} has more than ${chainMax} certificates: keep only the node's certificate and its intermediate authorities`,
+      )
     if (/^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(key))
       throw new CertificateError(`${keyFile} has an encrypted key, and a node takes no passphrase: decrypt the key with "openssl pkey"`)
     const secret = orExplain(keyFile, () => createPrivateKey(key))

@@ -63,7 +63,7 @@ export class CertificateFolder {
   /** Creates or renews the certificate of a client, and returns its path. Throws the same errors as `issue`. */
   async issueToClient(client: string, days: number): Promise<string> {
     const path = join(this.#with.folder, `client-${toFileName(client)}.pem`)
-    await this.#issue(path, { title: client, name: clientName(this.#with.cluster, client), hosts: [], days })
+    await this.#issue(path, { title: client, name: clientName(this.#with.cluster, client), hosts: [], days, isClientOnly: true })
     return path
   }
 

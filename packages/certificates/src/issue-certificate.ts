@@ -8,12 +8,13 @@ import {
   BasicConstraints,
   Certificate,
   Extension,
+  ExtKeyUsage,
   GeneralName,
   GeneralNames,
   RelativeDistinguishedNames,
   Time,
 } from 'pkijs'
-import { authorityName } from './names.ts'
+import { authorityName, clientAuth } from './names.ts'
 
 /** A certificate and its private key, both as PEM. */
 export interface IssuedCertificate {
@@ -34,9 +35,11 @@ export interface CertificateRequest {
   readonly hosts: readonly string[]
   /** How long the certificate is valid. It never expires later than the authority's certificate. */
   readonly days: number
+  /** Forbids use by a server. Otherwise, TLS would accept the common name as a host name. */
+  readonly isClientOnly?: boolean
 }
 
-interface Contents extends Pick<CertificateRequest, 'title' | 'name' | 'hosts'> {
+interface Contents extends Pick<CertificateRequest, 'title' | 'name' | 'hosts' | 'isClientOnly'> {
   readonly issuer: RelativeDistinguishedNames
   readonly signer: webcrypto.CryptoKey
   readonly isAuthority: boolean
@@ -49,13 +52,14 @@ const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
 const dayMilliseconds = 86_400_000
 /** Certificates are backdated by an hour, because the clocks of the nodes may differ. */
 const backdateMilliseconds = 3_600_000
-/** The X.509 identifiers for the common name, five extensions, and three kinds of alternative name. */
+/** The X.509 identifiers for the common name, six extensions, and three kinds of alternative name. */
 const commonName = '2.5.4.3'
 const subjectKeyId = '2.5.29.14'
 const keyUsage = '2.5.29.15'
 const alternativeNames = '2.5.29.17'
 const basicConstraints = '2.5.29.19'
 const authorityKeyId = '2.5.29.35'
+const extendedKeyUsage = '2.5.29.37'
 const dnsName = 2
 const uri = 6
 const ipAddress = 7
@@ -79,14 +83,12 @@ export async function createAuthority(cluster: string, days: number): Promise<Is
   })
 }
 
-export async function issueCertificate({ authority, title, name, hosts, days }: CertificateRequest): Promise<IssuedCertificate> {
+export async function issueCertificate({ authority, days, ...holder }: CertificateRequest): Promise<IssuedCertificate> {
   const issuer = new X509Certificate(authority.certificate)
   const { subject, extensions } = Certificate.fromBER(issuer.raw)
   const key = createPrivateKey(authority.key).export({ type: 'pkcs8', format: 'der' })
   return issue(await createKeys(), {
-    title,
-    name,
-    hosts,
+    ...holder,
     issuer: subject,
     signerId: extensions?.find(({ extnID }) => extnID === subjectKeyId)?.parsedValue as OctetString | undefined,
     signer: await webcrypto.subtle.importKey('pkcs8', key, algorithm, false, ['sign']),
@@ -97,7 +99,7 @@ export async function issueCertificate({ authority, title, name, hosts, days }: 
 
 async function issue(
   keys: webcrypto.CryptoKeyPair,
-  { title, name, hosts, issuer, signer, signerId, isAuthority, until }: Contents,
+  { title, name, hosts, issuer, signer, signerId, isAuthority, isClientOnly, until }: Contents,
 ): Promise<IssuedCertificate> {
   const certificate = new Certificate({
     version: 2, // means X.509 v3
@@ -112,6 +114,7 @@ async function issue(
   certificate.extensions = [
     extension(basicConstraints, new BasicConstraints({ cA: isAuthority }).toSchema(), { critical: true }),
     extension(alternativeNames, new GeneralNames({ names }).toSchema()),
+    ...(isClientOnly === true ? [extension(extendedKeyUsage, new ExtKeyUsage({ keyPurposes: [clientAuth] }).toSchema())] : []),
     // Strict verifiers, such as that of Python 3.13, refuse certificates without the following extensions.
     extension(subjectKeyId, new OctetString({ valueHex: await certificate.getKeyHash() })),
     ...(signerId === undefined ? [] : [extension(authorityKeyId, new AuthorityKeyIdentifier({ keyIdentifier: signerId }).toSchema())]),

@@ -25,3 +25,7 @@ export function clientNameIn(alternativeNames: string | undefined, cluster: stri
 export function nodeName(cluster: string, node: NodeId): string {
   return `${authorityName(cluster)}/node/${node}`
 }
+
+/** The X.509 identifiers of two extended key usages. */
+export const serverAuth = '1.3.6.1.5.5.7.3.1'
+export const clientAuth = '1.3.6.1.5.5.7.3.2'

@@ -34,7 +34,7 @@ function open({ node = 'n1', of = 'n1', authority = certificates.authority, url 
 }
 
 /** Resolves if TLS trusts a node with these files. Only the chain is checked, not the name. */
-async function handshake(files: CertificateFiles): Promise<void> {
+async function handshake(files: Pick<CertificateFiles, 'current'>): Promise<void> {
   await using server = createServer(files.current()).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
@@ -64,6 +64,20 @@ test('a node has a certificate with its name, and only the owner can read the ke
   expect(files.nameOf('n1')).toBe(`synod://${cluster}/node/n1`)
   expect(files.expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
   for (const path of [certificates.authorityKey, certificates.pathOf('n1')]) expect(statSync(path).mode & 0o777).toBe(0o600)
+})
+
+test('a client cannot use its certificate to pose as a server of the same name', async () => {
+  const pem = readFileSync(await certificates.issueToClient('orders', 1), 'utf8')
+  const current = () => ({ ca: readFileSync(certificates.authority, 'utf8'), cert: pem, key: pem })
+  await expect(handshake({ current })).rejects.toMatchObject({ code: 'INVALID_PURPOSE' })
+})
+
+test('a chain is refused if it is longer than the other nodes accept', () => {
+  const [own, authority] = [certificates.pathOf('n1'), certificates.authority].map((path) => readFileSync(path, 'utf8'))
+  writeFileSync(certificates.pathOf('n1'), own + authority!.repeat(4))
+  expect(open).not.toThrow()
+  writeFileSync(certificates.pathOf('n1'), own + authority!.repeat(5))
+  expect(open).toThrow('more than 5 certificates')
 })
 
 test('a renewed file can be read by the same group as before, and by nobody else', async () => {

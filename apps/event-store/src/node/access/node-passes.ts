@@ -5,7 +5,7 @@
  * node and for a short time, and grants no rights. So it is only good for requests such as `GET /node`.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
-import { isTrusted, parseCertificates, signatureAlgorithm } from '@synod/certificates'
+import { chainMax, isTrusted, parseCertificates, signatureAlgorithm } from '@synod/certificates'
 import { isNodeId, type NodeId } from '@synod/codec'
 import type { Credentials } from '@synod/transport'
 import { nameProblem } from '@synod/transport/tls'
@@ -17,7 +17,6 @@ const validSeconds = 60
  * other's state.
  */
 const clockSecondsMax = 600
-const chainMax = 5
 
 export class NodePasses {
   readonly #self: NodeId
