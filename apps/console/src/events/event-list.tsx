@@ -59,7 +59,8 @@ export function EventList({ criteria, children }: EventListProps): JSX.Element {
   }
   const onScroll = (top: number): void => {
     if (top > rowHeight) feed.hold()
-    else if (top === 0 && chosen === undefined && !isPaused.current) feed.resume()
+    // A text search does not resume by itself, because it would lose the older matches that the user has waited for.
+    else if (top === 0 && chosen === undefined && !isPaused.current && criteria.text === '') feed.resume()
   }
   useKeys({
     ' ': toggle,

@@ -79,6 +79,26 @@ test('a list resumes when it is scrolled back to the top, even if the list befor
   await page.close()
 })
 
+test('older search results are kept when the list is scrolled back to the top', async () => {
+  await client.append(
+    'haystack-1',
+    Array.from({ length: 250 }, () => ({ type: 'Dropped', data: 'needle' })),
+  )
+  const page = await open('events?text=needle')
+  await page.getByRole('button', { name: 'Search older events' }).click()
+  await page.locator('.list-end').waitFor({ state: 'detached' })
+  for (const top of [200, 0]) {
+    await page.evaluate(`new Promise((resolve) => {
+      const rows = document.querySelector('.rows')
+      rows.addEventListener('scroll', () => requestAnimationFrame(resolve))
+      rows.scrollTo(0, ${top})
+    })`)
+  }
+  expect(await page.locator('.feed button').innerText()).toBe('Resume')
+  expect(await page.locator('.list-end').count()).toBe(0)
+  await page.close()
+})
+
 test('a stream is found by the beginning of its name, and an event leads to those with the same correlation', async () => {
   const metadata = { correlationId: 'c-4711', by: 'web' }
   await client.append('invoice-77', { type: 'InvoiceSent', data: { amount: '12.50' }, metadata })
