@@ -1,4 +1,5 @@
 import { linkSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { bootId, isAlive, startedAt } from './process-table.ts'
 import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
@@ -7,9 +8,12 @@ import { ServerError } from './server-error.ts'
  * Makes sure that only one running process uses a data folder. The lock file contains its owner's process id and start
  * time, and the machine's boot id. Together, these identify the owner even if its process id has been reused. So a lock
  * file that a killed process left behind is recognised as stale.
+ *
+ * A process on another machine, or in another container, cannot see the owner, and so takes the lock away. If the folder
+ * may be shared in this way, call `check` before each change. It rejects with `data_folder_in_use` if the lock is lost.
  * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
  */
-export function lockFolder(file: string): { release(): void } {
+export function lockFolder(file: string): { release(): void; readonly check: () => Promise<void> } {
   const boot = bootId()
   const mine = `${process.pid} ${startedAt(process.pid)}\t${boot}\n`
   const aside = `${file}.${process.pid}`
@@ -17,7 +21,7 @@ export function lockFolder(file: string): { release(): void } {
     try {
       writeFileSync(aside, mine)
       linkSync(aside, file) // a hard link makes the file appear atomically, with its owner already in it
-      return { release: () => release(file, mine) }
+      return { release: () => release(file, mine), check: () => check(file, mine) }
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
     } finally {
@@ -51,6 +55,12 @@ function removeStaleLock(file: string, held: string, aside: string): void {
   } finally {
     rmSync(aside, { force: true })
   }
+}
+
+async function check(file: string, mine: string): Promise<void> {
+  const held = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => (error.code === 'ENOENT' ? '' : Promise.reject(error)))
+  if (held !== mine)
+    throw new ServerError('data_folder_in_use', `another process has taken over ${file}: give each machine or container its own folder`)
 }
 
 function release(file: string, mine: string): void {

@@ -3,9 +3,10 @@ export { backupOf, BackupFolder, pagePath, type Backup, type BackupTarget } from
 export { restoreBackup } from './backup/restore-backup.ts'
 export {
   backedUpLog,
-  chainOf,
   clusterOf,
   emptyBackup,
+  isAheadOf,
+  isOneHistory,
   pointBetween,
   ReclaimedError,
   type LogEnd,

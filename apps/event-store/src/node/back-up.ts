@@ -47,9 +47,9 @@ async function addToFolder({ path, keep, ...options }: BackUpOptions): Promise<B
   // get the usual permissions, because other users may share them.
   mkdirSync(dirname(path), { recursive: true })
   mkdirSync(path, { recursive: true, mode: 0o700 })
-  const folder = new BackupFolder(path)
   // The name must be one that no other program uses, because a file without a running owner is deleted as a stale lock.
   const lock = lockFolder(join(path, 'synod-backup.lock'))
+  const folder = new BackupFolder(path, lock.check)
   try {
     const taken = await takeMeasured({ ...options, folder })
     return { ...taken, deleted: keep === undefined ? 0 : (await folder.keepNewest(keep, taken.file)).backups }

@@ -32,11 +32,15 @@ beforeAll(() => {
   }
 })
 
-/** Serves three nodes, of which n1 leads. The nodes in `unable` refuse to send a snapshot. */
+/**
+ * Serves three nodes, of which n1 leads. The nodes in `unable` refuse to send a snapshot, and those in `garbling` send
+ * invalid answers.
+ */
 async function threeNodes() {
   const solo = await openSoloNode({ disk: new MemoryDisk(), storage: memoryReadSideStorage() })
   const source = solo.source()
   const unable = new Set<string>()
+  const garbling = new Set<string>()
   const common = { cluster: '00', version: '0.1.0', pid: 1, state: 'serving', decidedSlot: 0, appliedSlot: 0, position: 0, appended: 0 }
   const node = (id: string) => ({ ...common, id, url: `${url}/${id}`, operating: `${url}/${id}` })
   const server = createServer((request, response) => {
@@ -45,6 +49,7 @@ async function threeNodes() {
     if (id === 'cluster') response.end(JSON.stringify({ ...node('n1'), ...how, nodes: ['n1', 'n2', 'n3'].map(node) }))
     else if (path === 'node') response.end(JSON.stringify(node(id)))
     else if (snapshotRequest === undefined || unable.has(id)) response.writeHead(503).end(`${id} cannot send a snapshot now`)
+    else if (garbling.has(id)) response.end('nonsense')
     else void source.answer(hexToBytes(snapshotRequest), true).then((answer) => response.end(answer))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -56,7 +61,7 @@ async function threeNodes() {
     await solo[Symbol.asyncDispose]()
     rmSync(folder, { recursive: true })
   })
-  return { folder, unable, backUp: (to = folder) => runSynodHere(['backup', to], [url]) }
+  return { folder, unable, garbling, backUp: (to = folder) => runSynodHere(['backup', to], [url]) }
 }
 
 test('a backup comes from another node if the node of the last backup cannot send a snapshot', async () => {
@@ -66,6 +71,12 @@ test('a backup comes from another node if the node of the last backup cannot sen
   expect(await backUp()).toMatchObject({ code: 0, err: expect.stringMatching(/n2 cannot send.*\ntaking a backup from n3\n$/) as string })
   unable.clear()
   expect(await backUp()).toMatchObject({ code: 0, err: 'taking a backup from n3\n' })
+})
+
+test('a backup comes from another node if a node sends damaged data', async () => {
+  const { garbling, backUp } = await threeNodes()
+  garbling.add('n2')
+  expect(await backUp()).toMatchObject({ code: 0, err: expect.stringMatching(/invalid part.*\ntaking a backup from n3\n$/) as string })
 })
 
 test('the leader is asked last, and the backup fails only if no node can send a snapshot', async () => {

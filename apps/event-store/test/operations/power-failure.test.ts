@@ -274,6 +274,35 @@ describe('a backup', () => {
     expect(await restore('--backup', file)).toMatchObject({ code: 0 })
   })
 
+  test('is not displaced by newer backups of a node that lags behind', async () => {
+    await append()
+    await append()
+    const { file } = await take(disk.path('backups'))
+    await using _ahead = node
+    node = await openSoloNode({ disk: new MemoryDisk(), storage: memoryReadSideStorage() })
+    await append()
+    expect(await take(disk.path('backups'), 1)).toMatchObject({ deleted: 0 })
+    expect(await take(disk.path('backups'), 1)).toMatchObject({ deleted: 1 })
+    const restore = prepareRestore()
+    expect(await restore()).toMatchObject({ code: 1, err: expect.stringContaining(`--backup ${file}`) as string })
+    expect(await restore('--backup', file)).toMatchObject({ code: 0, err: expect.stringContaining('up to position 2') as string })
+    await append()
+    expect(await take(disk.path('backups'), 1)).toMatchObject({ deleted: 2 })
+  })
+
+  test.for([/pages/, /\.backup$/])('fails and deletes nothing if another machine takes its lock while it writes %s', async (moment) => {
+    await append()
+    await take(disk.path())
+    await append()
+    const before = fs.readdirSync(disk.path(), { recursive: true })
+    wrap(promises, 'rename', (call, [, to]: [string, string]) => {
+      if (moment.test(to)) writeFileSync(disk.path('synod-backup.lock'), '1 1\tanother machine\n')
+      return call()
+    })
+    await expect(take(disk.path(), 1)).rejects.toMatchObject({ code: 'data_folder_in_use' })
+    expect(fs.readdirSync(disk.path(), { recursive: true })).toEqual(expect.arrayContaining(before))
+  })
+
   test('must be restored by name if the folder has backups of several clusters', async () => {
     await append()
     const { file } = await take(disk.path('backups'))

@@ -10,8 +10,8 @@ import { recordTimeOf } from '@synod/event-record'
 import { decodeEntry, type Envelope, type Slot } from '@synod/log'
 import {
   backedUpLog,
-  chainOf,
   emptyBackup,
+  isOneHistory,
   pointBetween,
   ReclaimedError,
   type Backup,
@@ -261,13 +261,6 @@ async function endDifferently(folder: BackupFolder, one: Manifest, other: Manife
   // Ignore errors here, so that a damaged page only stops the restores that need that page.
   const [left, right] = await Promise.all([one, other].map((each) => entryIn(folder, each, slot).catch(() => undefined)))
   return left !== undefined && right !== undefined && !bytesEqual(left, right)
-}
-
-/** Whether one backup's log can be a prefix of the other's, judging by their chains of epochs. */
-function isOneHistory(one: Manifest, other: Manifest): boolean {
-  if (one.logIdentity !== other.logIdentity) return false
-  const [left, right] = [chainOf(one), chainOf(other)]
-  return left.isOnSameBranchAs(right) && !left.discards(right, other.slot) && !right.discards(left, one.slot)
 }
 
 function isBefore(one: Place, other: Place): boolean {

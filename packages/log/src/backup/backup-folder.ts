@@ -12,7 +12,7 @@ import { bytesToHex, type Bytes } from '@synod/codec'
 import { makeFolder, syncFolder, writeWhole } from '@synod/durable-files'
 import { decodeManifest, hasHash, nameOf, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
-import { clusterOf } from './restore-point.ts'
+import { clusterOf, isAheadOf } from './restore-point.ts'
 
 export interface Backup {
   /** The name of the file with the manifest. */
@@ -34,9 +34,12 @@ export type BackupTarget = Pick<BackupFolder, 'hasPage' | 'addPage' | 'add'> & P
 
 export class BackupFolder {
   readonly path: string
+  readonly #checkLock: (() => Promise<void>) | undefined
 
-  constructor(path: string) {
+  /** `checkLock` is called before each change. It must reject if another process may be changing the folder. */
+  constructor(path: string, checkLock?: () => Promise<void>) {
     this.path = path
+    this.#checkLock = checkLock
   }
 
   /**
@@ -98,6 +101,7 @@ export class BackupFolder {
   async addPage(digest: PageDigest, page: Bytes): Promise<void> {
     const path = this.#pathOf(digest)
     await mkdir(dirname(path), { recursive: true })
+    await this.#checkLock?.()
     await writeWhole(path, page)
   }
 
@@ -108,6 +112,7 @@ export class BackupFolder {
     // Sync the folders of all pages, because an interrupted backup may have left a page whose directory entry is not
     // durable yet.
     for (const folder of await this.#pageFolders()) await syncFolder(folder)
+    await this.#checkLock?.()
     await writeWhole(join(this.path, backup.file), manifest)
     return backup
   }
@@ -115,13 +120,14 @@ export class BackupFolder {
   /**
    * Deletes all but the newest `count` backups of the cluster that the file `justTaken` is from. Also deletes the pages
    * that are no longer needed. Returns how many backups and pages were deleted. `justTaken` always counts as the
-   * newest, because the dates of the others may come from a wrong clock.
+   * newest, because the dates of the others may come from a wrong clock. An older backup is kept if it is ahead of all
+   * newer ones, which then come from a node that lags behind.
    */
   async keepNewest(count: number, justTaken: string): Promise<{ readonly backups: number; readonly pages: number }> {
     const all = (await this.backups()).toSorted((one, other) => Number(one.file === justTaken) - Number(other.file === justTaken))
     const old: Backup[] = []
     const needed = new Set<string>()
-    let cluster: string | undefined
+    let furthest: Manifest | undefined
     let kept = 0
     for (const backup of all.toReversed()) {
       // Once `count` backups are kept, any older backup with a damaged manifest is deleted, even though its cluster is
@@ -130,8 +136,8 @@ export class BackupFolder {
         if (kept < count || !isUnusable(error)) throw error
         return undefined
       })
-      cluster ??= manifest && clusterOf(manifest)
-      if (!manifest || (clusterOf(manifest) === cluster && ++kept > count)) {
+      if (manifest && (!furthest || isAheadOf(manifest, furthest))) furthest = manifest
+      if (!manifest || (clusterOf(manifest) === clusterOf(furthest!) && ++kept > count && manifest !== furthest)) {
         old.push(backup)
         continue
       }
@@ -141,7 +147,7 @@ export class BackupFolder {
         needed.add(Buffer.from(sha256).toString('hex')) // these strings need much less memory than those of `bytesToHex`
       }
     }
-    for (const { file } of old) await rm(join(this.path, file))
+    for (const { file } of old) await this.#remove(join(this.path, file))
     // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
     await syncFolder(this.path)
     let pages = 0
@@ -150,13 +156,18 @@ export class BackupFolder {
       // `@eaDir` in which a NAS keeps its index.
       const files = (await readdir(folder, { withFileTypes: true })).filter((entry) => !entry.isDirectory() && pageForm.test(entry.name))
       const unneeded = files.map(({ name }) => name).filter((page) => !needed.has(page))
-      for (const page of unneeded) await rm(join(folder, page))
+      for (const page of unneeded) await this.#remove(join(folder, page))
       // Make the deletions durable. A page may contain the keys of personal data that has since been forgotten, so a
       // power failure must not bring the page back.
       if (unneeded.length > 0) await syncFolder(folder)
       pages += unneeded.length
     }
     return { backups: old.length, pages }
+  }
+
+  async #remove(path: string): Promise<void> {
+    await this.#checkLock?.()
+    await rm(path)
   }
 
   async #pageFolders(): Promise<string[]> {

@@ -73,6 +73,18 @@ export function clusterOf(manifest: Manifest): string {
   return chainOf(manifest).current.configuration.cluster
 }
 
+/** Whether one backup's log can be a prefix of the other's, judging by their chains of epochs. */
+export function isOneHistory(one: Manifest, other: Manifest): boolean {
+  if (one.logIdentity !== other.logIdentity) return false
+  const [left, right] = [chainOf(one), chainOf(other)]
+  return left.isOnSameBranchAs(right) && !left.discards(right, other.slot) && !right.discards(left, one.slot)
+}
+
+/** Whether a backup contains everything that another one does, and more. */
+export function isAheadOf(one: Manifest, other: Manifest): boolean {
+  return one.slot > other.slot && clusterOf(one) === clusterOf(other) && isOneHistory(one, other)
+}
+
 /** Reads, in order, the log pages that contain any of the slots from `from` to `to`, both inclusive. */
 export async function* backedUpLog(folder: BackupFolder, manifest: Manifest, from: Slot, to: Slot): AsyncIterable<BackedUpPage> {
   const chain = chainOf(manifest)

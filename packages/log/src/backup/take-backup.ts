@@ -59,7 +59,7 @@ const keepAliveMs = 60_000
 /**
  * Takes a backup from a running node. Pages that are already in the folder are fetched again only if they are damaged,
  * so an interrupted backup continues where it stopped. Rejects with a SnapshotError, a file system error, or the
- * signal's abort reason.
+ * signal's abort reason. If the node sends damaged data, the code is `unavailable`, because another node may help.
  */
 export async function takeBackup(options: TakeBackupOptions): Promise<TakenBackup> {
   const ask = withRetries(options)
@@ -70,8 +70,9 @@ export async function takeBackup(options: TakeBackupOptions): Promise<TakenBacku
       return await take(peer, options, damaged)
     } catch (error) {
       options.signal?.throwIfAborted()
-      const mayHelp = error instanceof SnapshotError && error.code === 'unavailable'
-      if (!mayHelp || attempt === attemptsMax) throw error
+      if (!(error instanceof SnapshotError)) throw error
+      if (error.code === 'damaged') throw new SnapshotError('unavailable', error.message, { cause: error })
+      if (error.code !== 'unavailable' || attempt === attemptsMax) throw error
     } finally {
       await peer.done()
     }

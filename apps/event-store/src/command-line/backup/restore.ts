@@ -2,7 +2,7 @@ import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { writeWhole } from '@synod/durable-files'
 import type { RestoreUntil } from '@synod/events'
 import type { InstallProgress } from '@synod/log'
-import { clusterOf, type Backup, type BackupFolder } from '@synod/log/backup'
+import { clusterOf, isAheadOf, type Backup, type BackupFolder } from '@synod/log/backup'
 import { ConfigError } from '../../config/config-error.ts'
 import { randomId, idPattern } from '../../config/random-id.ts'
 import { exitCodes } from '../../exit-codes.ts'
@@ -40,13 +40,7 @@ async function restoreFrom(
   const backups = await folder.backups()
   const backup = named === undefined ? backups.at(-1) : backups.find(({ file }) => file === named)
   if (backup === undefined) throw new InputError(`there is no backup ${named ?? ''} in ${path}${list(backups)}`)
-  if (named === undefined) await refuseSeveralClusters(folder, backups, path)
-  // If the last backup is dated in the future, either its date or this machine's clock is wrong. The dates then do not
-  // show which backup is the newest.
-  if (named === undefined && backups.length > 1 && backup.takenAt.getTime() > Date.now())
-    throw new InputError(
-      `the last backup is dated in the future, so it may not be the newest. Name one with --backup ("synod verify ${quoteForShell(path)}" shows where each one ends)${list(backups)}`,
-    )
+  if (named === undefined) await refuseUnclearChoice(folder, backups, path)
   process.stderr.write(`restoring ${printable(backup.file)}\n`)
   const until = untilOf(toPosition, toTime)
   let last = 0
@@ -71,17 +65,32 @@ async function restoreFrom(
   return code
 }
 
-/** If the backups are from several clusters, the newest one may not be from the cluster that the user means. */
-async function refuseSeveralClusters(folder: BackupFolder, backups: readonly Backup[], path: string): Promise<void> {
+/** Throws an InputError if the last backup may not be the one that the user wants. */
+async function refuseUnclearChoice(folder: BackupFolder, backups: readonly Backup[], path: string): Promise<void> {
+  const last = backups.at(-1)!
   const newest = new Map<string, string>()
+  let furthest = { file: last.file, manifest: await folder.manifest(last) }
   for (const backup of backups) {
     // Ignore errors here, so that a damaged backup only stops the restores that need it.
     const manifest = await folder.manifest(backup).catch(() => undefined)
-    if (manifest !== undefined) newest.set(clusterOf(manifest), backup.file)
+    if (manifest === undefined) continue
+    newest.set(clusterOf(manifest), backup.file)
+    if (isAheadOf(manifest, furthest.manifest)) furthest = { file: backup.file, manifest }
   }
-  if (newest.size <= 1) return
-  const lines = [...newest].map(([cluster, file]) => `\n  cluster ${cluster}: ${file}`).join('')
-  throw new InputError(`${path} has backups of several clusters: name one with --backup. The newest backup of each cluster is:${lines}`)
+  if (newest.size > 1) {
+    const lines = [...newest].map(([cluster, file]) => `\n  cluster ${cluster}: ${file}`).join('')
+    throw new InputError(`${path} has backups of several clusters: name one with --backup. The newest backup of each cluster is:${lines}`)
+  }
+  // If the last backup is dated in the future, either its date or this machine's clock is wrong. The dates then do not
+  // show which backup is the newest.
+  if (backups.length > 1 && last.takenAt.getTime() > Date.now())
+    throw new InputError(
+      `the last backup is dated in the future, so it may not be the newest. Name one with --backup ("synod verify ${quoteForShell(path)}" shows where each one ends)${list(backups)}`,
+    )
+  if (furthest.file !== last.file)
+    throw new InputError(
+      `an older backup contains more of the log than the newest one. To restore that backup, add "--backup ${furthest.file}"${list(backups)}`,
+    )
 }
 
 /**
