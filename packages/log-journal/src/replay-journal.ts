@@ -82,7 +82,7 @@ class Replay {
       // @fault journal-not-replayed
       if (sequence <= this.#reached) continue
       // @fault damaged-journal-believed-gap
-      if (sequence > this.#reached + 1) return `records ${this.#reached + 1} to ${sequence - 1} of its journal are damaged`
+      if (sequence > this.#reached + 1) return describeGap(this.#reached + 1, sequence - 1)
       if (operations.some((operation) => operation.op === 'kept' && this.#state.decidedThrough(operation.epoch) < operation.to))
         return 'its database has lost slots that came from a peer'
       for (const operation of operations) if (operation.op !== 'kept') this.#add(operation)
@@ -90,7 +90,7 @@ class Replay {
       if (this.#bytes >= copyBytesMax) await this.#save()
     }
     // @fault damaged-journal-believed-end
-    if (last > this.#reached) return `records ${this.#reached + 1} to ${last} of its journal are damaged`
+    if (last > this.#reached) return describeGap(this.#reached + 1, last)
     // @fault lost-file-of-the-journal-believed
     if (isEndLost(segments, lastSegment)) return `files of its journal after record ${last} are missing or too short`
     if (last < this.#link.sequence) return `its journal ends at record ${last}, but its database has record ${this.#link.sequence}`
@@ -110,4 +110,8 @@ class Replay {
     this.#batch = []
     this.#bytes = 0
   }
+}
+
+function describeGap(from: number, to: number): string {
+  return `records ${from} to ${to} of its journal are damaged, or its database is so old that the journal no longer has them`
 }

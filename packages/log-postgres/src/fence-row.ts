@@ -1,4 +1,5 @@
 /** The fence row says which boot owns the store, and which write was the last one (fenced-writer.ts). */
+import { StoreError } from '@synod/log'
 import { fencedError } from '@synod/log/store-parts'
 import type { ClientBase } from 'pg'
 import { lostRowsError } from './row-counts.ts'
@@ -23,15 +24,32 @@ export async function readFence(client: ClientBase, schema: string, lock?: Lock)
   return { boot: Number(row.boot), sequence: Number(row.write_sequence), rowCounts: row.row_counts }
 }
 
-/** Throws a StoreError `fenced` unless this boot owns the store. Returns the number of the last write. */
+/**
+ * Throws a StoreError unless this boot owns the store: `fenced` if a later boot does, and `damaged` if an earlier one
+ * does. Returns the number of the last write.
+ */
 export async function requireBoot(client: ClientBase, schema: string, boot: number, lock?: Lock): Promise<number> {
   const fence = await readFence(client, schema, lock)
+  if (fence.boot < boot) throw setBackError(`boot ${boot}, but now reports boot ${fence.boot}`)
   if (fence.boot !== boot) throw fencedError(boot, fence.boot)
   return fence.sequence
 }
 
-/** Begins a transaction whose commit is durable, and locks the fence row. Returns and throws like `requireBoot`. */
+/**
+ * Begins a transaction whose commit is durable, and locks the fence row. Returns and throws like `requireBoot`.
+ *
+ * Commit the transaction even if an earlier attempt has already done the work. If that attempt was terminated while it
+ * waited for a synchronous standby, its changes are visible, but the standby may lack them. Locking the row writes WAL,
+ * so the commit waits until the standby has caught up.
+ */
 export async function beginOwned(client: ClientBase, schema: string, boot: number, lock: Lock): Promise<number> {
   await client.query(`begin; select set_config('synchronous_commit', 'on', true)`)
   return requireBoot(client, schema, boot, lock)
+}
+
+export function setBackError(what: string): StoreError {
+  return new StoreError(
+    'damaged',
+    `Postgres acknowledged ${what}: it has lost data, or was restored; restart this node if it has a journal, and otherwise replace it`,
+  )
 }

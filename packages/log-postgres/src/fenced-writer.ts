@@ -9,16 +9,17 @@
  * the row shows what to do:
  *
  *   row contains                          so                                            then
- *   another boot                          another process owns the store                fail as `fenced`
+ *   a higher boot                         another process owns the store                fail as `fenced`
  *   the `write_sequence` of this write    the write happened                            acknowledge it
  *   the previous `write_sequence`         the write did not happen                      write it now, under this lock
- *   any other `write_sequence`            the database has lost acknowledged writes     fail as `damaged`
+ *   anything else                         the database has lost acknowledged writes     fail as `damaged`
  *
  * The first attempt of a write may reach Postgres after the second attempt. The late attempt then has no effect: it
  * requires the row to contain the previous `write_sequence`, and the second attempt has already changed that number.
  *
  * A write that can be read is also durable: Postgres makes a commit visible only after it has flushed the WAL. After a
- * crash, it flushes what it has recovered before it accepts connections.
+ * crash, it flushes what it has recovered before it accepts connections. But a synchronous standby may not have the
+ * write yet (see `beginOwned`).
  */
 import { StoreError, type Epoch, type Index, type KeptEntry, type Piece, type StoreCommit, type StoreOperation } from '@synod/log'
 import { GroupCommit } from '@synod/log/store-parts'
@@ -33,7 +34,7 @@ import { addPiece, readCheckedPieces, readPieces } from './piece-tables.ts'
 import type { RowCounter } from './row-counts.ts'
 import { connectForWriting } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
-import { beginOwned } from './fence-row.ts'
+import { beginOwned, setBackError } from './fence-row.ts'
 import { writeKept } from './write-kept.ts'
 
 /** The connection is replaced each time this many pieces have been added (see `#addPiece`). */
@@ -128,7 +129,7 @@ export class FencedWriter {
       await this.#retried(async (client) => {
         await beginOwned(client, settings.schema, boot, 'update')
         directory.load(await readCheckedPieces(client, settings.schema))
-        await client.query('rollback')
+        await client.query('commit')
       })
     } catch (error) {
       throw this.commits.fail(storeErrorOf(error))
@@ -266,7 +267,7 @@ export class FencedWriter {
     const found = await beginOwned(client, settings.schema, boot, 'update')
     // @fault unknown-commit-written-again
     if (found === this.#sequence + 1) {
-      await client.query('rollback')
+      await client.query('commit')
       this.#counters.unknown_commits_done++
       return
     }
@@ -280,11 +281,4 @@ export class FencedWriter {
     }
     await client.query('commit')
   }
-}
-
-function setBackError(what: string): StoreError {
-  return new StoreError(
-    'damaged',
-    `Postgres acknowledged ${what}: it has lost data, or was restored; restart this node if it has a journal, and otherwise replace it`,
-  )
 }

@@ -160,7 +160,7 @@ export async function addPiece(client: ClientBase, schema: string, boot: number,
     [epoch, from],
   )
   if (found.rows[0] !== undefined) {
-    await client.query('rollback')
+    await client.query('commit')
     return pieceRow(found.rows[0])
   }
   const number = await nextNumber(client, schema)

@@ -43,7 +43,7 @@ export async function writeKept(
   if (rowCount === 1) {
     // An earlier attempt was committed, but its answer was lost.
     directory.load(await readCheckedPieces(client, schema))
-    await client.query('rollback')
+    await client.query('commit')
     return
   }
   const pieces = directory.of(epoch)

@@ -5,7 +5,7 @@ import { postgresLogStore } from '@synod/log-postgres'
 import { temporaryPostgres, testDatabase, type TestDatabase } from '@synod/local-servers'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { postgresProxy, type PostgresProxy } from './postgres-proxy.ts'
-import { contents, entries, run, slot } from './store-fixture.ts'
+import { contents, decided, entries, run, slot } from './store-fixture.ts'
 
 describe('a write whose answer was lost', () => {
   let database: TestDatabase
@@ -181,6 +181,12 @@ describe('a write whose answer was lost', () => {
     proxy.arm({ fault: 'lostStatement', ...write })
     await expect(store.write([slot(2)])).rejects.toMatchObject({ code: 'fenced' })
     await other.close()
+  })
+
+  it('does not blame another process if the database has lost the opening of the store', async () => {
+    await openStore()
+    await run(database.connectionString, 'update synod_log.fence set boot = boot - 1')
+    await expect(store.write([slot(2)])).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('has lost data') })
   })
 
   it('kills the store as unavailable if the server does not come back', async () => {
@@ -361,3 +367,30 @@ async function writeUntil(store: LogStore, isOver: () => boolean): Promise<numbe
   await Promise.all(Array.from({ length: 10 }, writer))
   return next - 1
 }
+
+it.for([
+  { what: 'a write', write: (store: LogStore) => store.write([slot(2)]) },
+  { what: 'a reclaimed range', write: (store: LogStore) => store.writeKept(1, { from: 2, to: 3 }, []) },
+])('$what still waits for the synchronous standby after its connection was terminated', async ({ write }) => {
+  await using server = await temporaryPostgres({ settings: { wal_level: 'replica', max_wal_senders: '1' } })
+  const { connectionString } = server
+  const requireStandby = async (name: string): Promise<void> => {
+    await run(connectionString, `alter system set synchronous_standby_names = '${name}'`)
+    await run(connectionString, 'select pg_reload_conf()')
+    await expect.poll(() => run(connectionString, 'show synchronous_standby_names')).toEqual([{ synchronous_standby_names: name }])
+    await run(connectionString, 'checkpoint') // the checkpointer is the process that applies this setting
+  }
+  const waiting = "from pg_stat_activity where wait_event = 'SyncRep'"
+  const store = postgresLogStore({ connectionString })
+  await store.open('n1')
+  await store.write([slot(1), decided(1)])
+  await requireStandby('absent')
+  const acknowledged = vi.fn()
+  const writing = write(store).then(acknowledged)
+  await expect.poll(() => run(connectionString, `select pg_terminate_backend(pid, 10000) ${waiting}`)).toHaveLength(1)
+  await expect.poll(async () => acknowledged.mock.calls.length + (await run(connectionString, `select ${waiting}`)).length).toBe(1)
+  expect.soft(acknowledged).not.toHaveBeenCalled()
+  await requireStandby('')
+  await writing
+  await store.close()
+})
