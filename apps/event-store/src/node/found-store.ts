@@ -3,6 +3,7 @@
  * found the stores of all nodes before it runs them. That process runs no node itself, so this file avoids importing
  * the rest of a node's code.
  */
+import { globSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { hostProtocol, type ProtocolDefinition } from '@synod/consensus'
 import { votersMax, type Genesis, type LogletFactory, type LogStore, type LogStoreFactory, type LogStoreOptions } from '@synod/log'
@@ -30,13 +31,15 @@ export async function initStore(config: NodeConfig, configFile: string): Promise
 }
 
 /**
- * Refuses to found an empty store if the journal folder has records, because they belong to another store. The node
- * would take itself for an older copy and not vote, and it would delete records that the other store may still need.
+ * Refuses to found an empty store if the journal folder has records or keys, because they belong to another store. The
+ * node would destroy them, although the other store may still need them. Foreign records would also make the node take
+ * its store for an older copy, and not vote.
  * @throws ConfigError, StoreError
  */
 export async function refuseUsedJournal(store: LogStore, config: NodeConfig, configFile: string): Promise<void> {
   const folder = journalFolder(config, configFile)
-  if (folder === undefined || (await store.genesis()) !== undefined || !hasJournalRecords(folder)) return
+  if (folder === undefined || (await store.genesis()) !== undefined) return
+  if (!hasJournalRecords(folder) && globSync('keys/*.keys', { cwd: folder }).length === 0) return
   throw new ConfigError(
     'config_invalid',
     `the store of ${config.id} is empty, but ${folder} contains the journal of another store. ` +

@@ -1,6 +1,7 @@
 import { cpSync, mkdtempDisposableSync, readFileSync, renameSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { keyFolder } from '@synod/events'
 import { BackupFolder } from '@synod/log/backup'
 import { composeNode } from 'synod'
 import { expect, test } from 'vitest'
@@ -43,6 +44,13 @@ test.for(['init', 'init --new', 'restore --new'])('%s refuses an empty store bes
   expect(code).toBe(1)
   expect(readFileSync(file, 'utf8')).toBe(before)
   await runUntil('wiped', file)
+})
+
+test('a new store is refused beside the keys of another store, even if the journal has no records', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
+  await keyFolder(join(folder.path, 'journal/keys')).save('0', new Uint8Array(32))
+  const refused = await runSynodHere(['init', '--config', await configIn(folder.path)], [])
+  expect(refused).toMatchObject({ code: 1, err: expect.stringContaining('may contain keys for personal data') as string })
 })
 
 test('init accepts the journal of a node that was started too early, because that journal has no records', async () => {

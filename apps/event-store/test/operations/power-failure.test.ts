@@ -294,7 +294,7 @@ describe('a backup', () => {
     await append()
     await take(disk.path())
     await append()
-    const before = fs.readdirSync(disk.path(), { recursive: true })
+    const before = fs.readdirSync(disk.path(), { recursive: true, encoding: 'utf8' })
     wrap(promises, 'rename', (call, [, to]: [string, string]) => {
       if (moment.test(to)) writeFileSync(disk.path('synod-backup.lock'), '1 1\tanother machine\n')
       return call()

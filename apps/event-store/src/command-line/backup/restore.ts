@@ -69,13 +69,14 @@ async function restoreFrom(
 async function refuseUnclearChoice(folder: BackupFolder, backups: readonly Backup[], path: string): Promise<void> {
   const last = backups.at(-1)!
   const newest = new Map<string, string>()
-  let furthest = { file: last.file, manifest: await folder.manifest(last) }
+  // Ignore errors here, so that a damaged backup only stops the restores that need it.
+  const read = (backup: Backup) => folder.manifest(backup).catch(() => undefined)
+  let furthest = { file: last.file, manifest: await read(last) }
   for (const backup of backups) {
-    // Ignore errors here, so that a damaged backup only stops the restores that need it.
-    const manifest = await folder.manifest(backup).catch(() => undefined)
+    const manifest = await read(backup)
     if (manifest === undefined) continue
     newest.set(clusterOf(manifest), backup.file)
-    if (isAheadOf(manifest, furthest.manifest)) furthest = { file: backup.file, manifest }
+    if (furthest.manifest && isAheadOf(manifest, furthest.manifest)) furthest = { file: backup.file, manifest }
   }
   if (newest.size > 1) {
     const lines = [...newest].map(([cluster, file]) => `\n  cluster ${cluster}: ${file}`).join('')
