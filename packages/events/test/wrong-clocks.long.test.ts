@@ -218,3 +218,28 @@ test('time that only some voters have measured does not make later events older'
   expect(await cluster.shows('young', 4 * minute)).toEqual([0])
   expect(await cluster.shows('young', 8 * minute)).toEqual([])
 })
+
+test.each(['while the nodes run', 'during a rolling restart'])('an idle store may have its clocks corrected %s', async (when) => {
+  const node = await openNode()
+  const cluster = new TickingCluster(node, [-30 * day, -30 * day, -30 * day])
+  onTestFinished(() => cluster.stop())
+  await cluster.keep('days', 3 * day)
+  await cluster.keepAll('days')
+  await cluster.append('days')
+  cluster.start()
+  await cluster.run(hour)
+  if (when === 'while the nodes run') cluster.setWrong(0)
+  for (const restarted of when === 'while the nodes run' ? [[0, 1, 2]] : [[0], [1], [2]]) {
+    await cluster.run(5 * minute)
+    cluster.stop(...restarted)
+    cluster.setWrong(0, ...restarted)
+    cluster.start(...restarted)
+  }
+  await cluster.run(day + hour)
+  const slots = node.log.slots.length
+  await cluster.run(hour)
+  expect(node.log.slots.length, 'the store is quiet again').toBe(slots)
+  await cluster.keep('days', 3 * day)
+  expect(await cluster.shows('days', 1.8 * day)).toEqual([0])
+  expect(await cluster.shows('days', 0.2 * day)).toEqual([])
+})

@@ -91,6 +91,10 @@ export class MissedTime {
    */
   #absence: Moment | undefined
 
+  get hasClaims(): boolean {
+    return this.#absence !== undefined
+  }
+
   /**
    * Applies a tick, and returns the missed time to add, if any. `last` is the retention time before the tick, and `now`
    * is the retention time after it.

@@ -39,6 +39,11 @@ export class RetentionClock implements CommandPart<Tick> {
     return this.#clocks.now.time
   }
 
+  /** True from a restarted node's first tick until its claim of missed time is accepted or dropped (missed-time.ts). */
+  get hasClaims(): boolean {
+    return this.#clocks.hasClaims
+  }
+
   /** Returns the position of the last event that is at least `ageMs` old in retention time, or 0 if there is none. */
   horizon(ageMs: number): number {
     // @fault age-by-the-nodes-own-clock

@@ -1,9 +1,8 @@
 /**
  * Reports this node's clocks and progress to all nodes, but only as often as needed. If some stream has a `maxAge`, the
  * interval between ticks is a tenth of the shortest `maxAge`, but at least a second and at most a minute. If no stream
- * has one but retention has been used, ticks are needed only for reclaiming. The node then ticks only after it has
- * flushed new events or a voter has been removed, so an idle node does not tick. If retention was never used, no node
- * ticks.
+ * has one but retention has been used, the node ticks only when it has news (`#hasNews`), so an idle store becomes
+ * quiet. If retention was never used, no node ticks.
  *
  * A tick that fails is not tried again, because the next one contains newer values.
  */
@@ -16,10 +15,7 @@ import type { Verdict } from '../machine/verdict.ts'
 import { encodeTick } from './tick-command.ts'
 
 const secondMs = 1000
-/**
- * If some stream has a `maxAge`, ticks are at most this far apart. Otherwise, ticks are needed only for reclaiming, and
- * are at least this far apart.
- */
+/** If some stream has a `maxAge`, ticks are at most this far apart. Otherwise, they are at least this far apart. */
 const minuteMs = 60_000
 /** How long to wait for the answer to a tick. */
 const timeoutMs = 10_000
@@ -59,6 +55,8 @@ class Ticker implements Ticking {
   #reportedPosition = 0
   /** The voters that this node's last decided tick listed. Reclaiming waits for them until a tick lists others. */
   #reportedVoters: readonly NodeId[] = []
+  /** How far the wall clock was ahead of the monotonic clock in this node's last decided tick. */
+  #reportedAheadMs = Infinity
   #ticks = 0
   #failures = 0
 
@@ -95,11 +93,19 @@ class Ticker implements Ticking {
     // A node that is not a voter must not tick.
     if (!voters().includes(self)) return false
     const { hidesNothing, shortestAgeSeconds } = machine.retention
-    const { flushedPosition } = machine.index.postings
     if (hidesNothing || log.status().state !== 'serving') return false
     const pauseMs = shortestAgeSeconds > 0 ? Math.min(minuteMs, Math.max(secondMs, (shortestAgeSeconds * secondMs) / 10)) : minuteMs
-    const isVoterGone = this.#reportedVoters.some((voter) => !voters().includes(voter))
-    return scheduler.now() - this.#lastAt >= pauseMs && (shortestAgeSeconds > 0 || flushedPosition > this.#reportedPosition || isVoterGone)
+    return scheduler.now() - this.#lastAt >= pauseMs && (shortestAgeSeconds > 0 || this.#hasNews())
+  }
+
+  #hasNews(): boolean {
+    const { machine, now, scheduler, voters } = this.#options
+    // Reclaiming waits for these two reports.
+    if (machine.index.postings.flushedPosition > this.#reportedPosition) return true
+    if (this.#reportedVoters.some((voter) => !voters().includes(voter))) return true
+    // A corrected wall clock looks like an outage (missed-time.ts), unless the process reports the jump before it
+    // stops, or a node that kept running refutes the claim.
+    return now() - scheduler.now() - this.#reportedAheadMs >= minuteMs || machine.ticks.hasClaims
   }
 
   /** Proposes one tick and waits for the outcome. Never rejects. */
@@ -121,6 +127,7 @@ class Ticker implements Ticking {
       this.#ticks++
       this.#reportedPosition = flushedPosition
       this.#reportedVoters = tick.voters
+      this.#reportedAheadMs = wall - clock
     } else this.#failures++
   }
 }

@@ -53,6 +53,10 @@ export class VoterClocks {
     return this.#now
   }
 
+  get hasClaims(): boolean {
+    return this.#missed.hasClaims
+  }
+
   flushedByAll(): Slot {
     return this.#voters.length === 0 ? 0 : Math.min(...this.#voters.map((voter) => this.#reports.get(voter)?.flushed ?? 0))
   }
