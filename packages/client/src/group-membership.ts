@@ -43,6 +43,11 @@ interface Assignment {
    * the duplicate.
    */
   readonly answered: Set<number>
+  /**
+   * The deliveries that are being checked against their schemas, by position. An answer to an earlier delivery of the
+   * same event removes the entry. `answered` is not enough, because the node may confirm the answer during the check.
+   */
+  readonly checking: Map<number, GroupRecord>
 }
 
 /** An event that has been received but whose handler has not begun. */
@@ -131,6 +136,7 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
     const [stored] = this.#items.values()
     if (assignment === undefined || stored === undefined) return undefined
     this.#drop(stored.position)
+    assignment.checking.set(stored.position, stored)
     const finish = (events: readonly RecordedEvent[]) => this.#toWaiting(assignment, stored, events)
     const fail = (error: unknown) => this.#toWaiting(assignment, stored, [this.#codec.decodeAsStored(stored)], { error })
     try {
@@ -171,7 +177,7 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
   /** Starts a new generation and drops the buffered events of the old one. */
   #beginAssignment(generation: number): void {
     this.#report('acknowledge')
-    this.#assignment = { generation, unreported: { begin: [], acknowledge: [] }, answered: new Set() }
+    this.#assignment = { generation, unreported: { begin: [], acknowledge: [] }, answered: new Set(), checking: new Map() }
     this.#items.clear()
     this.giveCredit(this.bufferedBytes)
   }
@@ -211,6 +217,8 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
     const isCurrent = (): boolean => this.#assignment === assignment
     if (!isCurrent()) return [] // the generation or the connection ended while the schema was being checked
     const { position, partition, attempt } = stored
+    if (assignment.checking.get(position) !== stored) return []
+    assignment.checking.delete(position)
     const [event] = events
     if (event === undefined) {
       // The caller does not want this event: its type is not declared, or upcasting produced no event that passes the
@@ -265,6 +273,7 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
    */
   #answer(assignment: Assignment, position: number): void {
     assignment.answered.add(position)
+    assignment.checking.delete(position)
     this.#drop(position)
   }
 

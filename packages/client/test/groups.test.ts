@@ -513,6 +513,26 @@ describe('consuming', { concurrent: true }, () => {
     await iterator.return?.()
   })
 
+  it('drops a second delivery if the first is acknowledged while the second is being validated', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    let validation = Promise.resolve(true)
+    await using client = connect({ nodes: [nodes[0].url], events: { T: z.number().refine(() => validation) } })
+    const iterator = client.groups.consume('g')[Symbol.asyncIterator]()
+    const first = iterator.next()
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    const delivery = (await first).value!
+    const slow = Promise.withResolvers<boolean>()
+    validation = slow.promise
+    const next = iterator.next()
+    dispatcher.deliver(1, [1, 2], () => 0, 2)
+    await until(() => expect(client.status().counters.eventsReceived).toBe(3))
+    expect(await delivery.ack()).toBe(true)
+    slow.resolve(true)
+    expect((await next).value?.event.position).toBe(2n)
+  })
+
   it('ends if the group does not exist, and reports a node that breaks the protocol', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes)
