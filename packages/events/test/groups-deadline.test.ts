@@ -271,3 +271,17 @@ test.each([2, 64])('a handler that hangs blocks only its own partition, one of %
   const status = await world.ask(world.groups.get('g'))
   expect(status.partitions.filter(({ oldest }) => oldest !== undefined).map(({ partition }) => partition)).toEqual([hanging])
 })
+
+test('a handler that has failed after its deadline is no longer reported as running', async () => {
+  const world = await World.open({ ackDeadlineMs: 100 }, ['a'])
+  const { consumer, told } = new SlowConsumer(world, () => new Promise(() => {}))
+  await world.ask(world.sleep(200))
+  const { generation, why } = await world.ask(world.groups.get('g'))
+  expect(why).toContain('still running')
+  for (let repeat = 0; repeat < 2; repeat++) {
+    consumer.reject(generation, 1, 'retry', 'failed')
+    await world.ask(world.sleep(200))
+    expect((await world.ask(world.groups.get('g'))).why).toContain("is waiting in its consumer's process")
+  }
+  expect(told).toEqual(['1 #1', '1 #2'])
+})

@@ -148,9 +148,10 @@ export class GroupDispatcher {
 
   reject(consumer: LocalConsumer, generation: number, position: number, rejection: Rejection, reason: string): void {
     if (rejection === 'skip') return this.acknowledge(consumer, generation, [position])
-    // Ignore a request to retry that arrives after the deadline. The missed deadline has already counted as a failed
-    // attempt, and the event will be delivered again.
-    if (rejection === 'retry' && generation === this.#local?.generation && consumer.late.has(position)) return
+    // After the deadline, a request to retry only shows that the handler has finished. The missed deadline has already
+    // counted as a failed attempt, and the event will be delivered again.
+    if (rejection === 'retry' && generation === this.#local?.generation && consumer.late.has(position))
+      return void consumer.overdue.delete(position)
     const feed = this.#take(consumer, generation, position)
     const isTaken = feed?.reject(position, rejection === 'park', reason) === true
     this.#answered(consumer, generation, isTaken ? [] : [position], isTaken)

@@ -49,6 +49,8 @@ export class LocalConsumer {
    * answer still counts.
    */
   readonly late = new Map<number, PartitionFeed>()
+  /** The positions in `late` whose handlers may still be running, because the consumer has not asked for a retry. */
+  readonly overdue = new Set<number>()
   /**
    * How many unanswered events the consumer may have. The window grows by one with each answer, and is halved when an
    * event misses its deadline.
@@ -111,6 +113,7 @@ export class LocalConsumer {
   clear(): void {
     this.inFlight.clear()
     this.late.clear()
+    this.overdue.clear()
   }
 
   /**
@@ -143,7 +146,7 @@ export class LocalConsumer {
    */
   mayGet(feed: PartitionFeed): boolean {
     if (this.#hasWindow) return true
-    if (this.late.size === 0 || this.inFlight.size >= 2 * this.#windowMax) return false
+    if (this.overdue.size === 0 || this.inFlight.size >= 2 * this.#windowMax) return false
     return !this.inFlight.values().some((event) => event.feed === feed)
   }
 
@@ -168,6 +171,7 @@ export class LocalConsumer {
       if (event === undefined || event.begunAt !== undefined) continue
       event.begunAt = now
       this.late.delete(position)
+      this.overdue.delete(position)
       isChanged = true
     }
     return isChanged
@@ -182,6 +186,7 @@ export class LocalConsumer {
     if (feed === undefined) return undefined
     this.inFlight.delete(position)
     this.late.delete(position)
+    this.overdue.delete(position)
     this.window = Math.min(this.#windowMax, this.window + 1)
     return feed
   }
@@ -195,6 +200,7 @@ export class LocalConsumer {
     if (feed === undefined) return undefined
     this.inFlight.delete(position)
     this.late.set(position, feed)
+    this.overdue.add(position)
     if (this.#lateAt !== now) this.window = Math.max(1, this.window / 2)
     this.#lateAt = now
     return feed

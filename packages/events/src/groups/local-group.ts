@@ -14,7 +14,7 @@ export interface LocalPartition {
   readonly inFlight: number
   /** The partition's oldest unsettled event, if it has been delivered to the consumer and not answered yet. */
   readonly oldest: DeliveredEvent | undefined
-  /** True if the deadline of the oldest event has passed, and no further attempt has begun. */
+  /** True if the deadline of the oldest event has passed, its handler has not answered, and no further attempt has begun. */
   readonly isLate: boolean
 }
 
@@ -122,7 +122,7 @@ export class LocalGroup {
     if (feed === undefined || consumer === undefined) return undefined
     const inFlight = [...consumer.inFlight].filter(([, event]) => event.feed === feed)
     const oldest = feed.oldest?.event.position
-    const isLate = oldest !== undefined && consumer.late.has(oldest)
+    const isLate = oldest !== undefined && consumer.overdue.has(oldest)
     return { feed, inFlight: inFlight.length, oldest: inFlight.find(([position]) => position === oldest)?.[1], isLate }
   }
 
