@@ -43,9 +43,9 @@ export interface PartitionStatus<N extends number | bigint = number> {
   readonly consumer?: string
   /**
    * The number of events that a consumer has received and not yet answered. Only the node that the consumer is
-   * connected to knows this number. Other nodes report 0.
+   * connected to knows this number. Other nodes omit it.
    */
-  readonly inFlight: number
+  readonly inFlight?: number
   readonly parked: number
   /** The oldest event that is not settled, if the responding node knows of one. */
   readonly oldest?: { readonly position: N; readonly attempts: number }

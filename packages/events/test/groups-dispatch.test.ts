@@ -261,6 +261,7 @@ test('every node reports a stuck partition, and the node of its consumer says wh
   const end = node.consume('g', () => 'silence', 0)
   await world.scheduler.run(1000)
   expect((await world.ask(statusOf(home, 'g'))).why).toBeUndefined()
+  expect((await world.ask(statusOf(home, 'g'))).partitions[0]).not.toHaveProperty('inFlight')
   await world.scheduler.run(19_000)
   expect((await world.ask(statusOf(home, 'g'))).why).toMatch(
     /^no progress for 1[0-9] s: its consumer is on node n2, so ask that node for the reason$/,

@@ -58,8 +58,10 @@ function Summary({ status: { lag, parked, consumers, definition } }: { readonly 
 function Partitions({ status }: { readonly status: GroupStatus }): JSX.Element {
   const [isAll, setIsAll] = useState(false)
   const end = status.settled + status.lag
+  // If the consumer is on another node, `inFlight` is unknown, and only `settled` shows whether work may be left.
   const behind = status.partitions.filter(
-    ({ oldest, why, inFlight, parked }) => oldest !== undefined || why !== undefined || inFlight + parked > 0,
+    ({ oldest, why, inFlight, parked, settled }) =>
+      oldest !== undefined || why !== undefined || parked > 0 || (inFlight === undefined ? settled < end : inFlight > 0),
   )
   const shown = isAll ? status.partitions : behind
   return (
@@ -114,7 +116,7 @@ function PartitionRow({ partition, end }: { readonly partition: PartitionStatus;
         )}
       </span>
       <span role="gridcell" class="number">
-        {inFlight}
+        {inFlight ?? <span title="Only the consumer's node knows this number.">?</span>}
       </span>
       <span role="gridcell" class={`number ${parked > 0 ? 'bad' : ''}`}>
         {parked}

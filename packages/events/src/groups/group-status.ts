@@ -71,7 +71,7 @@ function partitionStatus(
     partition,
     settled: replayed.size === 0 ? settled : Math.min(settled, lowest(replayed.keys())! - 1),
     ...(consumer !== undefined && { consumer }),
-    inFlight: known?.inFlight ?? 0,
+    ...((known !== undefined || owner === undefined) && { inFlight: known?.inFlight ?? 0 }),
     parked: at.hidden.size === 0 ? parked.size : [...parked.keys()].filter((position) => !at.hidden.has(position)).length,
     ...(position !== undefined && { oldest: { position, attempts: held?.attempts ?? attempts.get(position) ?? 0 } }),
     ...(why !== undefined && { why }),

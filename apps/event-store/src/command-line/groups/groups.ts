@@ -98,7 +98,7 @@ async function printStatus({ output }: CommandRun, status: GroupStatus, isJson: 
   // report.
   const known = status.consumers.length === 0 ? status.why : undefined
   for (const partition of status.partitions.filter(
-    ({ inFlight, parked, oldest, why }) => inFlight + parked > 0 || oldest !== undefined || (why !== undefined && why !== known),
+    ({ inFlight = 0, parked, oldest, why }) => inFlight + parked > 0 || oldest !== undefined || (why !== undefined && why !== known),
   )) {
     await output.line(partitionLine(partition))
   }
@@ -111,7 +111,7 @@ function summaryLine({ group, generation, consumers, settled, lag, parked, why }
 }
 
 function partitionLine({ partition, settled, consumer, inFlight, parked, oldest, why }: PartitionStatus): string {
-  const parts = [`  partition ${partition}  settled ${settled}  in flight ${inFlight}  parked ${parked}`]
+  const parts = [`  partition ${partition}  settled ${settled}  in flight ${inFlight ?? '?'}  parked ${parked}`]
   if (consumer !== undefined) parts.push(printable(consumer))
   if (oldest !== undefined) parts.push(`oldest at ${oldest.position}, attempt ${oldest.attempts}`)
   if (why !== undefined) parts.push(printable(why))

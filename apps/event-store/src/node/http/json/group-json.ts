@@ -49,7 +49,7 @@ export const groupStatusShape = summaryShape
         partition: count,
         settled: positionShape.describe('All events of the partition up to this position are settled.'),
         consumer: z.string().exactOptional(),
-        inFlight: count,
+        inFlight: count.exactOptional().describe('Absent if the consumer is on another node.'),
         parked: count,
         oldest: z
           .object({ position: positionShape, attempts: count })
