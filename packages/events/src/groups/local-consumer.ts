@@ -146,7 +146,7 @@ export class LocalConsumer {
    */
   mayGet(feed: PartitionFeed): boolean {
     if (this.#hasWindow) return true
-    if (this.overdue.size === 0 || this.inFlight.size >= 2 * this.#windowMax) return false
+    if (this.late.size === 0 || this.inFlight.size >= 2 * this.#windowMax) return false
     return !this.inFlight.values().some((event) => event.feed === feed)
   }
 
