@@ -123,7 +123,10 @@ async function readAtSameSlot(
   }
 }
 
-/** The commands of consumer groups do not change events, and their heartbeats keep coming during the checks. */
+/**
+ * Ignores consumer group commands, which never change events. Otherwise, the groups' heartbeats could keep making
+ * `readAtSameSlot` start over.
+ */
 function mayChangeEvents({ entry }: LogSlot): boolean {
   return entry.kind === 'commands' && entry.commands.some((command) => commandKind(toVersion1(command)) !== 'group')
 }
