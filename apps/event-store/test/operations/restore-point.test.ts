@@ -318,3 +318,14 @@ test('an interrupted restore is continued only with the same events', async () =
   await restored.log.read()
   expect(await all(restored.events)).toEqual(events)
 })
+
+test('a restore that cannot open its store leaves it unfounded, so that the node cannot vote with an empty log', async () => {
+  await using node = await openSoloNode(memory())
+  const point = { manifest: await folder.manifest(await backUp(node)), ownPages: [] }
+  const { disk, storage } = memory()
+  const store = memoryLogStore(disk)
+  vi.spyOn(store, 'open').mockRejectedValueOnce(new Error('the journal folder is read-only'))
+  const machine = createEventMachine({ readSide: memoryReadSide({ storage }) }).snapshots
+  await expect(restoreBackup({ folder, point, genesis: soloGenesis, store, machine })).rejects.toThrow('read-only')
+  expect(await store.genesis()).toBeUndefined()
+})

@@ -47,7 +47,8 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
       'wrong_cluster',
       `${node} has the ids of the cluster that the backup was taken from, but a restored cluster needs new ones: restore the first node with --new, and copy its ids to the others (docs/backups.md)`,
     )
-  await store.writeGenesis(genesis)
+  // If the store has another genesis record, this refuses it before `open` takes it over.
+  if ((await store.genesis()) !== undefined) await store.writeGenesis(genesis)
   const recovered = await store.open(node, configuration.cluster)
   const begun = logValue(recovered, installingKey)
   if (recovered.epochs.length > 0 && begun === undefined)
@@ -61,6 +62,8 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
       'already_founded',
       `the store of ${node} has a part of another restore: continue that one with the same --backup and position, or use an empty store`,
     )
+  // Found the store as late as possible. Until the installation has marked it, a node could vote with its empty log.
+  await store.writeGenesis(genesis)
   await installSnapshot({
     logIdentity: bytesToHex(logIdentity(configuration)),
     store,
