@@ -1,5 +1,5 @@
 import type { ProtocolFactory } from '@synod/consensus'
-import { majorityAndFast } from '@synod/consensus/quorums'
+import { majorityAndFast, type FastQuorums } from '@synod/consensus/quorums'
 import { FastPaxos } from './fast-paxos.ts'
 import type { FastPaxosMessage } from './messages.ts'
 import { parseSettings } from './settings.ts'
@@ -17,6 +17,7 @@ export const protocol: ProtocolFactory<FastPaxosMessage> = (options) => {
     capabilities: { leader: false, durability: 'quorumDisk' },
     quorums: majorityAndFast,
     survivors,
-    open: (opened) => FastPaxos.open(opened, majorityAndFast(opened.members), settings),
+    // The host passes the result of `quorums` back to the core.
+    open: (opened) => FastPaxos.open(opened, opened.quorums as FastQuorums, settings),
   }
 }

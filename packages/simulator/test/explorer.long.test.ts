@@ -2,6 +2,7 @@
 import type { Effect, Input, Protocol, ProtocolDefinition } from '@synod/consensus'
 import { protocol as fastPaxos, type FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import { protocol as paxos, type PaxosMessage } from '@synod/consensus-paxos'
+import { coreOf, modes } from '@synod/simulator'
 import { explore, type Bounds } from '@synod/simulator/explorer'
 import { describe, expect, it, vi } from 'vitest'
 
@@ -249,6 +250,14 @@ describe('any core', () => {
 })
 
 describe('a fault in any core is found', () => {
+  it.each(modes.filter((mode) => coreOf(mode).explored !== undefined))(
+    '%s: too small a quorum, within the default bounds',
+    async (core) => {
+      const { violation } = await explore({ ...small, ...coreOf(core).explored?.bounds, core, hasSmallQuorum: true })
+      expect(violation?.what).toMatch(/^agreement/)
+    },
+  )
+
   it('a recovery that does not learn the votes of the fast round', async () => {
     const hide = (effect: Effect<FastPaxosMessage>): Effect<FastPaxosMessage> =>
       effect.kind === 'send' && effect.message.kind === 'promise'

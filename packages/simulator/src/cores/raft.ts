@@ -5,7 +5,7 @@ import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
 /**
  * How the explorer runs Raft. It offers no values to the nodes, because it explores only one slot, and a leader fills
- * that slot with its no-op.
+ * that slot with its no-op. Agreement can still fail, because the no-ops of different terms are different decisions.
  */
 const explored: ExploredCore<RaftMessage> = {
   bounds: { nodes: 3, proposers: 2, values: 0, ballots: 2, rounds: 2, slots: 1 },

@@ -6,6 +6,7 @@
  */
 import { bytesToHex, type NodeId } from '@synod/codec'
 import type { ProtocolDefinition, Quorums } from '@synod/consensus'
+import type { FastQuorums } from '@synod/consensus/quorums'
 import { coreOf } from '../cores/index.ts'
 import { valueText } from '../specification/event-text.ts'
 import type { Bounds } from './bounds.ts'
@@ -92,9 +93,14 @@ export async function explore(bounds: Bounds, options: ExploreOptions = {}): Pro
   return new Search(bounds, setting, options).run()
 }
 
-/** Returns a version of `quorums` whose phase-2 quorums are one node too small. */
-function tooSmall(quorums: Quorums): Quorums {
-  return { ...quorums, phase2: (nodes) => quorums.members.some((missing) => quorums.phase2(new Set([...nodes, missing]))) }
+/** Returns a version of `quorums` whose phase-2 quorums, including those of fast rounds, are one node too small. */
+function tooSmall(quorums: Quorums | FastQuorums): Quorums | FastQuorums {
+  const withOneMore = (nodes: ReadonlySet<NodeId>): Set<NodeId>[] => quorums.members.map((missing) => new Set([...nodes, missing]))
+  return {
+    ...quorums,
+    phase2: (nodes) => withOneMore(nodes).some((more) => quorums.phase2(more)),
+    ...('fast' in quorums && { fast: (nodes: ReadonlySet<NodeId>) => withOneMore(nodes).some((more) => quorums.fast(more)) }),
+  }
 }
 
 class Search {
@@ -263,8 +269,11 @@ class Search {
       const item = this.#sent.item(number)
       if (item.kind !== 'decided') continue
       const before = decided.get(item.index)
-      if (before !== undefined && before !== item.value)
-        return `agreement: slot ${item.index} was decided as ${valueText(before)} and as ${valueText(item.value)}`
+      // Equal decisions are one item. So a second item has another value, or another header (see `learnsHeaders`).
+      if (before !== undefined) {
+        const other = before === item.value ? 'in two different terms' : `and as ${valueText(item.value)}`
+        return `agreement: slot ${item.index} was decided as ${valueText(before)} ${other}`
+      }
       if (!this.#valid.has(item.value)) return `validity: ${valueText(item.value)} was decided at slot ${item.index}, but never offered`
       decided.set(item.index, item.value)
     }

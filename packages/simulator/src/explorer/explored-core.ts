@@ -11,7 +11,10 @@ import type { Bounds } from './bounds.ts'
  * `waitMs`.
  */
 export interface ExploredCore<M> {
-  /** The default bounds of `pnpm explore`. A run within them takes a few minutes at most. */
+  /**
+   * The default bounds of `pnpm explore`. A run within them takes a few minutes at most, and must find a violation if
+   * the quorums are too small.
+   */
   readonly bounds: Pick<Bounds, 'nodes' | 'proposers' | 'values' | 'ballots' | 'rounds' | 'slots'>
   readonly options: CoreOptions
   /**
@@ -20,8 +23,8 @@ export interface ExploredCore<M> {
    */
   readonly hasLeader: boolean
   /**
-   * True if a node needs a decision's header, which contains a term, in order to use the decision. If false, headers
-   * are ignored.
+   * True if a node needs a decision's header, which contains a term, in order to use the decision. The nodes must then
+   * agree on the header too. If false, headers are ignored.
    */
   readonly learnsHeaders: boolean
   /** The messages that a starting node receives from each of the other nodes. */
