@@ -73,7 +73,7 @@ describe('pnpm simulate', () => {
     async ({ more, suffix }) => {
       const args = ['--protocol', 'basic', '--fault', 'send-before-sync', '--seeds', '5000', '--threads', '1', ...more]
       const state = (): { failed: { seed: number }[]; figures: { basic: { seeds: number } } } =>
-        JSON.parse(readFileSync(join(folder, `basic-send-before-sync${suffix}.json`), 'utf8'))
+        JSON.parse(readFileSync(join(folder, `basic-send-before-sync${suffix}-seeds-5000.json`), 'utf8'))
       const first = await interrupted(args, /^basic \d+ /m)
       expect(first.text).toContain('Interrupted. Run the same command again to continue.')
       expect(first.code).toBe(1)
@@ -87,6 +87,19 @@ describe('pnpm simulate', () => {
     },
     240_000,
   )
+
+  test('a run with another limit does not continue an interrupted run', async () => {
+    const args = ['--protocol', 'raft', '--short', '--threads', '1']
+    await interrupted([...args, '--seeds', '2000'], /seeds, .* simulated hours/)
+    expect((await simulate([...args, '--seeds', '1'])).text).toMatch(/^1 of 1 seeds/)
+  }, 240_000)
+
+  test('a run does not continue if its earlier seeds ran on other code', async () => {
+    writeFileSync(join(folder, 'fast.json'), JSON.stringify({ version: 2, next: 200, done: [], failed: [], figures: {} }))
+    const refused = await interrupted(['--protocol', 'fast', '--threads', '1'], /seeds, .* simulated hours/)
+    expect(refused.code).toBe(1)
+    expect(refused.errors).toMatch(/^error: the code has changed since .*fast\.json was written: remove it to start again$/m)
+  }, 240_000)
 
   test.each([
     [['--seed', '1.5'], /'1\.5' is invalid\. Expected a whole number above 0/],
@@ -102,10 +115,10 @@ describe('pnpm simulate', () => {
   })
 
   test('if the saved state cannot be read, the error names the file and says what to do', async () => {
-    writeFileSync(join(folder, 'multi.json'), '{"version":2')
+    writeFileSync(join(folder, 'multi-seeds-1.json'), '{"version":2')
     const refused = await simulate(['--protocol', 'multi', '--seeds', '1', '--threads', '1'])
     expect(refused.code).toBe(1)
-    expect(refused.errors).toMatch(/^error: .*multi\.json is damaged: remove it to start again$/m)
+    expect(refused.errors).toMatch(/^error: .*multi-seeds-1\.json is damaged: remove it to start again$/m)
     expect(refused.text).toBe('')
   })
 

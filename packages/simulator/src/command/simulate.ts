@@ -8,7 +8,7 @@ import { traceText } from '../world/trace.ts'
 import { add, figuresText } from './figures.ts'
 import { runPool } from './seed-pool.ts'
 import { differences, type SeedReport, type SeedTask } from './seed-task.ts'
-import { readState, writeState, type SeedFailure, type SimulateState } from './state-file.ts'
+import { codeVersion, readState, writeState, type SeedFailure, type SimulateState } from './state-file.ts'
 
 export interface SimulateOptions {
   readonly modes: readonly Mode[]
@@ -52,10 +52,12 @@ async function runOne({ modes, isShort, folder }: SimulateOptions, seed: number)
 
 async function runMany(options: SimulateOptions): Promise<number> {
   const { modes, threads, isShort, folder, minutes, from, faultsPlanted } = options
-  const labels = [...modes, ...(isShort ? ['short'] : []), ...faultsPlanted, ...(from === undefined ? [] : ['from', from])]
+  const limits = (['from', 'seeds', 'minutes'] as const).flatMap((name) => (options[name] === undefined ? [] : [name, options[name]]))
+  const labels = [...modes, ...(isShort ? ['short'] : []), ...faultsPlanted, ...limits]
   const file = join(folder, `${labels.join('-')}.json`)
-  const known = readState(file)
-  const state: SimulateState = known ?? { version: 2, next: from ?? 1, done: [], failed: [], figures: {} }
+  const version = codeVersion()
+  const known = readState(file, version)
+  const state: SimulateState = known ?? { version, next: from ?? 1, done: [], failed: [], figures: {} }
   if (known !== undefined)
     console.log(`Continuing from seed ${known.next}, where the last run was interrupted. To start again, remove ${file}`)
   const wanted = options.seeds ?? (minutes === undefined ? seedsDefault : Infinity)
@@ -90,10 +92,7 @@ async function runMany(options: SimulateOptions): Promise<number> {
   return failed.length > 0 ? 1 : 0
 }
 
-/**
- * Runs a failed seed again to get its trace. The seed may pass this time, if it failed in an earlier run and the
- * product has been fixed since.
- */
+/** Runs a failed seed again to get its trace, and says so if the seed passes this time. */
 async function replay({ mode, seed, violations }: SeedFailure, { folder, isShort, faultsPlanted }: SimulateOptions): Promise<void> {
   const how = `${isShort ? ' --short' : ''}${faultsPlanted.length === 0 ? '' : ` --fault ${faultsPlanted.join(' ')}`}`
   const command = `pnpm simulate --protocol ${mode} --seed ${seed}${how}   # ${violations.map(({ kind }) => kind).join(', ')}`

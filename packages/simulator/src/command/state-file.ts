@@ -1,12 +1,14 @@
 /** Saves the progress of a run of many seeds, so that the next run can continue if this one is interrupted. */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { createHash } from 'node:crypto'
+import { globSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import type { Violation } from '../checkers/violation.ts'
 import type { Mode } from '../cores/index.ts'
 import type { Figures } from './figures.ts'
 
 export interface SimulateState {
-  readonly version: 2
+  /** The hash of the code that ran the seeds. Their results say nothing about other code. */
+  readonly version: string
   /** All seeds below this one are done, in every mode. */
   next: number
   /** The seeds from `next` upwards that have already finished, as `mode/seed`. */
@@ -28,11 +30,19 @@ export class StateFileError extends Error {
   override readonly name = 'StateFileError'
 }
 
+/** Returns a hash of the sources of all packages. */
+export function codeVersion(): string {
+  const cwd = join(import.meta.dirname, '../../..')
+  const hash = createHash('sha1')
+  for (const file of globSync('*/src/**/*.{ts,txt}', { cwd }).toSorted()) hash.update(readFileSync(join(cwd, file)))
+  return hash.digest('hex')
+}
+
 /**
  * Reads the saved state. Returns undefined if the file does not exist. Throws a StateFileError if the file is damaged
  * or was written by another version.
  */
-export function readState(file: string): SimulateState | undefined {
+export function readState(file: string, version: string): SimulateState | undefined {
   let text: string
   try {
     text = readFileSync(file, 'utf8')
@@ -46,7 +56,7 @@ export function readState(file: string): SimulateState | undefined {
   } catch (error) {
     throw new StateFileError(`${file} is damaged: remove it to start again`, { cause: error })
   }
-  if (state.version !== 2) throw new StateFileError(`${file} was written by another version: remove it to start again`)
+  if (state.version !== version) throw new StateFileError(`the code has changed since ${file} was written: remove it to start again`)
   return state
 }
 
