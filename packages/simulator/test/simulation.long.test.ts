@@ -26,6 +26,8 @@ function requireReplayed(mode: (typeof modes)[number], counts: Readonly<Record<s
     'crashInTurn',
     'pause',
     'wipe',
+    'setBack',
+    'damage',
     'syncsFailed',
     'writesDropped',
     'framesLost',
@@ -33,7 +35,7 @@ function requireReplayed(mode: (typeof modes)[number], counts: Readonly<Record<s
     'framesVeryLate',
     'cuts',
   ]
-  expect(faults.filter((fault) => counts[fault] === undefined)).toEqual([])
+  expect(faults.filter((fault) => (counts[fault] ?? 0) === 0)).toEqual([])
   const total = (name: string): number => counts[`specification ${name}`] ?? 0
   expect(total('steps')).toBeGreaterThan(200_000)
   expect(total('chosen')).toBeGreaterThan(25 * seeds)

@@ -23,23 +23,23 @@ export class FaultInjector {
   begin(): void {
     const { nodes } = this.#options
     for (const node of nodes) {
-      this.#scheduleAtRate('crash', () => node.crash('crash'))
-      this.#scheduleAtRate('crashInTurn', () => this.#crashInTurn(node))
-      this.#scheduleAtRate('stop', () => node.stop())
-      this.#scheduleAtRate('pause', () => this.#pause(node))
+      this.#attemptAtRate('crash', () => this.#crash(node))
+      this.#attemptAtRate('crashInTurn', () => this.#crashInTurn(node))
+      this.#attemptAtRate('stop', () => node.stop())
+      this.#attemptAtRate('pause', () => this.#pause(node))
       this.#scheduleAtRate('stall', () => this.#stall(node))
-      this.#scheduleAtRate('failSync', () => node.fail('sync'))
-      this.#scheduleAtRate('failFlush', () => node.fail('flush'))
-      this.#scheduleAtRate('wipe', () => this.#wipe(node))
-      this.#scheduleAtRate('setBack', () => this.#setBack(node))
-      this.#scheduleAtRate('damage', () => this.#damage(node))
+      this.#attemptAtRate('failSync', () => node.fail('sync'))
+      this.#attemptAtRate('failFlush', () => node.fail('flush'))
+      this.#attemptAtRate('wipe', () => this.#wipe(node))
+      this.#attemptAtRate('setBack', () => this.#setBack(node))
+      this.#attemptAtRate('damage', () => this.#damage(node))
     }
-    this.#scheduleAtRate('crashAll', () => this.#crashAll())
+    this.#attemptAtRate('crashAll', () => this.#crashAll())
     if (nodes.length === 1) return
     this.#scheduleAtRate('cutLink', () => this.#breakLink('cut'))
     this.#scheduleAtRate('clogLink', () => this.#breakLink('clog'))
     this.#scheduleAtRate('partition', () => this.#partition())
-    if (nodes.length > 2) this.#scheduleAtRate('strike', () => this.#attackDurability())
+    if (nodes.length > 2) this.#attemptAtRate('strike', () => this.#attackDurability())
     this.#scheduleAtRate('swizzle', () => this.#swizzle())
     this.#scheduleAtRate('lag', () => this.#lag())
     this.#scheduleAtRate('move', () => this.#move())
@@ -59,13 +59,21 @@ export class FaultInjector {
     this.#after(random.exponential(plan.downMsMean), () => node.start())
   }
 
+  /** Schedules a fault that always takes effect, and counts it. */
   #scheduleAtRate(name: keyof FaultRates, run: () => void): void {
-    const { random, plan, tally } = this.#options
+    this.#attemptAtRate(name, () => {
+      this.#count(name)
+      run()
+    })
+  }
+
+  /** Schedules a fault that may come to nothing. Such a fault is counted where it takes effect. */
+  #attemptAtRate(name: keyof FaultRates, run: () => void): void {
+    const { random, plan } = this.#options
     const rate = plan.faults[name]
     if (rate === 0) return
     const next = (): void => {
       this.#after(random.exponential(1000 / rate), () => {
-        tally.add(name)
         run()
         next()
       })
@@ -73,10 +81,20 @@ export class FaultInjector {
     next()
   }
 
+  #count(name: keyof FaultRates): void {
+    this.#options.tally.add(name)
+  }
+
+  #crash(node: SimNode): void {
+    if (node.isUp) this.#count('crash')
+    node.crash('crash')
+  }
+
   /** Crashes all nodes together, either immediately or just after a randomly chosen node has written something. */
   #crashAll(): void {
     const { random, nodes } = this.#options
     const crash = (): void => {
+      if (nodes.some(({ isUp }) => isUp)) this.#count('crashAll')
       for (const node of nodes) node.crash('all at once')
     }
     const { simProcess } = random.pick(nodes)
@@ -85,12 +103,16 @@ export class FaultInjector {
   }
 
   #crashInTurn(node: SimNode): void {
-    node.simProcess?.dieAfterCalls(this.#options.random.integer(1, 12), () => node.crash('in the middle of a turn'))
+    node.simProcess?.dieAfterCalls(this.#options.random.integer(1, 12), () => {
+      this.#count('crashInTurn')
+      node.crash('in the middle of a turn')
+    })
   }
 
   #pause(node: SimNode): void {
     const { random, plan } = this.#options
     const { simProcess } = node
+    if (simProcess?.isPaused === false) this.#count('pause')
     node.pause()
     this.#after(random.exponential(plan.pauseMsMean), () => {
       if (node.simProcess === simProcess) node.resume()
@@ -103,7 +125,9 @@ export class FaultInjector {
   }
 
   #wipe(node: SimNode): void {
-    if (this.#mayLoseVote()) node.wipe()
+    if (!this.#mayLoseVote()) return
+    this.#count('wipe')
+    node.wipe()
   }
 
   /**
@@ -115,7 +139,9 @@ export class FaultInjector {
     if (node.disk.incarnation === undefined) return
     const copy = node.disk.copy()
     this.#after(random.chance(0.3) ? 0 : random.exponential(plan.partitionMsMean), () => {
-      if (this.#mayLoseVote()) node.setBack(copy, 'the simulator took an older copy')
+      if (!this.#mayLoseVote()) return
+      this.#count('setBack')
+      node.setBack(copy, 'the simulator took an older copy')
     })
   }
 
@@ -124,7 +150,9 @@ export class FaultInjector {
    * to be running.
    */
   #damage(node: SimNode): void {
-    if (!node.disk.isDamaged && this.#mayLoseVote()) node.disk.damage(this.#options.random)
+    if (node.disk.isDamaged || !this.#mayLoseVote()) return
+    node.disk.damage(this.#options.random)
+    if (node.disk.isDamaged) this.#count('damage')
   }
 
   /** True if the remaining nodes would still be a quorum after one more node lost its vote or some of its slots. */
@@ -235,6 +263,7 @@ export class FaultInjector {
     world.after(random.exponential(300), () => {
       victim.simProcess?.dieAfterWrite(random.integer(2, 4), () => {
         if (this.#isOver) return
+        this.#count('strike')
         victim.crash('struck')
         // Wait for the victim's last messages to arrive before changing the links.
         this.#after(plan.network.delayMsMin + 3 * plan.network.delayMsMean, () => {

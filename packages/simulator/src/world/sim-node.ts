@@ -162,6 +162,7 @@ export class SimNode {
     if (serving === undefined || this.#isStopping) return
     this.#isStopping = true
     this.#trace('stop', '')
+    this.#environment.tally.add('stop')
     const { simProcess, log, events } = serving
     const close = async (): Promise<void> => {
       if (this.#random.chance(0.5)) await log.stepDown()
