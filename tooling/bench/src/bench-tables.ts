@@ -2,7 +2,7 @@ import type { AppendFigures } from './append-work.ts'
 import type { BenchResult } from './bench.ts'
 import type { Comparison } from './compare.ts'
 import { conditionalGoals, residentBytesGoal, type Measure } from './goals.ts'
-import { spreadOf, verdictText, type Spread } from './ratios.ts'
+import { isWithin, spreadOf, verdictText, type Spread } from './ratios.ts'
 import type { StoreKey } from './target.ts'
 import { whole } from './whole.ts'
 
@@ -66,7 +66,9 @@ function conditionalTable({ conditional }: BenchResult): BenchTable {
     const dividedBy = (kind: 'plain' | 'etcd', { appendsPerSecond }: typeof plain): string[] => {
       const ratio = under.appendsPerSecond / appendsPerSecond
       const cell = times(ratio, spreadOf(ratesOf('conditional'), ratesOf(kind)))
-      return [`${name}, conditional ÷ ${kind}`, '', cell, '', '', '', verdictText(ratio, conditionalGoals[kind])]
+      const hasFailures = rounds.some((round) => round.conditional.failures + (round[kind]?.failures ?? 0) > 0)
+      const goal = conditionalGoals[kind]
+      return [`${name}, conditional ÷ ${kind}`, '', cell, '', '', '', verdictText(!hasFailures && isWithin(ratio, goal), goal)]
     }
     return [
       [name, 'none', ...appendCells(plain), ''],
@@ -109,13 +111,13 @@ function liveTable({ live, comparisons, plan }: BenchResult): BenchTable {
 }
 
 function memoryTable({ memory }: BenchResult): BenchTable {
-  const rows = memory.flatMap(({ name, nodes }) =>
+  const rows = memory.flatMap(({ name, nodes, failure }) =>
     nodes.map(({ id, isLeader, mostBytes, middleBytes, endBytes, postgresBytes }) => [
       `${name}, ${id}${isLeader ? ', leader' : ''}`,
       mebibytes(mostBytes),
       times(endBytes / middleBytes),
       postgresBytes === undefined ? '–' : mebibytes(postgresBytes),
-      `≤ ${mebibytes(residentBytesGoal)} ${mostBytes <= residentBytesGoal ? 'met' : 'missed'}`,
+      `≤ ${mebibytes(residentBytesGoal)} ${failure === undefined && mostBytes <= residentBytesGoal ? 'met' : 'missed'}`,
     ]),
   )
   const [first] = memory
@@ -164,8 +166,8 @@ function divided({ store, peer }: Comparison, figures: readonly { readonly store
   return `${nameOf(store)} ÷ ${nameOf(peer)}`
 }
 
-function goalOf({ goal, ratios }: Comparison): string {
-  return goal === undefined ? '' : `${measureNames[goal.measure]}${verdictText(ratios[goal.measure] ?? Number.NaN, goal)}`
+function goalOf({ goal }: Comparison): string {
+  return goal === undefined ? '' : `${measureNames[goal.measure]}${verdictText(goal.isMet, goal)}`
 }
 
 function ratioCells({ ratios, spreads }: Comparison, ...measures: readonly Measure[]): string[] {

@@ -46,7 +46,7 @@ export async function benchCatchUp(options: CatchUpOptions): Promise<CatchUpFigu
 
 export function catchUpReport({ missedEvents, appendsPerSecond, appliedEvents, seconds, failedAppends }: CatchUpFigures): string {
   const rate = appliedEvents / seconds
-  const verdict = `≥ ${whole(catchUpEventsPerSecondGoal)} ${rate >= catchUpEventsPerSecondGoal ? 'met' : 'missed'}`
+  const verdict = `≥ ${whole(catchUpEventsPerSecondGoal)} ${failedAppends === 0 && rate >= catchUpEventsPerSecondGoal ? 'met' : 'missed'}`
   return [
     `load       a node missed ${whole(missedEvents)} events, appended at ${whole(appendsPerSecond)}/s; the appends went on while it caught up`,
     ...(failedAppends > 0 ? [`FAILURES   ${failedAppends} appends failed`] : []),

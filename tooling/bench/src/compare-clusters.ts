@@ -9,7 +9,7 @@ import type { ClusterGoal } from './goals.ts'
 import { describeMachine } from './machine.ts'
 import { medianOf } from './median-of.ts'
 import { processorSeconds } from './processor-time.ts'
-import { verdictText } from './ratios.ts'
+import { isWithin, verdictText } from './ratios.ts'
 import { runRound, type Round } from './run-round.ts'
 import { startSynodStore, type SynodStoreOptions } from './synod-store.ts'
 import type { RunningStore, Target } from './target.ts'
@@ -142,14 +142,14 @@ export function comparedReport(
       table.push([String(one.inFlight), name, ...medians, `× ${spread}`])
     }
   }
+  const failures = figures.flatMap(({ base, other }) => [...base, ...other]).reduce((sum, round) => sum + round.failures, 0)
   const verdicts = goals.flatMap((goal) => {
     const measured = figures.find(({ inFlight }) => inFlight === goal.inFlight)
     if (measured === undefined) return []
     const ratio = ratioOf(measured, goal.measure)
     const what = `${goalNames[goal.measure]} with ${goal.inFlight} in flight, ${names[1]} ÷ ${names[0]}`
-    return `goal       ${what}: × ${ratio.toFixed(2)} (${verdictText(ratio, goal)})`
+    return `goal       ${what}: × ${ratio.toFixed(2)} (${verdictText(failures === 0 && isWithin(ratio, goal), goal)})`
   })
-  const failures = figures.flatMap(({ base, other }) => [...base, ...other]).reduce((sum, round) => sum + round.failures, 0)
   return [
     `machine    ${cores} cores (${processor}), load ${loadavg()[0]!.toFixed(2)}; a write and its fdatasync take ${syncMilliseconds.toFixed(2)} ms`,
     `load       ${figures[0]?.other.length} rounds of each cluster, in turn; three nodes; an answered append is on disk at two of them`,

@@ -20,7 +20,7 @@ interface Measured {
   readonly store: StoreKey
   readonly inFlight?: number
   readonly median: Readonly<Partial<Record<Measure, number>>>
-  readonly rounds: readonly Measured['median'][]
+  readonly rounds: readonly (Measured['median'] & { readonly failures?: number; readonly missing?: number })[]
 }
 
 const measures: readonly Measure[] = ['appendsPerSecond', 'eventsPerSecond', 'p50Milliseconds', 'p99Milliseconds']
@@ -74,6 +74,8 @@ function comparison(work: Goal['work'], own: Measured, peer: Measured, goal: Goa
     const spread = spreadOf(figuresOf(own), figuresOf(peer))
     if (spread !== undefined) spreads[measure] = spread
   }
+  // The figures leave out failed appends and missing events, so a measurement that had any cannot meet a goal.
+  const hasFailures = [...own.rounds, ...peer.rounds].some(({ failures = 0, missing = 0 }) => failures + missing > 0)
   return {
     work,
     ...(own.inFlight !== undefined && { inFlight: own.inFlight }),
@@ -81,7 +83,7 @@ function comparison(work: Goal['work'], own: Measured, peer: Measured, goal: Goa
     peer: peer.store,
     ratios,
     spreads,
-    ...(goal !== undefined && { goal: judged(goal, ratios[goal.measure]) }),
+    ...(goal !== undefined && { goal: judged(goal, hasFailures ? undefined : ratios[goal.measure]) }),
   }
 }
 

@@ -106,33 +106,36 @@ const deadline = setTimeout(
 
 const report = (message: string): void => void process.stderr.write(`${(performance.now() / 1000).toFixed(0).padStart(4)} s  ${message}\n`)
 
-async function measure(): Promise<string> {
+async function measure(): Promise<{ readonly figures: unknown; readonly text: string }> {
   const { signal } = ending
-  const { against: commit, security, growth, catchUp, rounds, json } = options
+  const { against: commit, security, growth, catchUp, rounds } = options
   const compared = { rounds, roundMilliseconds: options.quick ? 750 : 2_500, warmUpMilliseconds: 5_000, loads: plan.loads, report, signal }
   if (commit !== undefined) {
     const figures = await benchAgainst(commit, compared)
-    return json ? JSON.stringify(figures) : againstReport(commit, figures)
+    return { figures, text: againstReport(commit, figures) }
   }
   if (security) {
     const figures = await benchSecurity(compared)
-    return json ? JSON.stringify(figures) : securityReport(figures)
+    return { figures, text: securityReport(figures) }
   }
   if (growth) {
     const streams = options.quick ? grownStreams / 10 : grownStreams
     const figures = await benchGrowth({ ...compared, streams })
-    return json ? JSON.stringify(figures) : growthReport(streams, figures)
+    return { figures, text: growthReport(streams, figures) }
   }
   if (catchUp) {
     const figures = await benchCatchUp({ missedEvents: options.quick ? 100_000 : 1_000_000, appendsPerSecond: 5_000, report, signal })
-    return json ? JSON.stringify(figures) : catchUpReport(figures)
+    return { figures, text: catchUpReport(figures) }
   }
   const result = await bench({ plan, ...(options.only !== undefined && { stores: options.only }), works: chosenWorks, report, signal })
-  return json ? JSON.stringify(result) : options.markdown ? benchMarkdown(result) : benchReport(result)
+  return { figures: result, text: options.markdown ? benchMarkdown(result) : benchReport(result) }
 }
 
 try {
-  process.stdout.write(`${await measure()}\n`)
+  const { figures, text } = await measure()
+  process.stdout.write(`${options.json ? JSON.stringify(figures) : text}\n`)
+  const failure = /^FAILURES +(.*)/m.exec(text)?.[1]
+  if (failure !== undefined) throw new BenchError(`the figures cannot be trusted: ${failure}`)
 } catch (thrown) {
   // An aborted timer rejects with an AbortError, which does not say why the run was stopped.
   const error: unknown = ending.signal.reason ?? thrown

@@ -25,7 +25,7 @@ export function isWithin(ratio: number, { atLeast = 0, atMost = Infinity }: Boun
 }
 
 /** Returns a text such as `≥ 2.00 met`. */
-export function verdictText(ratio: number, bound: Bound): string {
+export function verdictText(isMet: boolean, bound: Bound): string {
   const text = bound.atLeast === undefined ? `≤ ${bound.atMost?.toFixed(2)}` : `≥ ${bound.atLeast.toFixed(2)}`
-  return `${text} ${isWithin(ratio, bound) ? 'met' : 'missed'}`
+  return `${text} ${isMet ? 'met' : 'missed'}`
 }

@@ -1,8 +1,18 @@
-import { againstReport, benchMarkdown, benchReport, compare, eventBody, eventBytes, type BenchResult } from '@synod/bench'
+import {
+  againstReport,
+  benchMarkdown,
+  benchReport,
+  catchUpReport,
+  compare,
+  eventBody,
+  eventBytes,
+  securityReport,
+  type BenchResult,
+} from '@synod/bench'
 import { expect, it } from 'vitest'
 
 const median = { appendsPerSecond: 1234.4, p50Milliseconds: 1.5, p99Milliseconds: 20, loadCores: 0.25, storeSecondsPer1000: 0.125 }
-const ofAppend = { durable: 'on two disks', client: 'by hand', rounds: [{ ...median, appends: 10, failures: 3, failure: 'busy' }] }
+const ofAppend = { durable: 'on two disks', client: 'by hand', rounds: [{ ...median, appends: 10, failures: 0 }] }
 
 it('prints the machine, the missing stores and the failures before the figures, and says in every line what is durable', () => {
   const lines = benchReport(resultOf()).split('\n')
@@ -19,7 +29,7 @@ it('prints the machine, the missing stores and the failures before the figures, 
 })
 
 it('prints each goal beside its ratio, and says whether it is met', () => {
-  const text = benchReport(resultOf())
+  const text = benchReport(resultOf({ hasFailures: false }))
   expect(text).toMatch(/Synod ÷ JetStream +│ +× 2\.00 │.*│ ≥ 2\.00 met/)
   expect(text).toMatch(/Synod ÷ JetStream +│ +× 0\.50 │.*│ ≥ 2\.00 missed/)
   expect(text).toMatch(/Synod ÷ JetStream +│ +× 2\.00 │ +× 4\.00 │.*│ p99 ≤ 2\.00 missed/)
@@ -30,7 +40,7 @@ it('prints each goal beside its ratio, and says whether it is met', () => {
 })
 
 it('says that a goal is missed if one of the two stores answered nothing', () => {
-  const result = resultOf()
+  const result = resultOf({ hasFailures: false })
   const nothing = { ...median, appendsPerSecond: 0, p50Milliseconds: 0, p99Milliseconds: 0 }
   const append = [
     { ...ofAppend, store: 'synod', name: 'Synod', inFlight: 1, median: nothing },
@@ -39,6 +49,22 @@ it('says that a goal is missed if one of the two stores answered nothing', () =>
   const conditional = [{ ...result.conditional[0]!, etcd: nothing }]
   const text = benchReport({ ...result, append, conditional, comparisons: compare({ ...result, append }) })
   expect(text.match(/(Synod|conditional) ÷ etcd.*/g)?.map((line) => /met|missed/.exec(line)?.[0])).toEqual(['missed', 'missed'])
+})
+
+it.each([
+  { hasFailures: false, met: 6 },
+  { hasFailures: true, met: 0 },
+])('lets only a measurement without failures meet its goal: %j', ({ hasFailures, met }) => {
+  const result = resultOf({ hasFailures })
+  const live = result.live.map((one) => ({ ...one, median: { ...one.median, p99Milliseconds: 1 } }))
+  const memory = result.memory.map((one) => ({ ...one, nodes: one.nodes.map((node) => ({ ...node, mostBytes: 1 })) }))
+  const round = { ...result.append[0]!.rounds[0]!, nodeMicroseconds: 1, postgresMicroseconds: 1 }
+  const text = [
+    benchReport({ ...result, live, memory, comparisons: compare({ ...result, live }) }),
+    securityReport([{ inFlight: 256, base: [round], other: [{ ...round, failures: 0 }] }]),
+    catchUpReport({ missedEvents: 1, appendsPerSecond: 1, appliedEvents: 100_000, seconds: 1, failedAppends: round.failures }),
+  ].join('\n')
+  expect(text.match(/\d met\b/g) ?? []).toHaveLength(met)
 })
 
 it('prints the cost of each protocol relative to Multi-Paxos, and the longest pause after each kind of kill', () => {
@@ -101,9 +127,10 @@ it('makes events of exactly the given size', () => {
   for (const number of [0, 7, 199_999, 10 ** 11]) expect(Buffer.byteLength(JSON.stringify(eventBody(number)))).toBe(eventBytes)
 })
 
-function resultOf(): BenchResult {
+function resultOf({ hasFailures = true } = {}): BenchResult {
+  const round = { ...ofAppend.rounds[0]!, failures: hasFailures ? 3 : 0, failure: 'busy' }
   const append = [
-    { ...ofAppend, store: 'synod', name: 'Synod', inFlight: 256, median },
+    { ...ofAppend, store: 'synod', name: 'Synod', inFlight: 256, median, rounds: [round] },
     {
       ...ofAppend,
       store: 'jetstream',
@@ -114,7 +141,7 @@ function resultOf(): BenchResult {
     },
   ] as const
   const under = { ...median, appendsPerSecond: 400 }
-  const failed = { ...ofAppend.rounds[0]!, failure: 'condition' }
+  const failed = { ...round, failure: 'condition' }
   const conditional = [
     {
       store: 'synod',
@@ -133,7 +160,7 @@ function resultOf(): BenchResult {
   ] as const
   const delivery = { p50Milliseconds: 2, p99Milliseconds: 4, eventsPerSecond: 1000 }
   const live = [
-    { store: 'synod', name: 'Synod', subscriber: 'a', median: delivery, rounds: [{ ...delivery, missing: 2 }] },
+    { store: 'synod', name: 'Synod', subscriber: 'a', median: delivery, rounds: [{ ...delivery, missing: hasFailures ? 2 : 0 }] },
     { store: 'jetstream', name: 'JetStream', subscriber: 'b', median: { ...delivery, p50Milliseconds: 1, p99Milliseconds: 1 }, rounds: [] },
   ] as const
   const pauses = [
@@ -145,7 +172,7 @@ function resultOf(): BenchResult {
       ...append[0],
       protocol: 'Multi-Paxos',
       median: { ...median, perAppend: { messages: 4.126, commits: 3 } },
-      rounds: [{ ...ofAppend.rounds[0]!, failures: 5, failure: 'unavailable' }],
+      rounds: [{ ...ofAppend.rounds[0]!, failures: hasFailures ? 5 : 0, failure: 'unavailable' }],
       pauses: [{ killed: 'leader', milliseconds: [500, 700, 600] }],
     },
     { ...append[1], store: 'synod-jetstream', protocol: 'JetStream R3', pauses },
@@ -172,7 +199,17 @@ function resultOf(): BenchResult {
     conditional,
     replay,
     live,
-    memory: [{ store: 'synod', name: 'Synod', inFlight: 256, seconds: 1, appendsPerSecond: 1, nodes: [node], failure: 'n1 ended' }],
+    memory: [
+      {
+        store: 'synod',
+        name: 'Synod',
+        inFlight: 256,
+        seconds: 1,
+        appendsPerSecond: 1,
+        nodes: [node],
+        ...(hasFailures && { failure: 'n1 ended' }),
+      },
+    ],
     protocols,
     comparisons: compare({ append, replay, live }),
     missing: [{ store: 'Third', why: 'not installed' }],
