@@ -94,8 +94,10 @@ export function isMember({ latest }: Run, id: NodeId): boolean {
 function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): boolean {
   const hasFormerEnded = serving.some(({ disk }) => disk.chain?.current.configuration.epoch === latest.configuration.epoch)
   return [latest.configuration, ...(hasFormerEnded ? [] : [latest.former])].some(({ voters }) => {
-    // A vote belongs to one incarnation of a disk.
-    const healthy = voters.filter(({ node, incarnation }) => nodes.some(({ id, disk }) => id === node && disk.incarnation === incarnation))
+    // A vote belongs to one incarnation of a disk. But a node has no excuse for losing the vote of an unharmed disk.
+    const healthy = voters.filter(({ node, incarnation }) =>
+      nodes.some(({ id, disk }) => id === node && (!disk.wasHarmed || disk.incarnation === incarnation)),
+    )
     return healthy.length * 2 <= voters.length
   })
 }

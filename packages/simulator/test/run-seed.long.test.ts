@@ -25,3 +25,15 @@ test('a fault is counted only if it happened', async () => {
     expect((counts['setBack'] ?? 0) + (counts['copies restored'] ?? 0)).toBe(setBack.mock.calls.length)
   }
 }, 240_000)
+
+test('a seed fails if nodes give up their votes although the simulator has not harmed their disks', async () => {
+  // Every store wrongly reports that it has lost writes.
+  // oxlint-disable-next-line typescript/unbound-method -- It is called with a disk below.
+  const { writeGenesis } = Disk.prototype
+  vi.spyOn(Disk.prototype, 'writeGenesis').mockImplementation(function (this: Disk, genesis) {
+    writeGenesis.call(this, genesis)
+    this.content.setBack(this.content.copy(), 'a false alarm')
+  })
+  const { violations } = await runSeed({ mode: 'raft', seed: 1, isShort: true })
+  expect(violations.map(({ kind }) => kind)).toEqual(['liveness'])
+}, 240_000)

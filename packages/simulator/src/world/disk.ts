@@ -71,6 +71,8 @@ export class Disk {
   onFailed: () => void = () => {}
   /** No sync ends before this time. */
   stalledUntil = 0
+  /** True if the simulator has ever wiped this disk, set it back or damaged it. */
+  wasHarmed = false
 
   /**
    * `pieceBytes` is the size of the pieces that are reclaimed. If it is omitted, the default of `MemoryDisk` applies.
@@ -161,6 +163,7 @@ export class Disk {
    */
   setBack({ content, given, genesis, chain, incarnation, keys }: DiskCopy, why: string | undefined): void {
     this.crash()
+    this.wasHarmed = true
     this.keys.setBack(keys)
     this.#disk.setBack(content, why)
     this.#given = new Set(given)
@@ -173,6 +176,7 @@ export class Disk {
   damage(random: Random): void {
     const decided = [...this.#disk.copy().epochs].filter(([, { decidedThrough }]) => decidedThrough > 0)
     if (decided.length === 0) return
+    this.wasHarmed = true
     const [epoch, { decidedThrough }] = random.pick(decided)
     const first = random.integer(1, decidedThrough)
     for (let index = first; index <= Math.min(decidedThrough, first + random.integer(0, 20)); index++) this.#disk.damage(epoch, index)
@@ -189,6 +193,7 @@ export class Disk {
 
   wipe(): void {
     this.crash()
+    this.wasHarmed = true
     this.keys.setBack()
     this.#incarnation = undefined
     this.#given.clear()
