@@ -328,3 +328,12 @@ test('a node that follows an epoch without a vote counts the entries that it fet
   await cluster.until(() => cluster.node('n3').list.length === 3)
   expect(cluster.node('n3').log.counters()['entriesFetched']).toBeGreaterThanOrEqual(3)
 })
+
+test('a node catches up if it has missed more epochs than one proof lists', async () => {
+  cluster = await LogCluster.open()
+  await cluster.crash('n3')
+  for (let round = 0; round < 40; round++) await cluster.change('n1', to(round % 2 === 0 ? 'basic' : 'multi'))
+  await cluster.start('n3')
+  await cluster.until(() => cluster.node('n3').log.status().epoch === 41)
+  expect(await cluster.propose('n3', 'on')).toMatchObject({ kind: 'answered', output: 1 })
+})

@@ -106,3 +106,88 @@ test.each(['n1', 'n3'])(
     for (const id of cluster.members) expect(cluster.node(id).list).toEqual(['1', '2', '3', '4'])
   },
 )
+
+test.each([10, 30, 50, 70])('a survivor that crashes %i ms after a forced end can start again', async (afterMs) => {
+  cluster = await LogCluster.openFive()
+  await cluster.change('n1', { kind: 'switch', protocol: 'strict', protocolOptions: 'multi' })
+  await cluster.propose('n1', 'before')
+  await cluster.converge()
+  const lost = ['n3', 'n4', 'n5']
+  for (const id of lost) await cluster.crash(id)
+  await cluster.until(() => ['n1', 'n2'].every(isUnavailable))
+  cluster.writeMs.set('n2', 20)
+  await beginForcedEpoch('n1', lost)
+  await cluster.scheduler.run(afterMs)
+  await cluster.crash('n2')
+  await cluster.start('n2')
+  expect(await cluster.propose('n2', 'on')).toMatchObject({ kind: 'answered', output: 2 })
+})
+
+/** Ends the epoch by force, without waiting for the other survivors to follow. */
+async function beginForcedEpoch(id: string, without: readonly string[]): Promise<void> {
+  const { log } = cluster.node(id)
+  const { epoch } = log.status()
+  log.reconfigure({ kind: 'force', without }).catch(() => undefined)
+  await cluster.until(() => log.status().epoch > epoch)
+}
+
+/**
+ * Ends an epoch by force at its leader, which is the only node that has the last entry. That entry fills a chunk. The
+ * leader is cut off when `follower` has fetched the entry but not the seal, and `follower` is restarted.
+ */
+async function followHalfway(role: 'survivor' | 'voter from an earlier epoch') {
+  cluster = await LogCluster.openFive()
+  await cluster.converge()
+  const follower = cluster.members.findLast((id) => id !== cluster.node('n1').log.status().leader)!
+  if (role !== 'survivor') {
+    await cluster.crash(follower)
+    await cluster.change('n1', { kind: 'switch', protocol: 'strict', protocolOptions: 'multi' })
+  }
+  await cluster.propose('n1', 'before')
+  await cluster.converge()
+  const { leader = '', epoch } = cluster.node('n1').log.status()
+  const lost = cluster.members.filter((id) => id !== leader && id !== follower)
+  cluster.faults.set({ from: leader, kind: `${epoch}` }, { cut: true })
+  for (const id of lost) await cluster.crash(id)
+  void cluster.node(leader).log.propose(command('x'.repeat(1024 * 1024)))
+  await cluster.until(() => isUnavailable(leader))
+  cluster.faults.set({ from: follower }, { delayMsMin: 20, delayMsMax: 20 })
+  await beginForcedEpoch(leader, role === 'survivor' ? lost : [...lost, follower])
+  if (role !== 'survivor') await cluster.start(follower)
+  const { log } = cluster.node(follower)
+  await cluster.until(() => log.status().epoch === epoch && log.status().role === 'learner' && log.counters()['entriesFetched']! > 0)
+  cluster.faults.heal()
+  cluster.faults.isolate(leader)
+  await cluster.scheduler.run(100)
+  await cluster.crash(follower)
+  await cluster.start(follower)
+  expect(cluster.node(follower).log.status().epoch).toBe(epoch)
+  return { leader, follower, lost }
+}
+
+test.each(['survivor', 'voter from an earlier epoch'] as const)(
+  'a %s that has followed a forced end halfway brings none of its slots into the old epoch',
+  async (role) => {
+    const { leader, follower, lost } = await followHalfway(role)
+    await cluster.crash(leader)
+    cluster.faults.isolate(follower)
+    for (const id of lost) await cluster.start(id)
+    expect(await cluster.propose(lost[0]!, 'on')).toMatchObject({ kind: 'answered', output: 2 })
+    cluster.faults.heal()
+    await cluster.until(() => cluster.node(follower).list.length >= 2)
+    expect(cluster.node(follower).list.map((body) => body.slice(0, 10))).toEqual(['before', 'on'])
+  },
+)
+
+test('a survivor that has followed a forced end halfway enters the new epoch when it reaches its peer again', async () => {
+  const { follower } = await followHalfway('survivor')
+  cluster.faults.heal()
+  await cluster.until(() => cluster.node(follower).log.status().epoch === 4)
+  expect(await cluster.propose(follower, 'on')).toMatchObject({ kind: 'answered', output: 3 })
+})
+
+test('a survivor that has followed a forced end halfway can end the epoch itself if its peer is lost too', async () => {
+  const { leader, follower, lost } = await followHalfway('survivor')
+  await force(follower, [leader, ...lost])
+  expect(await cluster.propose(follower, 'on')).toMatchObject({ kind: 'answered' })
+})

@@ -181,6 +181,17 @@ export class LogCluster {
           const factory = hostProtocol(protocol({ mode: options }))
           return { ...factory, capabilities: { ...factory.capabilities, durability: 'external' } }
         }
+        // This is Paxos too, but like Raft and JetStream, it cannot open an epoch whose last decided slot has no header.
+        if (name === 'strict') {
+          const factory = hostProtocol(protocol({ mode: options }))
+          return {
+            ...factory,
+            open: (context) => {
+              if (context.recovered.decidedHeader?.length === 0) throw new Error('the last decided slot has no header')
+              return factory.open(context)
+            },
+          }
+        }
         // Any two members are a quorum. So with more than three members, there are quorums without a common member.
         if (name === 'trio')
           return Promise.resolve(hostProtocol({ ...protocol({ mode: options }), quorums: (members) => bySize(members, 2, 2) }))

@@ -1,6 +1,5 @@
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { Faults, memoryNetwork } from '@synod/transport/memory'
-import { memoryLogStore } from '@synod/log/memory'
 import { pause } from '@synod/scheduler'
 import { expect, it } from 'vitest'
 import { answerEntries } from '../src/epochs/decided-entries.ts'
@@ -15,7 +14,7 @@ const chain = EpochChain.begin(genesis.configuration)
  * Opens a learner, n1, whose peers n2 and n3 have each applied three slots. They send one slot per answer, and need
  * `readMs` to read it. n2 is the source, which has proved that the epoch has ended.
  */
-async function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } = {}) {
+function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } = {}) {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
   const network = memoryNetwork({ scheduler, faults })
@@ -33,12 +32,9 @@ async function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } 
     opened.exchange.answer('entries', (_, question) => answerEntries({ read }, chain, 3, question, scheduler))
     return opened.exchange
   })
-  const store = memoryLogStore()
-  await store.open('n1')
   const loglet = new FollowedLoglet({
     epoch: 1,
     epochHash: chain.current.hash,
-    store,
     exchange: exchange!,
     peers: () => ['n2', 'n3'],
     scheduler,
@@ -57,7 +53,7 @@ async function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } 
 }
 
 it('a learner catches up even if a round trip takes longer than the timeout', async () => {
-  const { scheduler, faults, seen, follow } = await openLearner()
+  const { scheduler, faults, seen, follow } = openLearner()
   faults.set({}, { delayMsMin: 1500, delayMsMax: 1500 })
   void follow()
   await scheduler.run(20_000)
@@ -65,7 +61,7 @@ it('a learner catches up even if a round trip takes longer than the timeout', as
 })
 
 it('a learner asks for the next chunk only when its reader is ready for it', async () => {
-  const { scheduler, seen, follow } = await openLearner()
+  const { scheduler, seen, follow } = openLearner()
   void follow(5000)
   await scheduler.run(4000)
   expect(seen.reads).toEqual(['n2 1'])
@@ -74,14 +70,14 @@ it('a learner asks for the next chunk only when its reader is ready for it', asy
 })
 
 it('a learner waits for a peer with a slow disk, and does not take it for silent', async () => {
-  const { scheduler, seen, follow } = await openLearner({ readMs: 3000 })
+  const { scheduler, seen, follow } = openLearner({ readMs: 3000 })
   void follow()
   await scheduler.run(20_000)
   expect(seen).toEqual({ reads: ['n2 1', 'n2 2', 'n2 3'], delivered: [1, 2, 3], silences: 0 })
 })
 
 it('a learner on a slow link gets each chunk once, and does not take its source for silent', async () => {
-  const { scheduler, faults, seen, follow } = await openLearner({ entryBytes: 900_000 })
+  const { scheduler, faults, seen, follow } = openLearner({ entryBytes: 900_000 })
   faults.set({}, { bytesPerSecond: 50_000 })
   void follow()
   await scheduler.run(60_000)
@@ -89,7 +85,7 @@ it('a learner on a slow link gets each chunk once, and does not take its source 
 })
 
 it('a learner does not take its source for silent after a slow apply', async () => {
-  const { scheduler, faults, seen, follow } = await openLearner()
+  const { scheduler, faults, seen, follow } = openLearner()
   faults.set({}, { delayMsMin: 200, delayMsMax: 200 })
   void follow(2100)
   await scheduler.run(20_000)
@@ -97,7 +93,7 @@ it('a learner does not take its source for silent after a slow apply', async () 
 })
 
 it('a learner reports a source that cannot read its store, and asks at most 40 times a second', async () => {
-  const { scheduler, seen, follow } = await openLearner({ isUnreadable: true })
+  const { scheduler, seen, follow } = openLearner({ isUnreadable: true })
   void follow()
   await scheduler.run(10_000)
   expect(seen.silences).toBeGreaterThan(0)
@@ -105,7 +101,7 @@ it('a learner reports a source that cannot read its store, and asks at most 40 t
 })
 
 it('a learner reports a source that has stopped answering, and ends its delivery at close', async () => {
-  const { scheduler, faults, loglet, seen, follow } = await openLearner()
+  const { scheduler, faults, loglet, seen, follow } = openLearner()
   const followed = follow()
   await scheduler.run(5000)
   faults.set({ to: 'n2' }, { cut: true })
@@ -123,7 +119,7 @@ it.each([
 ])(
   'a source is not silent while the parts of $entryBytes bytes arrive at $bytesPerSecond a second',
   async ({ entryBytes, bytesPerSecond }) => {
-    const { scheduler, faults, seen, follow } = await openLearner({ entryBytes })
+    const { scheduler, faults, seen, follow } = openLearner({ entryBytes })
     faults.set({}, { bytesPerSecond })
     void follow()
     expect(await scheduler.runUntil(() => seen.delivered.length > 0, 100_000)).toBe(true)

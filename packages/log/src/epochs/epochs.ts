@@ -68,7 +68,7 @@ export class Epochs {
   #forced: { readonly next: Configuration; readonly log: SurvivingLog } | undefined
   /**
    * Set when a peer in a later epoch has proved that the running epoch has ended. `seal` is the proof that `peer` has
-   * sent. This node still has to fetch the slots up to the start of the peer's epoch.
+   * sent. This node still has to fetch the slots up to the start of the last epoch in that proof.
    */
   #provenEnd: { readonly seal: SealProof; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
@@ -187,8 +187,9 @@ export class Epochs {
     // @fault end-of-an-epoch-fetched-and-forgotten
     if (this.running.record !== this.#chain.current) await this.#openNext()
     while (!this.#closed) {
-      const { record, loglet } = this.running
+      const { record, loglet, isFollowed } = this.running
       const { base } = record
+      const { epoch } = record.configuration
       for await (const batch of loglet.decided(next - base)) {
         // @fault last-seal-counts
         const seal = batch.findIndex(({ entry }) => this.#successorIn(entry) !== undefined)
@@ -196,7 +197,10 @@ export class Epochs {
           slot: base + index,
           entry,
         }))
-        if (seal >= 0) await this.#seal(base + batch[seal]!.index, this.#successorIn(batch[seal]!.entry)!)
+        // Fetched slots are written together with their seal, for the same reason as in `#sealByForce`.
+        const fetched = isFollowed ? batch.map((slot): StoreOperation => ({ op: 'slot', epoch, ...slot })) : []
+        if (seal >= 0) await this.#seal(base + batch[seal]!.index, this.#successorIn(batch[seal]!.entry)!, fetched)
+        else if (isFollowed) await this.#options.store.write([...fetched, { op: 'decidedThrough', epoch, index: batch.at(-1)!.index }])
         next += slots.length
         yield slots
         if (seal >= 0) break
@@ -249,15 +253,15 @@ export class Epochs {
   }
 
   /** Specified: Epochs.tla, Apply. */
-  async #seal(slot: Slot, { next, taken }: Seal, more: readonly StoreOperation[] = []): Promise<void> {
+  async #seal(slot: Slot, { next, taken }: Seal, slots: readonly StoreOperation[] = []): Promise<void> {
     const { base, configuration } = this.#chain.current
     const { epoch } = configuration
     const index = slot - base
     const chain = this.#chain.sealed(slot, next, taken)
     await /* @fault seal-applied-before-its-chain-is-durable */ this.#options.store.write([
+      ...slots,
       { op: 'decidedThrough', epoch, index },
       { op: 'meta', epoch: 0, key: chainKey, value: chain.encode() },
-      ...more,
     ])
     this.#chain = chain
   }
@@ -298,7 +302,7 @@ export class Epochs {
   async #openNext(): Promise<void> {
     const { record, loglet, isFollowed } = this.running
     await loglet.close()
-    const taken = isFollowed || record !== this.#chain.current ? undefined : this.#provenEnd?.seal.next.taken
+    const taken = isFollowed || record !== this.#chain.current ? undefined : this.#provenAfter(record.configuration.epoch)?.taken
     // @fault serving-quorum-follows-a-forced-end-shown
     if (taken !== undefined && !(await this.#isTakenOver(this.running, taken)))
       throw new LogError(
@@ -327,7 +331,7 @@ export class Epochs {
     // @fault learner-votes
     if (own.incarnation !== incarnation)
       return `${self} has a new store and no vote: once it has caught up, "synod members replace ${self}" gives it its vote back`
-    if (this.#isOver(epoch)) return `epoch ${epoch} is over, and ${self} is fetching the rest of it`
+    if (this.#provenAfter(epoch) !== undefined) return `epoch ${epoch} is over, and ${self} is fetching the rest of it`
     try {
       return await loadLoglet(protocol, protocolOptions)
     } catch (error) {
@@ -341,8 +345,9 @@ export class Epochs {
     return hasVote(configuration, { node: self, incarnation })
   }
 
-  #isOver(epoch: Epoch): boolean {
-    return this.#provenEnd !== undefined && this.#provenEnd.seal.current > epoch
+  /** Returns the next epoch, if a peer has proved that this one has ended. */
+  #provenAfter(epoch: Epoch): EpochRecord | undefined {
+    return this.#provenEnd?.seal.find(({ configuration }) => configuration.epoch === epoch + 1)
   }
 
   #openAsVoter(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
@@ -367,7 +372,7 @@ export class Epochs {
   }
 
   #follow(record: EpochRecord, why: string): RunningEpoch {
-    const { self, store, exchange, scheduler, peers, diverged, onFailure } = this.#options
+    const { self, exchange, scheduler, peers, diverged, onFailure } = this.#options
     const { epoch } = record.configuration
     const first = this.#provenEnd?.peer
     // This is used only if this node stopped voting because a peer proved that the epoch has ended. This node still has
@@ -388,19 +393,19 @@ export class Epochs {
           `${self} has applied slots that were discarded when epoch ${epoch} was ended by force: empty its store, and add it again (synod members add ${self})`,
         ),
       )
-    const next = this.#provenEnd?.seal.next
+    const next = this.#provenAfter(epoch)
     const loglet = new FollowedLoglet({
       epoch,
       epochHash: record.hash,
-      ...(next?.configuration.epoch === epoch + 1 && { nextEpochHash: next.hash }),
+      ...(next !== undefined && { nextEpochHash: next.hash }),
+      ...(next?.taken !== undefined && { forced: { from: next.taken.from, to: next.base - record.base } }),
       onDiscarded,
-      store,
       exchange,
       // Start with the peer that proved that the epoch has ended.
       peers: () => (diverged !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
       scheduler,
       why,
-      ...(first !== undefined && this.#hasVote(record) && this.#isOver(epoch) && { source: { peer: first, onSilent } }),
+      ...(first !== undefined && this.#hasVote(record) && next !== undefined && { source: { peer: first, onSilent } }),
     })
     return { record, loglet, mode: '', isFollowed: true, counters: () => loglet.counters() }
   }

@@ -1,20 +1,27 @@
 /**
  * The loglet for an epoch that this node only follows, without taking part in consensus. It fetches the entries that
- * the peers have applied, stores them, and delivers them. It refuses offers and reads. A node follows an epoch in this
- * way if it has no vote yet, if it missed the end of the epoch, or if it cannot load the consensus package.
+ * the peers have applied, and delivers them. It refuses offers and reads. A node follows an epoch in this way if it has
+ * no vote yet, if it missed the end of the epoch, or if it cannot load the consensus package.
+ *
+ * Unlike other loglets, it does not store its entries. epochs.ts stores each batch, so that a seal and the new chain of
+ * epochs become durable in one write.
  */
 import type { NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { CatchUp } from './catch-up.ts'
-import { encodeEntriesQuestion, entriesAnswerCodec, type RequestedEpoch } from './decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec, type IndexRange, type RequestedEpoch } from './decided-entries.ts'
 import type { LogExchange } from '../peers/log-exchange.ts'
-import type { LogStore, StoreOperation } from '../log-store.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Index } from '../slot.ts'
 
 interface FollowedLogletOptions extends RequestedEpoch {
-  readonly store: LogStore
+  /**
+   * The slots that a forced end has added to the epoch, including the seal. They are delivered in one batch, or not at
+   * all. The epoch never decided them, so a node that has stored some of them must never vote in the epoch again.
+   * surviving-log.ts limits their size.
+   */
+  readonly forced?: IndexRange
   readonly exchange: LogExchange
   readonly peers: () => readonly NodeId[]
   readonly scheduler: Scheduler
@@ -71,10 +78,14 @@ export class FollowedLoglet implements Loglet {
 
   async *decided(from: Index): AsyncIterable<readonly DecidedEntry[]> {
     this.#catchUp.want({ from, to: Number.MAX_SAFE_INTEGER })
+    const { forced } = this.#options
+    const chunks: (readonly DecidedEntry[])[] = []
     for await (const entries of this.#catchUp.chunks()) {
-      await this.#store(entries)
-      this.#decidedHigh = entries.at(-1)!.index
-      yield entries
+      chunks.push(entries)
+      const last = entries.at(-1)!.index
+      if (forced !== undefined && last >= forced.from && last < forced.to) continue
+      this.#decidedHigh = last
+      yield chunks.splice(0).flat()
     }
   }
 
@@ -95,11 +106,5 @@ export class FollowedLoglet implements Loglet {
   close(): Promise<void> {
     this.#catchUp.close()
     return Promise.resolve()
-  }
-
-  async #store(entries: readonly DecidedEntry[]): Promise<void> {
-    const { store, epoch } = this.#options
-    const slots = entries.map((slot): StoreOperation => ({ op: 'slot', epoch, ...slot }))
-    await store.write([...slots, { op: 'decidedThrough', epoch, index: entries.at(-1)!.index }])
   }
 }

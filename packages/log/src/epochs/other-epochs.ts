@@ -11,7 +11,7 @@
  * need this node's vote to end the epoch.
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
-import { epochHashBytes, epochRecordShape, type EpochRecord } from './epoch-chain.ts'
+import { epochHashBytes, epochRecordsShape, type EpochRecord } from './epoch-chain.ts'
 import { StoreError } from '../log-store.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch } from '../slot.ts'
@@ -47,12 +47,8 @@ export interface Split {
   readonly isOurs: boolean
 }
 
-/** Proves to another member that an epoch has ended. */
-export interface SealProof {
-  /** The current epoch of the member that sends the seal. */
-  readonly current: Epoch
-  readonly next: EpochRecord
-}
+/** Proves to another member that an epoch has ended. It lists the epochs that came after that one, in order. */
+export type SealProof = readonly EpochRecord[]
 
 /** A member's answer to the question of whether the asking node's current epoch has ended. */
 interface Answer {
@@ -72,6 +68,8 @@ const hintMs = 200
  * message arrives.
  */
 const sealMs = 500
+/** Keeps a proof small enough to arrive within `sealMs`. A node that has missed more epochs asks again after these. */
+const provenEpochsMax = 32
 /**
  * While the log has two branches, a node asks its peers about the other branch at this interval. A member of that
  * branch is forgotten if it has been silent for `splitSilentMs`.
@@ -84,7 +82,7 @@ const answerShape = record<Answer>({
   isOnOtherBranch: bool,
   isAvailable: bool,
   forced: u53,
-  seal: optional(record<SealProof>({ current: u53, next: epochRecordShape })),
+  seal: optional(epochRecordsShape),
 })
 
 export class OtherEpochs {
@@ -149,7 +147,7 @@ export class OtherEpochs {
     this.#asked.add(peer)
     const body = await exchange.ask(peer, 'seal', question, sealMs).catch(() => undefined)
     const answer = body && unlessMalformed(() => decode(answerShape, body))
-    const next = answer?.seal?.next
+    const next = answer?.seal?.[0]
     let isOver: boolean
     try {
       isOver =
@@ -194,7 +192,7 @@ export class OtherEpochs {
     // Ask the sender for the seal in return, but first give it time to process this answer.
     if (isOther || next?.taken !== undefined) scheduler.at(scheduler.now() + sealMs, () => this.#ask(from))
     const place = { isOnOtherBranch: isOther || this.#onOtherBranch.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
-    return isOther || next === undefined ? place : { ...place, seal: { current, next } }
+    return isOther || next === undefined ? place : { ...place, seal: chain.after(epoch).slice(0, provenEpochsMax) }
   }
 
   /**
