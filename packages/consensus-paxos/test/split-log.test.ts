@@ -55,6 +55,23 @@ test('a majority that still serves refuses the forced epoch and continues; both 
   expect(cluster.node('n1').list).toEqual(['common', 'forced'])
 })
 
+test('the other branch repairs only the slots that were decided before the log split', async () => {
+  await forceTheOneThatWasCutOff()
+  const { applied } = status('n2')
+  await cluster.proposeNumbers('n2', 1, 10)
+  cluster.faults.heal()
+  await bothSidesTell()
+  const read = (to: number) => cluster.wait(Array.fromAsync(cluster.node('n2').log.entries(1, to)))
+  const right = await read(applied)
+  await cluster.crash('n3')
+  for (let slot = 1; slot <= applied; slot++) cluster.disks('n2').log.damage(1, slot)
+  expect(await read(1)).toEqual(right.slice(0, 1))
+  await expect(read(applied)).rejects.toThrow(StoreError)
+  await cluster.start('n3')
+  await cluster.scheduler.run(2000)
+  expect(await read(applied)).toEqual(right)
+})
+
 test('if two nodes were forced together, the majority names a command for each of them', async () => {
   await cluster.close()
   cluster = await LogCluster.openFive()

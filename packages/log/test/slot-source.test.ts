@@ -104,3 +104,26 @@ it('a reclaimed piece is put together from peers that have each damaged another 
   await scheduler.runUntil(() => result !== undefined, 120_000)
   expect(result).toMatchObject(kept)
 })
+
+it.each([
+  ['open', 'sealed', true],
+  ['sealed', 'open', true],
+  ['forced', 'forced', true],
+  ['open', 'forced', false],
+  ['sealed', 'forced', false],
+  ['forced', 'open', false],
+] as const)('kept parts come only from the same branch (the epoch is %s here, and %s at the peer)', async (own, other, isSent) => {
+  const scheduler = new VirtualScheduler()
+  const open = EpochChain.begin(genesis.configuration)
+  const next = { ...genesis.configuration, epoch: 2 }
+  const chains = { open, sealed: open.sealed(2, next), forced: open.sealed(2, next, { from: 2, digests: new Map() }) }
+  const piece = { from: 1, to: 1 }
+  const store = memoryLogStore(new MemoryDisk())
+  await store.open('n2')
+  await store.writeKept(1, piece, [])
+  const ask = (_peer: NodeId, _topic: string, question: Bytes) => answerKept(store, chains[other], 2, question)
+  const source = new SlotSource({ exchange: { ask }, peers: () => ['n2'], scheduler })
+  const outcome = Promise.allSettled([Array.fromAsync(source.kept(chains[own], 1, piece))])
+  await scheduler.run(60_000)
+  expect(await outcome).toMatchObject([{ status: isSent ? 'fulfilled' : 'rejected' }])
+})

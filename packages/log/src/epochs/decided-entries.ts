@@ -2,7 +2,7 @@
  * The messages in which nodes ask each other for decided entries. A node asks if it is catching up (catch-up.ts), or if
  * it has damaged slots.
  */
-import { bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, type Codec, decode, encode } from '@synod/codec'
+import { bool, bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, type Codec, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { epochHashBytes, firstEpochHash, type EpochChain } from './epoch-chain.ts'
 import { isReclaimed, type LogStore } from '../log-store.ts'
@@ -30,7 +30,8 @@ const chunkMsMax = answerMs / 4
  *
  * `ended` means that the epoch ended before the first requested entry. A node that had applied the epoch's seal would
  * not ask for later entries of that epoch. So the asking node has a different entry in the seal's slot: it has applied
- * entries that were discarded when the epoch was ended by force.
+ * entries that were discarded when the epoch was ended by force. A repair also gets this answer if the entry
+ * may have been discarded.
  */
 export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
 
@@ -43,6 +44,11 @@ export interface RequestedEpoch {
   readonly epoch: Epoch
   readonly epochHash: Bytes
   readonly nextEpochHash?: Bytes
+  /**
+   * True if the asking node needs the same entries that it had before. If it does not know of a forced end, it may be
+   * on the other branch of the log. It then gets only the entries that were decided before the forced end.
+   */
+  readonly isRepair?: boolean
 }
 
 /** A range of entries of one epoch. Both ends are inclusive. */
@@ -57,6 +63,7 @@ const questionShape = record<RequestedEpoch & IndexRange>({
   epoch: u53,
   epochHash: fixed(epochHashBytes),
   nextEpochHash: optional(fixed(epochHashBytes)),
+  isRepair: optional(bool),
   from: u53,
   to: u53,
 })
@@ -97,12 +104,13 @@ export async function answerEntries(
   question: Bytes,
   scheduler: Scheduler,
 ): Promise<Bytes> {
-  const { epoch, epochHash, nextEpochHash, from, to } = decode(questionShape, question)
+  const { epoch, epochHash, nextEpochHash, isRepair, from, to } = decode(questionShape, question)
   const isSameEpoch = bytesEqual(chain.of(epoch)?.hash ?? epochHash, epochHash)
   const isSameNextEpoch = nextEpochHash === undefined || bytesEqual(chain.of(epoch + 1)?.hash ?? firstEpochHash, nextEpochHash)
   const record = isSameEpoch && isSameNextEpoch ? chain.of(epoch) : undefined
   if (record === undefined) return entriesAnswerCodec.encode([])
-  const end = chain.endOf(epoch)
+  const taken = isRepair === true && nextEpochHash === undefined ? chain.of(epoch + 1)?.taken : undefined
+  const end = taken === undefined ? chain.endOf(epoch) : record.base + taken.from - 1
   if (end !== undefined && from > end - record.base) return entriesAnswerCodec.encode('ended')
   const last = Math.min(to, Math.min(end ?? applied, applied) - record.base)
   return entriesAnswerCodec.encode(from > last ? [] : await readChunk(store.read(epoch, from, last), from, scheduler))

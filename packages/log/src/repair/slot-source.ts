@@ -30,9 +30,16 @@ const searchMsMax = 30_000
  */
 const cooldownMs = 1_000
 
-const keptShape = record<{ readonly epoch: Epoch; readonly epochHash: Bytes; readonly from: Index; readonly to: Index }>({
+const keptShape = record<{
+  readonly epoch: Epoch
+  readonly epochHash: Bytes
+  readonly branch: Bytes
+  readonly from: Index
+  readonly to: Index
+}>({
   epoch: u53,
   epochHash: fixed(epochHashBytes),
+  branch: fixed(epochHashBytes),
   from: u53,
   to: u53,
 })
@@ -61,7 +68,10 @@ export class SlotSource {
     const asked = chain.of(epoch)
     if (asked === undefined) return undefined
     const nextEpochHash = chain.of(epoch + 1)?.hash
-    const question = encodeEntriesQuestion({ epoch, epochHash: asked.hash, ...(nextEpochHash !== undefined && { nextEpochHash }) }, from)
+    const question = encodeEntriesQuestion(
+      { epoch, epochHash: asked.hash, isRepair: true, ...(nextEpochHash !== undefined && { nextEpochHash }) },
+      from,
+    )
     const decode = (answer: Bytes): EntriesAnswer | undefined => {
       const slots = entriesAnswerCodec.decode(answer)
       return typeof slots !== 'string' && slots[0]?.index !== from ? undefined : slots
@@ -78,7 +88,7 @@ export class SlotSource {
   async *kept(chain: EpochChain, epoch: Epoch, { from, to }: Piece, onSlow?: () => void): AsyncIterable<readonly KeptSlot[]> {
     const epochHash = chain.of(epoch)!.hash
     for (let next = from; next <= to;) {
-      const question = encode(keptShape, { epoch, epochHash, from: next, to })
+      const question = encode(keptShape, { epoch, epochHash, branch: branchOf(chain), from: next, to })
       const decode = (answer: Bytes): LogPage | undefined => {
         const page = decodeLogPage(answer)
         return page.epoch === epoch && page.from === next && page.to >= next && page.to <= to ? page : undefined
@@ -102,11 +112,19 @@ export class SlotSource {
   }
 }
 
-/** Answers with a page of the log that begins at `from`. Throws a LogError if this node does not have these slots. */
+/** Identifies a branch of the log by the hash of the epoch with which it began. */
+function branchOf(chain: EpochChain): Bytes {
+  return (chain.of(chain.lastForced) ?? chain.first).hash
+}
+
+/**
+ * Answers with a page of the log that begins at `from`. Throws a LogError if this node does not have these slots, or is
+ * on another branch. Even in the slots that two branches share, one may have dropped parts that the other still needs.
+ */
 export async function answerKept(store: ReadableStore, chain: EpochChain, applied: Slot, question: Bytes): Promise<Bytes> {
-  const { epoch, epochHash, from, to } = decode(keptShape, question)
+  const { epoch, epochHash, branch, from, to } = decode(keptShape, question)
   const asked = chain.of(epoch)
-  if (asked !== undefined && bytesEqual(asked.hash, epochHash)) {
+  if (asked !== undefined && bytesEqual(asked.hash, epochHash) && bytesEqual(branchOf(chain), branch)) {
     const last = Math.min(to, Math.min(chain.endOf(epoch) ?? applied, applied) - asked.base)
     const page = await intactPage(store, epoch, Math.max(1, from), last)
     if (page !== undefined) return encodeLogPage(page)
