@@ -203,6 +203,36 @@ test('a member of a copy that has continued separately gives none of its history
   for (const id of ['n1', 'n2']) expect(cluster.node(id).list).toEqual(numbers(14))
 })
 
+test('a damaged slot is not repaired from a member whose history is known to differ', async () => {
+  await startSlowCopy(await openWithCopies({ shared: 4, other: 5 }), 0)
+  await cluster.until(() => cluster.warnings.join().includes('n2 ignores n3 until'))
+  const read = () => Array.fromAsync(cluster.node('n2').log.entries(1, 6))
+  const right = await cluster.wait(read())
+  cluster.disks('n2').log.damage(1, 5)
+  const reading = read()
+  await cluster.scheduler.run(5_000)
+  await cluster.start('n1')
+  expect(await cluster.wait(reading)).toEqual(right)
+})
+
+test('a node without a vote does not catch up from a member of a copy', async () => {
+  const copies = await openWithCopies({ shared: 4, other: 30 })
+  await cluster.proposeNumbers('n1', 7, 12)
+  await cluster.converge()
+  const { applied, hash } = cluster.node('n2').log.status()
+  await cluster.wait(cluster.node('n2').log.close())
+  await cluster.crash('n2')
+  await startSlowCopy(copies, 0)
+  await cluster.scheduler.run(1_000)
+  cluster.disks('n2').log.setBack(cluster.disks('n2').log.copy(), 'its journal is gone')
+  await cluster.wait(cluster.start('n2'))
+  await cluster.scheduler.run(5_000)
+  expect(cluster.node('n2').list).toEqual(numbers(12))
+  expect(cluster.node('n2').log.status()).toMatchObject({ applied, hash })
+  await cluster.start('n1')
+  await cluster.until(() => cluster.node('n3').log.status().state === 'diverged')
+})
+
 test('the history of a member of a copy is not compared until that member has replayed its log', async () => {
   // The state machine of the copy has flushed three slots, but its log has not saved a state yet.
   const copies = await openWithCopies({ shared: 1, other: 4 })

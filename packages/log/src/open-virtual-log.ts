@@ -62,11 +62,15 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   connectNodes(options, peers.network, voters)
   const recovered = await fetchSnapshot(options, genesis, found, peers)
   const chain = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
-  const store = new RepairingLogStore({
+  const store: RepairingLogStore = new RepairingLogStore({
     store: options.store,
     recovered,
     chain,
-    source: new SlotSource({ exchange: peers.exchange, peers: () => peers.network.peers, scheduler: options.scheduler }),
+    source: new SlotSource({
+      exchange: peers.exchange,
+      peers: () => peers.network.peers.filter((peer) => !store.differs(peer)),
+      scheduler: options.scheduler,
+    }),
     warn: options.warn,
   })
   machine.connect?.(machinePeers(peers, () => store.chain()))

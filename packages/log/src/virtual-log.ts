@@ -7,7 +7,7 @@
  * A node applies a slot when the slot's entry is decided and durable in the node's own store, and all earlier slots
  * have been applied.
  */
-import { asError, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
+import { asError, bytesToHex, hexToBytes, type Bytes, type NodeId } from '@synod/codec'
 import { Applier } from './entries/applier.ts'
 import { RecentHashes } from './history/chain-hash.ts'
 import type { Change } from './members/change.ts'
@@ -102,6 +102,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       {
         ...node,
         accepts: (from, nodeStart) => this.#histories.accepts(from, nodeStart),
+        sources: () => this.#sources(),
         onOpening: ({ voters }) => connectNodes(options, peers.network, voters),
         onOpened: () => this.#onEpoch(),
         onStatus: () => this.#onLogletStatus(),
@@ -147,6 +148,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       () => this.#snapshots?.isHeld === true,
     )
     store.chain = parts.chain
+    store.differs = (peer) => this.#histories.differs(peer)
     store.reclaimableThrough = () => this.space.reclaimableThrough()
     this.#jobStoppers = [() => this.#histories.close(), () => this.#scrub.close()]
     this.#answerPeers(genesis)
@@ -320,10 +322,16 @@ export class VirtualLog<O> implements OrderedLog<O> {
       raiseFormats(parts),
       watchMissingSlots({
         ...parts,
+        peers: () => this.#sources(),
         progress: () => ({ applied: this.#epochs.filled ?? state.slot, decided: this.status().decided }),
         onMissing: () => void this.#needSnapshot(`all peers have reclaimed the entries that ${self} needs next`).then(onFailure, onFailure),
       }),
     )
+  }
+
+  /** Returns the peers that this node may ask for entries. */
+  #sources(): readonly NodeId[] {
+    return this.#parts.peers().filter((peer) => !this.#histories.differs(peer))
   }
 
   #answerPeers(genesis: Genesis): void {

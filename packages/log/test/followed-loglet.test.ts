@@ -33,6 +33,7 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } = {}) 
     return opened.exchange
   })
   const loglet = new FollowedLoglet({
+    accepts: () => true,
     epoch: 1,
     epochHash: chain.current.hash,
     exchange: exchange!,

@@ -31,6 +31,8 @@ import type { NodeParts } from '../log-parts.ts'
 interface EpochsOptions extends NodeParts {
   /** See `PeerNetworkOptions`. */
   readonly accepts: (from: NodeId, nodeStart?: NodeStart) => boolean
+  /** The peers whose history is not known to differ from this node's. */
+  readonly sources: () => readonly NodeId[]
   /** Called before anything is sent to the voters of an epoch. */
   readonly onOpening: (configuration: Configuration) => void
   /** Called after an epoch has been opened or reopened. */
@@ -372,7 +374,7 @@ export class Epochs {
   }
 
   #follow(record: EpochRecord, why: string): RunningEpoch {
-    const { self, exchange, scheduler, peers, diverged, onFailure } = this.#options
+    const { self, exchange, scheduler, sources: peers, accepts, diverged, onFailure } = this.#options
     const { epoch } = record.configuration
     const first = this.#provenEnd?.peer
     // This is used only if this node stopped voting because a peer proved that the epoch has ended. This node still has
@@ -401,6 +403,7 @@ export class Epochs {
       ...(next?.taken !== undefined && { forced: { from: next.taken.from, to: next.base - record.base } }),
       onDiscarded,
       exchange,
+      accepts,
       // Start with the peer that proved that the epoch has ended.
       peers: () => (diverged !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
       scheduler,

@@ -24,6 +24,8 @@ interface FollowedLogletOptions extends RequestedEpoch {
   readonly forced?: IndexRange
   readonly exchange: LogExchange
   readonly peers: () => readonly NodeId[]
+  /** Whether the peer has compared its history with this node's, and no difference was found. */
+  readonly accepts: (peer: NodeId) => boolean
   readonly scheduler: Scheduler
   /** Tells an operator why this node takes no part in the epoch. */
   readonly why: string
@@ -52,8 +54,12 @@ export class FollowedLoglet implements Loglet {
       peers,
       scheduler,
       retryMs,
-      ask: async (peer, { from, to }, timeout) =>
-        entriesAnswerCodec.decode(await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), timeout)),
+      ask: async (peer, { from, to }, timeout) => {
+        const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), timeout)
+        // The check comes after the answer, because the peer may have restarted with another store.
+        if (!options.accepts(peer)) throw new LogError('refused', `the history of ${peer} is not known to match`)
+        return entriesAnswerCodec.decode(answer)
+      },
       onRefusal: (why, from) => {
         if (why === 'ended') onDiscarded()
         // A reclaimed entry must have been decided. missing-slots.ts finds out whether all peers have reclaimed it.

@@ -138,6 +138,11 @@ export class HistoryComparison {
     return false
   }
 
+  /** Whether the peer's history was found to differ from this node's since the peer last started. */
+  differs(peer: NodeId): boolean {
+    return this.#member(peer).isSame === false
+  }
+
   /** Asks a node about its history now. Resolves with true if the node answers, and no difference has been found. */
   async agrees(peer: NodeId): Promise<boolean> {
     return (await this.#ask(peer))?.hasAnswered === true

@@ -3,7 +3,7 @@
  * peer, writes it again, and then returns it. For the reader, this is only a delay. If no peer has the slot, reading it
  * fails. The store never returns damaged data. This file finds the damage, and repairer.ts repairs it.
  */
-import type { Bytes } from '@synod/codec'
+import type { Bytes, NodeId } from '@synod/codec'
 import type { Genesis } from '../members/configuration.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import {
@@ -62,6 +62,11 @@ export class RepairingLogStore implements LogStore {
   chain: () => EpochChain
   /** Returns the last slot that may be reclaimed (`LogSpace`), or 0 until the log is running. */
   reclaimableThrough: () => Slot = () => 0
+  /**
+   * Whether a peer's history is known to differ, so that its slots must not be copied. A repair cannot wait for a
+   * comparison, because the comparison may need the damaged slot.
+   */
+  differs: (peer: NodeId) => boolean = () => false
   /**
    * Called when the kept parts of a damaged piece have been fetched from the peers, just before they replace this
    * node's copy of the piece.

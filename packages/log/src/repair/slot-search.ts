@@ -95,7 +95,8 @@ export class SlotSearch<T> {
     const { exchange, peers, chain, topic, question, decode } = this.#options
     this.#open.add(peer)
     const bytes = await exchange.ask(peer, topic, question, forMs).catch(throwIfClosed)
-    const answer = bytes && unlessMalformed(() => decode(bytes))
+    // The peer may have been ruled out while the question was open.
+    const answer = bytes && peers().includes(peer) ? unlessMalformed(() => decode(bytes)) : undefined
     if (typeof answer === 'string') this.#refusal = { peer, answer }
     else if (answer !== undefined) return this.#outcome.resolve({ peer, answer })
     // Wait only for voters. Any other peer was removed or has not joined yet, and may be down for good, so its silence
