@@ -184,18 +184,23 @@ test('a node is not added if a forced end has kept another entry in a slot that 
   expect(cluster.node(node).log.status().state).toBe('diverged')
 })
 
-test('after a forced end, a node is not added while the questions about its history are lost', async () => {
+test.each([
+  ['from the start', 1],
+  ['once it has passed that end', 2],
+])('after a forced end, a node is not added while the questions about its history are lost %s', async (_, epoch) => {
   const { survivor, node } = await keepAnotherEntry()
   cluster.faults.isolate(node)
   await cluster.wait(cluster.start(node))
+  const { log } = cluster.node(node)
   for (const id of [survivor, node]) {
     const { transport } = cluster.node(id)
     const send = transport.send.bind(transport)
     // A question about the history ends with its topic, which is 8, and a body of 80 bytes.
-    transport.send = (to, frame) => (frame.at(-81) === 8 ? undefined : send(to, frame))
+    transport.send = (to, frame) => (frame.at(-81) === 8 && log.status().epoch >= epoch ? undefined : send(to, frame))
   }
   cluster.faults.heal()
   await failToAdd(survivor, node)
+  expect(log.status().epoch).toBe(epoch)
 })
 
 test('a slot may be reclaimed only if the store durably marks a later slot as decided', async () => {

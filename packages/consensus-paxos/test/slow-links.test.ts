@@ -26,3 +26,16 @@ test('a small entry is decided on links that need a second for each copy of it',
   cluster.faults.set({}, { bytesPerSecond: 50_000, delayMsMin: 5, delayMsMax: 5 })
   expect(await cluster.wait(log.propose(command('a'.repeat(50_000))), 30_000)).toMatchObject({ kind: 'answered' })
 })
+
+test('a node without a vote catches up even if every answer about its history is overdue', async () => {
+  const cluster = await LogCluster.open()
+  onTestFinished(() => cluster.close())
+  await cluster.proposeNumbers('n1', 1, 6)
+  await cluster.converge()
+  await cluster.crash('n3')
+  await cluster.proposeNumbers('n1', 7, 12)
+  cluster.disks('n3').log.setBack(cluster.disks('n3').log.copy(), 'its journal is gone')
+  cluster.faults.set({ to: 'n3' }, { delayMsMin: 1200, delayMsMax: 1200 })
+  await cluster.wait(cluster.start('n3'))
+  await cluster.until(() => cluster.node('n3').list.length === 12, 20_000)
+})

@@ -80,6 +80,8 @@ const shortPauseMs = 1000
 /** The pause between two questions to a member that has not answered since its last start. */
 const firstContactPauseMs = 100
 const firstContactsMax = 20
+/** How long an overdue answer is still used. On a slow link or with a slow disk, every answer may be overdue. */
+const lateMs = 120_000
 /**
  * How many entries are compared when a slot is so old that its hash is no longer kept. The compared entries end at that
  * slot.
@@ -239,14 +241,26 @@ export class HistoryComparison {
     if (!this.#closed && this.#options.scheduler.now() - this.#member(peer).askedAt >= firstContactPauseMs) void this.#ask(peer)
   }
 
-  /** Resolves with what this node now knows about the peer, or with undefined if there was no usable answer. */
+  /** Resolves with what this node now knows about the peer, or with undefined if no usable answer came in time. */
   async #ask(peer: NodeId): Promise<Member | undefined> {
     const { exchange, scheduler } = this.#options
     if (this.#isReplaying()) return undefined
     this.#member(peer).askedAt = scheduler.now()
     const claim = this.#claim()
     const question = encode(questionShape, { ...claim, tail: await this.#tail(claim.slot) })
-    const answer = await exchange.ask(peer, 'history', question, answerMs).catch(() => undefined)
+    const asked = this.#member(peer)
+    const overdue = Promise.withResolvers<'overdue'>()
+    const timeout = { forMs: answerMs, lateMs, onOverdue: () => overdue.resolve('overdue'), onWorking: () => {} }
+    const answering = exchange.ask(peer, 'history', question, timeout).catch(() => undefined)
+    const answer = await Promise.race([answering, overdue.promise])
+    if (answer !== 'overdue') return this.#onAnswer(peer, claim, answer)
+    // If the peer has restarted since the question, a late answer may describe a store that it no longer has.
+    void answering.then((late) => (this.#member(peer) === asked ? this.#onAnswer(peer, claim, late) : undefined))
+    return undefined
+  }
+
+  /** Handles the peer's answer to this node's `claim`. Resolves with undefined if the answer cannot be used. */
+  async #onAnswer(peer: NodeId, claim: Claim, answer: Bytes | undefined): Promise<Member | undefined> {
     const answered = answer && unlessMalformed(() => decode(answerShape, answer))
     if (answered === undefined || this.#closed) return undefined
     if (this.#isLaterThanOwn(answered.seen)) {
