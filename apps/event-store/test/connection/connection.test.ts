@@ -85,13 +85,29 @@ describe('a frame that is malformed', () => {
     expect(await client.closed).toMatchObject({ code: 1009 })
   })
 
-  test('invalid at the level of WebSockets: 1002', async () => {
-    const socket = connect(served.port, '127.0.0.1')
+  async function openRaw(allowHalfOpen = false): Promise<Socket> {
+    const socket = connect({ port: served.port, host: '127.0.0.1', allowHalfOpen })
     socket.write(
       `GET ${connectionPath} HTTP/1.1\r\nhost: localhost\r\nconnection: upgrade\r\nupgrade: websocket\r\nsec-websocket-version: 13\r\n` +
         `sec-websocket-key: ${'A'.repeat(22)}==\r\nsec-websocket-protocol: ${subprotocol}\r\n\r\n`,
     )
     await once(socket, 'data')
+    return socket
+  }
+
+  test('too large: the rest is not read, even if the client ignores the close', async () => {
+    const socket = (await openRaw(true)).on('error', () => {})
+    onTestFinished(() => void socket.destroy())
+    // This header announces a frame of 1 GiB.
+    socket.write(Uint8Array.of(0x82, 0xff, 0, 0, 0, 0, 0x40, 0, 0, 0, 0, 0, 0, 0))
+    const chunk = new Uint8Array(65_536)
+    let sent = 0
+    for (; !socket.destroyed && sent < 4 * frameBytesMax; sent += chunk.length) await new Promise((resolve) => socket.write(chunk, resolve))
+    expect(sent).toBeLessThan(4 * frameBytesMax)
+  })
+
+  test('invalid at the level of WebSockets: 1002', async () => {
+    const socket = await openRaw()
     const before = served.connections().malformedEnded ?? 0
     socket.write(Uint8Array.of(0xf2, 0x80, 0, 0, 0, 0))
     await once(socket, 'close')

@@ -260,14 +260,11 @@ export class Connection {
   }
 
   /**
-   * Handles errors below the level of frames, such as an invalid length or opcode. The WebSocket closes itself with the
-   * right code.
+   * Handles errors below the level of frames, such as an invalid length or opcode. The WebSocket has already begun to
+   * close with the right code, so it ignores the code that is given here.
    */
   #onError(error: Error & { code?: string }): void {
-    if (this.#isEnded || error.code?.startsWith('WS_ERR_') !== true) return
-    this.#isEnded = true
-    this.#options.onEnd('malformed', error.message)
-    this.#release()
+    if (error.code?.startsWith('WS_ERR_') === true) this.#end('malformed', 1002, error.message)
   }
 
   /** Discards everything that is waiting to be sent, and closes the socket at once if it is still open. */
