@@ -36,7 +36,8 @@ const pageBytes = 32_000_000
 /** Serves pages of `pageBytes`. Returns a list that receives the node's socket of each request. */
 async function serveLargePages(limits: Partial<HttpLimits> = {}): Promise<readonly Socket[]> {
   const accepted: Socket[] = []
-  const identify: Access['identify'] = async ({ socket }) => {
+  const identify: Access['identify'] = async ({ socket, headers }) => {
+    if (headers.authorization === 'wrong') throw unauthenticated('who are you?')
     accepted.push(socket)
     return anyone
   }
@@ -109,6 +110,26 @@ test('requests for the files of the console, which need no token, cannot cut off
   socket.write(requestOf(path).repeat(60))
   await once(socket, 'readable')
   expect((await page.arrayBuffer()).byteLength).toBeGreaterThan(pageBytes)
+})
+
+test.each([
+  ['/health/live', 200],
+  ['/health/live?unknown=1', 400],
+  ['/streams/%ff', 400],
+  ['/events', 401],
+])('a request for %s without a valid token cannot cut off an answer that fills the limit', async (path, status) => {
+  const accepted = await serveLargePages({ sendBytesMax: 1024 })
+  served.store.onRead = () => Promise.reject(unavailable('x'.repeat(pageBytes)))
+  const socket = await open()
+  socket.write(requestOf('/events'))
+  await once(socket, 'readable')
+  expect(await fetch(served.url + path, { headers: { authorization: 'wrong' } })).toMatchObject({ status })
+  expect(accepted[0]?.destroyed).toBe(false)
+  // A refusal does count if its client has been identified.
+  const other = await open()
+  other.write(requestOf('/events'))
+  await once(other, 'readable')
+  expect(accepted[0]?.destroyed).toBe(true)
 })
 
 test('an answer that is larger than the limit for unread answers is still sent', async () => {

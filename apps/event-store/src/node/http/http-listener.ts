@@ -161,7 +161,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     routerOptions: { maxParamLength: paramLengthMax, querystringParser: (text) => ({ text }) },
     // Without this, fastify loads compilers for JSON Schema, which takes a tenth of a node's start-up time.
     schemaController: { compilersFactory: { buildValidator: unused, buildSerializer: unused } },
-    frameworkErrors: (error, _request, reply) => refuse(reply.raw, toHttpError(error) ?? invalidArgument(error.message)),
+    frameworkErrors: (error, request, reply) => refuse(request, reply.raw, toHttpError(error) ?? invalidArgument(error.message)),
     clientErrorHandler: onClientError,
   }).withTypeProvider<ZodTypes>()
   if (certificates !== undefined)
@@ -183,7 +183,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
       audit?.denied(askedBy(request, request.url.replace(/\?.*/, '')), refusal.message)
     }
     if (refusal === undefined) request.log.error({ event: 'requestFailed', err: error, url: request.url }, 'a request failed unexpectedly')
-    refuse(reply.hijack().raw, refusal ?? new HttpError(500, 'internal', 'this node failed to answer: see its log'))
+    refuse(request, reply.hijack().raw, refusal ?? new HttpError(500, 'internal', 'this node failed to answer: see its log'))
   })
   app.setNotFoundHandler((request) => {
     const allowed = allowedAt(request.url)
@@ -220,10 +220,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     done()
   })
   app.addHook('onSend', (request, reply, payload: string | Buffer | undefined, done) => {
-    // If a route needs no credential, do not count its answers against `sendBytesMax`. Their bodies are small or
-    // cached. If they counted, an anonymous client could use up the limit, and the node would close other clients'
-    // connections.
-    answers.add(reply.raw, request.routeOptions.schema?.isOpen === true ? 0 : (payload?.length ?? 0))
+    answers.add(reply.raw, isAnonymous(request) ? 0 : (payload?.length ?? 0))
     // Send a large answer as a stream of chunks. Do not use a stream if the client has gone, because fastify would then
     // report a failed request.
     if (payload === undefined || payload.length <= chunkBytes || reply.raw.destroyed) return done()
@@ -243,16 +240,25 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   }
   return { port: portOf(app.server), routes, close }
 
-  function refuse(response: ServerResponse<IncomingMessage>, refusal: HttpError): void {
+  function refuse(request: FastifyRequest, response: ServerResponse<IncomingMessage>, refusal: HttpError): void {
     metrics.refused(refusal.code)
     send(response, refusal)
-    answers.add(response, response.writableLength)
+    answers.add(response, isAnonymous(request) ? 0 : response.writableLength)
   }
 
   async function close(): Promise<void> {
     closing = true
     await Promise.all([onClose(), closeAll(app, handshakes)])
   }
+}
+
+/**
+ * Whether the request is answered without its caller having been identified. Such answers are small or cached, and do
+ * not count against `sendBytesMax`. If they counted, anyone could use up the limit, and the node would close other
+ * clients' connections.
+ */
+function isAnonymous(request: FastifyRequest): boolean {
+  return (request.caller as Caller | undefined) === undefined || request.routeOptions.schema?.isOpen === true
 }
 
 function askedBy({ caller, ip, method }: FastifyRequest, url: string): Asked {

@@ -24,6 +24,8 @@ export class UnreadAnswers {
     const { sendBytesMax, subscriberStallMillisecondsMax } = this.#limits
     // Node.js closes the connection if no data is transferred for this long.
     response.setTimeout(subscriberStallMillisecondsMax)
+    // An answer that does not count needs no room, even if one large answer has already exceeded the limit.
+    if (bytes === 0) return
     for (const oldest of this.#sizes.keys()) {
       if (this.#bytes + bytes <= sendBytesMax) break
       this.#remove(oldest)
