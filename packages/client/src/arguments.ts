@@ -3,7 +3,7 @@
  * InvalidArgumentError that says what is allowed. Names, queries and filters that are too large for a message are
  * refused with a TooLargeError.
  */
-import { entriesMax, parseCheckpoint, type Start } from '@synod/client-protocol'
+import { entriesMax, frameBytesMax, parseCheckpoint, type Start } from '@synod/client-protocol'
 import {
   expectedWords,
   type AppendCondition,
@@ -15,8 +15,13 @@ import {
   type StreamCheck,
 } from '@synod/event-record'
 import { InvalidArgumentError, TooLargeError } from './client-error.ts'
-import { messageBytesMax } from './node-connection.ts'
 import type { SignalOption } from './signal-option.ts'
+
+/**
+ * The maximum size in bytes of a message's variable-length parts. This leaves 64 KiB of the frame for the message's
+ * fixed-size parts.
+ */
+const messageBytesMax = frameBytesMax - 64 * 1024
 
 export function toStream(stream: unknown): string {
   return toName(stream, 'a stream')

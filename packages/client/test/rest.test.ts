@@ -62,3 +62,25 @@ it('a load balancer is dialled again if it has chosen a node that does not serve
   expect(client.status().counters.connectionsLost).toBe(1)
   expect(await appended).toMatchObject({ position: 1n })
 })
+
+it('a node is not mistaken for a load balancer if it spells its URL differently', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  node.isServing = false
+  node.members = [
+    { id: 'other', url: 'not a URL' },
+    { id: node.id, url: node.url.toUpperCase() },
+  ]
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const client = world.client([node])
+  const appended = client.append('a', { type: 'T', data: 1 })
+  for (let second = 0; second < 6; second++) {
+    const { framesReceived } = client.status().counters
+    node.announce()
+    while (client.status().counters.framesReceived === framesReceived) await nextTurn()
+    vi.advanceTimersByTime(1000)
+  }
+  expect(client.status().counters.connectionsLost).toBe(0)
+  node.isServing = true
+  node.announce()
+  expect(await appended).toMatchObject({ position: 1n })
+})
