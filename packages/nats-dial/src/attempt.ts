@@ -92,6 +92,8 @@ export class Attempt {
         ...(token !== undefined && { token }),
         ...(requireTls === true && { authenticator: () => this.#refusePlainText() }),
       })
+      // If one address of a host refuses the client, nats.js closes the connection, but still tries the next address.
+      if (this.#opened.isClosed()) throw (await this.#opened.closed()) ?? new Error('the NATS server has closed the connection')
       // An earlier server may have been unreachable, and nats.js leaves the socket to that server open.
       for (const socket of this.#sockets) if (socket.connecting) socket.destroy()
       return this.#opened

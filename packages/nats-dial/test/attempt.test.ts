@@ -1,3 +1,4 @@
+import dns from 'node:dns'
 import { once } from 'node:events'
 import { createServer, Socket, type AddressInfo, type Server } from 'node:net'
 import { Attempt } from '@synod/nats-dial'
@@ -78,4 +79,17 @@ test.for([{}, { tls_available: 1 }, { tls_available: 'true' }])(
 
 test('NATS_URL cannot require TLS for only some of its servers', () => {
   expect(() => parseNatsUrl('nats://a,tls://b')).toThrow('use the same')
+})
+
+test('an attempt returns no closed connection if only the first address of a host refuses the client', async () => {
+  const replies = ["-ERR 'maximum connections exceeded'\r\n", 'PONG\r\n']
+  silent.on('connection', (socket) => {
+    socket.write('INFO {"version":"2.10.0","proto":1}\r\n')
+    socket.once('data', () => (replies.length > 1 ? socket.end(replies.shift()!) : socket.write(replies[0]!)))
+  })
+  const found = { address: '127.0.0.1', family: 4 }
+  const lookup = (_host: string, _options: object, done: (error: null, all: object[]) => void): void => done(null, [found, found])
+  using _ = vi.spyOn(dns, 'lookup').mockImplementation(lookup as typeof dns.lookup)
+  await expect(new Attempt([address().replace(found.address, 'localhost')], 'test', patient).connection).rejects.toThrow()
+  await vi.waitFor(() => expect(sockets.size).toBe(0), 10_000)
 })

@@ -107,11 +107,14 @@ function notConnected({ node, peer, link }: MissingLink, site: Site): Finding {
       steps: [{ what: `Fix the problem that ${node.id} reports. If you change the config of a node, restart that node.`, commands: [] }],
     }
   const address = peer.checkup?.address ?? ''
+  const otherCause = usesNats(peer)
+    ? ", or a node cannot log in to NATS. In that case, the node's log names a problem with TLS or the credentials"
+    : ''
   return {
     name: 'notConnected',
     about,
     what,
-    meaning: `${node.id} gets no answer at ${address}, although ${peer.id} listens there. A firewall or a network fault blocks the connection.`,
+    meaning: `${node.id} gets no answer at ${address}, although ${peer.id} listens there. A firewall or a network fault blocks the connection${otherCause}.`,
     steps: usesNats(peer)
       ? [node, peer].map((each) => checkServers(each, site))
       : [site.on(node.id, 'find out where the connection is blocked:', probe(address))],
