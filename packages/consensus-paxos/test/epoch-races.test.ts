@@ -329,7 +329,7 @@ test('a node that follows an epoch without a vote counts the entries that it fet
   expect(cluster.node('n3').log.counters()['entriesFetched']).toBeGreaterThanOrEqual(3)
 })
 
-test('a node catches up if it has missed more epochs than one proof lists', async () => {
+test('a node catches up if it has missed dozens of epochs', async () => {
   cluster = await LogCluster.open()
   await cluster.crash('n3')
   for (let round = 0; round < 40; round++) await cluster.change('n1', to(round % 2 === 0 ? 'basic' : 'multi'))

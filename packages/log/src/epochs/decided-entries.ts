@@ -2,7 +2,7 @@
  * The messages in which nodes ask each other for decided entries. A node asks if it is catching up (catch-up.ts), or if
  * it has damaged slots.
  */
-import { bool, bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, type Codec, decode, encode } from '@synod/codec'
+import { bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, type Codec, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { epochHashBytes, firstEpochHash, type EpochChain } from './epoch-chain.ts'
 import { isReclaimed, type LogStore } from '../log-store.ts'
@@ -44,12 +44,13 @@ export interface RequestedEpoch {
   readonly epoch: Epoch
   readonly epochHash: Bytes
   readonly nextEpochHash?: Bytes
-  /**
-   * True if the asking node needs the same entries that it had before. If it does not know of a forced end, it may be
-   * on the other branch of the log. It then gets only the entries that were decided before the forced end.
-   */
-  readonly isRepair?: boolean
 }
+
+/**
+ * A repair sends this as `nextEpochHash` if its node knows no next epoch. If the peer has ended the epoch by force, the
+ * two may be on different branches of the log. So the peer sends only entries that were decided before the forced end.
+ */
+export const noNextEpoch = firstEpochHash
 
 /** A range of entries of one epoch. Both ends are inclusive. */
 export interface IndexRange {
@@ -63,7 +64,6 @@ const questionShape = record<RequestedEpoch & IndexRange>({
   epoch: u53,
   epochHash: fixed(epochHashBytes),
   nextEpochHash: optional(fixed(epochHashBytes)),
-  isRepair: optional(bool),
   from: u53,
   to: u53,
 })
@@ -104,12 +104,13 @@ export async function answerEntries(
   question: Bytes,
   scheduler: Scheduler,
 ): Promise<Bytes> {
-  const { epoch, epochHash, nextEpochHash, isRepair, from, to } = decode(questionShape, question)
+  const { epoch, epochHash, nextEpochHash, from, to } = decode(questionShape, question)
   const isSameEpoch = bytesEqual(chain.of(epoch)?.hash ?? epochHash, epochHash)
-  const isSameNextEpoch = nextEpochHash === undefined || bytesEqual(chain.of(epoch + 1)?.hash ?? firstEpochHash, nextEpochHash)
+  const knowsNoNext = nextEpochHash !== undefined && bytesEqual(nextEpochHash, noNextEpoch)
+  const isSameNextEpoch = nextEpochHash === undefined || knowsNoNext || bytesEqual(chain.of(epoch + 1)?.hash ?? noNextEpoch, nextEpochHash)
   const record = isSameEpoch && isSameNextEpoch ? chain.of(epoch) : undefined
   if (record === undefined) return entriesAnswerCodec.encode([])
-  const taken = isRepair === true && nextEpochHash === undefined ? chain.of(epoch + 1)?.taken : undefined
+  const taken = knowsNoNext ? chain.of(epoch + 1)?.taken : undefined
   const end = taken === undefined ? chain.endOf(epoch) : record.base + taken.from - 1
   if (end !== undefined && from > end - record.base) return entriesAnswerCodec.encode('ended')
   const last = Math.min(to, Math.min(end ?? applied, applied) - record.base)

@@ -46,13 +46,13 @@ export const epochHashBytes = 8
 /** The hash of the first epoch. */
 export const firstEpochHash: Bytes = new Uint8Array(epochHashBytes)
 
-const epochRecordShape = record<EpochRecord>({
+export const epochRecordShape = record<EpochRecord>({
   base: u53,
   hash: fixed(epochHashBytes),
   configuration: configurationShape,
   taken: optional(takenVotesShape),
 })
-export const epochRecordsShape = list(epochRecordShape, 64)
+const recordsShape = list(epochRecordShape, 64)
 const version = 1
 
 export class EpochChain {
@@ -72,7 +72,7 @@ export class EpochChain {
     const format = reader.u8()
     if (format !== version)
       throw new MalformedError(`the chain of epochs has version ${format}, but this build only knows version ${version}`)
-    const records = epochRecordsShape.read(reader)
+    const records = recordsShape.read(reader)
     reader.end()
     const isValid = records.every(({ base, configuration }, at) => {
       const before = records[at - 1]
@@ -89,7 +89,7 @@ export class EpochChain {
 
   encode(): Bytes {
     const writer = new ByteWriter(512).u8(version)
-    epochRecordsShape.write(writer, this.#records)
+    recordsShape.write(writer, this.#records)
     return writer.finish()
   }
 
@@ -162,10 +162,6 @@ export class EpochChain {
 
   of(epoch: Epoch): EpochRecord | undefined {
     return this.#records[epoch - this.first.configuration.epoch]
-  }
-
-  after(epoch: Epoch): readonly EpochRecord[] {
-    return this.#records.filter(({ configuration }) => configuration.epoch > epoch)
   }
 
   /** The slot of the seal that ended the epoch. Undefined if the epoch is the current one, or unknown. */

@@ -70,7 +70,7 @@ export class Epochs {
   #forced: { readonly next: Configuration; readonly log: SurvivingLog } | undefined
   /**
    * Set when a peer in a later epoch has proved that the running epoch has ended. `seal` is the proof that `peer` has
-   * sent. This node still has to fetch the slots up to the start of the last epoch in that proof.
+   * sent. This node still has to fetch the slots up to the start of the peer's epoch.
    */
   #provenEnd: { readonly seal: SealProof; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
@@ -304,7 +304,7 @@ export class Epochs {
   async #openNext(): Promise<void> {
     const { record, loglet, isFollowed } = this.running
     await loglet.close()
-    const taken = isFollowed || record !== this.#chain.current ? undefined : this.#provenAfter(record.configuration.epoch)?.taken
+    const taken = isFollowed || record !== this.#chain.current ? undefined : this.#provenEnd?.seal.next.taken
     // @fault serving-quorum-follows-a-forced-end-shown
     if (taken !== undefined && !(await this.#isTakenOver(this.running, taken)))
       throw new LogError(
@@ -333,7 +333,7 @@ export class Epochs {
     // @fault learner-votes
     if (own.incarnation !== incarnation)
       return `${self} has a new store and no vote: once it has caught up, "synod members replace ${self}" gives it its vote back`
-    if (this.#provenAfter(epoch) !== undefined) return `epoch ${epoch} is over, and ${self} is fetching the rest of it`
+    if (this.#isOver(epoch)) return `epoch ${epoch} is over, and ${self} is fetching the rest of it`
     try {
       return await loadLoglet(protocol, protocolOptions)
     } catch (error) {
@@ -347,9 +347,8 @@ export class Epochs {
     return hasVote(configuration, { node: self, incarnation })
   }
 
-  /** Returns the next epoch, if a peer has proved that this one has ended. */
-  #provenAfter(epoch: Epoch): EpochRecord | undefined {
-    return this.#provenEnd?.seal.find(({ configuration }) => configuration.epoch === epoch + 1)
+  #isOver(epoch: Epoch): boolean {
+    return this.#provenEnd !== undefined && this.#provenEnd.seal.current > epoch
   }
 
   #openAsVoter(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
@@ -395,7 +394,8 @@ export class Epochs {
           `${self} has applied slots that were discarded when epoch ${epoch} was ended by force: empty its store, and add it again (synod members add ${self})`,
         ),
       )
-    const next = this.#provenAfter(epoch)
+    const proof = this.#provenEnd?.seal
+    const next = proof && [proof.next, ...(proof.later ?? [])].find(({ configuration }) => configuration.epoch === epoch + 1)
     const loglet = new FollowedLoglet({
       epoch,
       epochHash: record.hash,
@@ -408,7 +408,7 @@ export class Epochs {
       peers: () => (diverged !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
       scheduler,
       why,
-      ...(first !== undefined && this.#hasVote(record) && next !== undefined && { source: { peer: first, onSilent } }),
+      ...(first !== undefined && this.#hasVote(record) && this.#isOver(epoch) && { source: { peer: first, onSilent } }),
     })
     return { record, loglet, mode: '', isFollowed: true, counters: () => loglet.counters() }
   }

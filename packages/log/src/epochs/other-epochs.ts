@@ -11,7 +11,7 @@
  * need this node's vote to end the epoch.
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
-import { epochHashBytes, epochRecordsShape, type EpochRecord } from './epoch-chain.ts'
+import { epochHashBytes, epochRecordShape, type EpochRecord } from './epoch-chain.ts'
 import { StoreError } from '../log-store.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch } from '../slot.ts'
@@ -47,8 +47,17 @@ export interface Split {
   readonly isOurs: boolean
 }
 
-/** Proves to another member that an epoch has ended. It lists the epochs that came after that one, in order. */
-export type SealProof = readonly EpochRecord[]
+/** Proves to another member that an epoch has ended. */
+export interface SealProof {
+  /** The current epoch of the member that sends the seal. */
+  readonly current: Epoch
+  readonly next: EpochRecord
+  /**
+   * The epochs after `next`, up to the last one that began after a forced end. The asker fetches them separately. It
+   * needs them to recognise forced slots (followed-loglet.ts).
+   */
+  readonly later?: readonly EpochRecord[]
+}
 
 /** A member's answer to the question of whether the asking node's current epoch has ended. */
 interface Answer {
@@ -68,8 +77,6 @@ const hintMs = 200
  * message arrives.
  */
 const sealMs = 500
-/** Keeps a proof small enough to arrive within `sealMs`. A node that has missed more epochs asks again after these. */
-const provenEpochsMax = 32
 /**
  * While the log has two branches, a node asks its peers about the other branch at this interval. A member of that
  * branch is forgotten if it has been silent for `splitSilentMs`.
@@ -82,7 +89,7 @@ const answerShape = record<Answer>({
   isOnOtherBranch: bool,
   isAvailable: bool,
   forced: u53,
-  seal: optional(epochRecordsShape),
+  seal: optional(record<Omit<SealProof, 'later'>>({ current: u53, next: epochRecordShape })),
 })
 
 export class OtherEpochs {
@@ -140,14 +147,11 @@ export class OtherEpochs {
   }
 
   async #askForSeal(peer: NodeId): Promise<void> {
-    const { exchange, chain, accepts, isTakenOver, onOver } = this.#options
+    const { chain, accepts, isTakenOver, onOver } = this.#options
     const { current } = chain()
-    const { epoch } = current.configuration
-    const question = encode(questionShape, { epoch, epochHash: current.hash })
     this.#asked.add(peer)
-    const body = await exchange.ask(peer, 'seal', question, sealMs).catch(() => undefined)
-    const answer = body && unlessMalformed(() => decode(answerShape, body))
-    const next = answer?.seal?.[0]
+    const answer = await this.#askWithLaterEpochs(peer, current)
+    const next = answer?.seal?.next
     let isOver: boolean
     try {
       isOver =
@@ -175,6 +179,26 @@ export class OtherEpochs {
     else if (answer.isOnOtherBranch || next?.taken !== undefined) this.#recordOtherBranch(peer, answer)
   }
 
+  /** Asks whether an epoch has ended, and completes the proof. Resolves with undefined if any answer is missing. */
+  async #askWithLaterEpochs(peer: NodeId, current: EpochRecord): Promise<Answer | undefined> {
+    const askAbout = async ({ configuration: { epoch }, hash: epochHash }: EpochRecord): Promise<Answer | undefined> => {
+      const body = await this.#options.exchange
+        .ask(peer, 'seal', encode(questionShape, { epoch, epochHash }), sealMs)
+        .catch(() => undefined)
+      return body && unlessMalformed(() => decode(answerShape, body))
+    }
+    const answer = await askAbout(current)
+    if (answer?.seal === undefined) return answer
+    const later: EpochRecord[] = []
+    for (let last = answer.seal.next; last.configuration.epoch < answer.forced;) {
+      const next = (await askAbout(last))?.seal?.next
+      if (next?.configuration.epoch !== last.configuration.epoch + 1) return undefined
+      later.push(next)
+      last = next
+    }
+    return { ...answer, seal: { ...answer.seal, later } }
+  }
+
   /**
    * Answers a request for a seal. The request may be forged, so this node never ends an epoch because of it. The
    * request has only two possible side effects. This node may ask the sender for a seal in return. And if the request
@@ -192,7 +216,7 @@ export class OtherEpochs {
     // Ask the sender for the seal in return, but first give it time to process this answer.
     if (isOther || next?.taken !== undefined) scheduler.at(scheduler.now() + sealMs, () => this.#ask(from))
     const place = { isOnOtherBranch: isOther || this.#onOtherBranch.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
-    return isOther || next === undefined ? place : { ...place, seal: chain.after(epoch).slice(0, provenEpochsMax) }
+    return isOther || next === undefined ? place : { ...place, seal: { current, next } }
   }
 
   /**

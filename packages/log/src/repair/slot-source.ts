@@ -3,7 +3,7 @@
  * fetches the parts that they have kept.
  */
 import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode } from '@synod/codec'
-import { encodeEntriesQuestion, entriesAnswerCodec, type EntriesAnswer } from '../epochs/decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec, noNextEpoch, type EntriesAnswer } from '../epochs/decided-entries.ts'
 import { epochHashBytes, type EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, type KeptSlot, type Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
@@ -30,16 +30,9 @@ const searchMsMax = 30_000
  */
 const cooldownMs = 1_000
 
-const keptShape = record<{
-  readonly epoch: Epoch
-  readonly epochHash: Bytes
-  readonly branch: Bytes
-  readonly from: Index
-  readonly to: Index
-}>({
+const keptShape = record<{ readonly epoch: Epoch; readonly epochHash: Bytes; readonly from: Index; readonly to: Index }>({
   epoch: u53,
   epochHash: fixed(epochHashBytes),
-  branch: fixed(epochHashBytes),
   from: u53,
   to: u53,
 })
@@ -67,11 +60,8 @@ export class SlotSource {
   ): Promise<FetchedSlots | 'reclaimed' | undefined> {
     const asked = chain.of(epoch)
     if (asked === undefined) return undefined
-    const nextEpochHash = chain.of(epoch + 1)?.hash
-    const question = encodeEntriesQuestion(
-      { epoch, epochHash: asked.hash, isRepair: true, ...(nextEpochHash !== undefined && { nextEpochHash }) },
-      from,
-    )
+    const nextEpochHash = chain.of(epoch + 1)?.hash ?? noNextEpoch
+    const question = encodeEntriesQuestion({ epoch, epochHash: asked.hash, nextEpochHash }, from)
     const decode = (answer: Bytes): EntriesAnswer | undefined => {
       const slots = entriesAnswerCodec.decode(answer)
       return typeof slots !== 'string' && slots[0]?.index !== from ? undefined : slots
@@ -86,9 +76,9 @@ export class SlotSource {
    * a LogError `unavailable` if no peer sends them within half a minute.
    */
   async *kept(chain: EpochChain, epoch: Epoch, { from, to }: Piece, onSlow?: () => void): AsyncIterable<readonly KeptSlot[]> {
-    const epochHash = chain.of(epoch)!.hash
+    const epochHash = branchHash(chain, epoch)
     for (let next = from; next <= to;) {
-      const question = encode(keptShape, { epoch, epochHash, branch: branchOf(chain), from: next, to })
+      const question = encode(keptShape, { epoch, epochHash, from: next, to })
       const decode = (answer: Bytes): LogPage | undefined => {
         const page = decodeLogPage(answer)
         return page.epoch === epoch && page.from === next && page.to >= next && page.to <= to ? page : undefined
@@ -112,9 +102,9 @@ export class SlotSource {
   }
 }
 
-/** Identifies a branch of the log by the hash of the epoch with which it began. */
-function branchOf(chain: EpochChain): Bytes {
-  return (chain.of(chain.lastForced) ?? chain.first).hash
+/** Returns the epoch's hash. If a forced end came later, returns the hash of the epoch after the last forced end. */
+function branchHash(chain: EpochChain, epoch: Epoch): Bytes {
+  return chain.of(Math.max(epoch, chain.lastForced))!.hash
 }
 
 /**
@@ -122,9 +112,9 @@ function branchOf(chain: EpochChain): Bytes {
  * on another branch. Even in the slots that two branches share, one may have dropped parts that the other still needs.
  */
 export async function answerKept(store: ReadableStore, chain: EpochChain, applied: Slot, question: Bytes): Promise<Bytes> {
-  const { epoch, epochHash, branch, from, to } = decode(keptShape, question)
+  const { epoch, epochHash, from, to } = decode(keptShape, question)
   const asked = chain.of(epoch)
-  if (asked !== undefined && bytesEqual(asked.hash, epochHash) && bytesEqual(branchOf(chain), branch)) {
+  if (asked !== undefined && bytesEqual(branchHash(chain, epoch), epochHash)) {
     const last = Math.min(to, Math.min(chain.endOf(epoch) ?? applied, applied) - asked.base)
     const page = await intactPage(store, epoch, Math.max(1, from), last)
     if (page !== undefined) return encodeLogPage(page)
