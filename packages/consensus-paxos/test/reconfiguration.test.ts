@@ -1,7 +1,7 @@
 /**
  * Tests with several epochs and the real core. A seal ends an epoch, and changes the protocol, the members, or both.
  */
-import type { Change, Configuration } from '@synod/log'
+import { EpochChain, type Change, type Configuration } from '@synod/log'
 import { afterEach, describe, expect, test } from 'vitest'
 import { command, to, LogCluster } from './log-cluster.ts'
 
@@ -12,6 +12,11 @@ afterEach(async () => {
 })
 
 const change = (at: string, wanted: Change): Promise<Configuration> => cluster.change(at, wanted)
+
+function durableEpoch(id: string): number {
+  const stored = cluster.disks(id).log.copy().epochs.get(0)?.meta.get('chain')
+  return stored === undefined ? 1 : EpochChain.decode(stored).current.configuration.epoch
+}
 
 test('clusters that were founded with the same id exchange nothing, and both report this', async () => {
   cluster = await LogCluster.open()
@@ -147,7 +152,10 @@ describe('switching the protocol', () => {
       await cluster.propose('n1', `${++sequence}`)
       const changed = cluster.node('n2').log.reconfigure(to(mode))
       changed.catch(() => undefined)
-      await cluster.scheduler.run(at)
+      for (let ms = 0; ms < at; ms++) {
+        await cluster.scheduler.run(1)
+        for (const id of cluster.members) expect(cluster.node(id).log.status().epoch).toBeLessThanOrEqual(durableEpoch(id))
+      }
       for (const id of cluster.members) await cluster.crash(id)
       for (const id of cluster.members) await cluster.start(id)
       await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))
