@@ -47,9 +47,10 @@ export class Reconfigurer {
     if (plan.changeRate === 0) return
     world.after(random.exponential(1000 / plan.changeRate), () => {
       if (this.#isOver) return
-      const [asked] = random.shuffled(this.#options.nodes.filter(({ serving }) => serving?.events !== undefined))
+      const [asked, ...others] = random.shuffled(this.#options.nodes.filter(({ serving }) => serving?.events !== undefined))
       const change = this.#draw()
       if (asked !== undefined) void this.ask(asked, change, random.logUniform(50, 10_000))
+      for (const other of others.slice(0, plan.changesAtOnce - 1)) void this.ask(other, drawSwitch(random), 10_000)
       this.begin()
     })
   }

@@ -70,6 +70,8 @@ export interface SeedPlan {
   readonly workload: WorkloadPlan
   /** How many changes to the protocol or the members are requested per second. */
   readonly changeRate: number
+  /** The number of nodes that are asked for a change at the same moment. Their seals then compete. */
+  readonly changesAtOnce: number
   /** The number of configuration changes that must succeed once a quorum has been healed and serves requests again. */
   readonly changesAfter: number
   /** True if a node's whole disk, including the journal, is replaced by an older copy at the end. */
@@ -184,6 +186,8 @@ export function drawPlan(random: Random, mode: Mode): SeedPlan {
     eventLimits: drawEventLimits(random),
     workload: { ...drawWorkload(random, bounds.forgets), largeRate: bytesPerSecond > 0 ? 0.03 : 0 },
     changeRate,
+    // The other modes are left out, because some of their seeds in regression tests would change.
+    changesAtOnce: mode === 'basic' && random.named('competing changes').chance(0.15) ? 3 : 1,
     upgrades: changeRate > 0 && random.named('upgrades').chance(0.4),
     hasForeignCluster: random.named('strangers').chance(0.05),
     restoresCopy: changeRate > 0 && random.named('copy').chance(0.25),
