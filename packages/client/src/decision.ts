@@ -112,8 +112,8 @@ const backoffMillisecondsMax = 1000
 
 /**
  * Makes a decision based on the events of `source`, which is either a stream name or a query. `decider` must be of the
- * matching kind. If the
- * signal aborts during a pause or while the decider is running, the decision ends at its next read or append.
+ * matching kind. If the signal aborts during a pause or while the decider is running, the decision ends at its next
+ * read or append.
  */
 export async function runDecision<S>(
   store: DecisionStore,

@@ -150,8 +150,11 @@ export class GroupDispatcher {
     if (rejection === 'skip') return this.acknowledge(consumer, generation, [position])
     // After the deadline, a request to retry only shows that the handler has finished. The missed deadline has already
     // counted as a failed attempt, and the event will be delivered again.
-    if (rejection === 'retry' && generation === this.#local?.generation && consumer.late.has(position))
-      return void consumer.overdue.delete(position)
+    const late = consumer.late.get(position)
+    if (rejection === 'retry' && generation === this.#local?.generation && late !== undefined) {
+      late.isRunning = false
+      return
+    }
     const feed = this.#take(consumer, generation, position)
     const isTaken = feed?.reject(position, rejection === 'park', reason) === true
     this.#answered(consumer, generation, isTaken ? [] : [position], isTaken)

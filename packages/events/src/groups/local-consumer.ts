@@ -46,11 +46,9 @@ export class LocalConsumer {
   readonly inFlight = new Map<number, DeliveredEvent>()
   /**
    * The events of the current generation that the consumer did not answer before their deadline, by position. A late
-   * answer still counts.
+   * answer still counts. `isRunning` turns false when the consumer asks for a retry, because its handler has then ended.
    */
-  readonly late = new Map<number, PartitionFeed>()
-  /** The positions in `late` whose handlers may still be running, because the consumer has not asked for a retry. */
-  readonly overdue = new Set<number>()
+  readonly late = new Map<number, { readonly feed: PartitionFeed; isRunning: boolean }>()
   /**
    * How many unanswered events the consumer may have. The window grows by one with each answer, and is halved when an
    * event misses its deadline.
@@ -113,7 +111,6 @@ export class LocalConsumer {
   clear(): void {
     this.inFlight.clear()
     this.late.clear()
-    this.overdue.clear()
   }
 
   /**
@@ -171,7 +168,6 @@ export class LocalConsumer {
       if (event === undefined || event.begunAt !== undefined) continue
       event.begunAt = now
       this.late.delete(position)
-      this.overdue.delete(position)
       isChanged = true
     }
     return isChanged
@@ -182,11 +178,10 @@ export class LocalConsumer {
    * undefined if no answer was outstanding for the event.
    */
   answer(position: number): PartitionFeed | undefined {
-    const feed = this.inFlight.get(position)?.feed ?? /* @fault late-acknowledgement-lost */ this.late.get(position)
+    const feed = this.inFlight.get(position)?.feed ?? /* @fault late-acknowledgement-lost */ this.late.get(position)?.feed
     if (feed === undefined) return undefined
     this.inFlight.delete(position)
     this.late.delete(position)
-    this.overdue.delete(position)
     this.window = Math.min(this.#windowMax, this.window + 1)
     return feed
   }
@@ -199,8 +194,7 @@ export class LocalConsumer {
     const feed = this.inFlight.get(position)?.feed
     if (feed === undefined) return undefined
     this.inFlight.delete(position)
-    this.late.set(position, feed)
-    this.overdue.add(position)
+    this.late.set(position, { feed, isRunning: true })
     if (this.#lateAt !== now) this.window = Math.max(1, this.window / 2)
     this.#lateAt = now
     return feed
