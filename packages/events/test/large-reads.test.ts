@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { systemScheduler } from '@synod/scheduler'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
 import type { StoreSubjects } from '../src/subjects/store-subjects.ts'
-import { appendEvents, event, openNode } from './node.ts'
+import { appendEvents, event, openNode, take } from './node.ts'
 import { turns } from './subscribing.ts'
 
 const options = { limit: 1000, consistency: 'local' } as const
@@ -117,6 +117,23 @@ test('large pages are not all decrypted at the same time, because then their rea
   await Promise.race(reads)
   expect(key.mock.calls.length).toBeLessThanOrEqual(4000)
   await Promise.all(reads)
+})
+
+test('subscribers do not delay a read of personal data, and nothing is decrypted for those that have left', async () => {
+  const { store } = await openNode()
+  onTestFinished(() => store.close())
+  await appendEvents(store, { stream: 'personal', events: events(300, 'A', 1, { subject: 'ada' }) })
+  using key = vi.spyOn(NodeKeys.prototype, 'key')
+  const leaving = new AbortController()
+  const subscribe = () => take(store.subscribe({ room: () => 1e6, signal: leaving.signal }), ({ kind }) => kind === 'events')
+  const subscribers = Array.from({ length: 30 }, subscribe)
+  await Promise.race(subscribers)
+  await store.readStream('personal', { ...options, limit: 1 })
+  const decrypted = key.mock.calls.length
+  expect(decrypted).toBeLessThan(5 * 300)
+  leaving.abort()
+  await Promise.all(subscribers)
+  expect(key.mock.calls.length).toBe(decrypted)
 })
 
 test('large pages are refused while too many bytes wait to be decrypted', async () => {

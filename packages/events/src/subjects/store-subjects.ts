@@ -61,18 +61,19 @@ export interface Subjects {
 
 export class StoreSubjects implements Subjects {
   readonly #parts: Pick<StoreParts, 'log' | 'machine' | 'proposer'>
-  // Separate budgets keep appends from waiting behind readers.
+  // Separate budgets keep appends from waiting behind readers, and reads from waiting behind subscribers.
   readonly #encrypting: TurnBudget
-  readonly #decrypting: TurnBudget
+  readonly #decrypting: Readonly<Record<'page' | 'message', TurnBudget>>
   readonly #largePages: Semaphore
   #pageBytes = 0
   #creatingKeys: Promise<void> | undefined
 
   constructor(parts: Pick<StoreParts, 'log' | 'machine' | 'proposer'>) {
     this.#parts = parts
-    this.#encrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
-    this.#decrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
-    this.#largePages = new Semaphore(parts.machine.index.scheduler, decryptedPagesAtOnceMax)
+    const { scheduler } = parts.machine.index
+    this.#encrypting = new TurnBudget(scheduler, eventsPerTurn)
+    this.#decrypting = { page: new TurnBudget(scheduler, eventsPerTurn), message: new TurnBudget(scheduler, eventsPerTurn) }
+    this.#largePages = new Semaphore(scheduler, decryptedPagesAtOnceMax)
   }
 
   async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenSubject> {
@@ -101,8 +102,8 @@ export class StoreSubjects implements Subjects {
    * because events that were read ahead may wait a long time for a slow reader. If their subject is forgotten in that
    * time, they must be delivered without their data.
    */
-  decryptMessage<M extends { readonly events: readonly StoredRecord[] }>(message: M): M | Promise<M> {
-    const events = this.#decryptBatch(message.events)
+  decryptMessage<M extends { readonly events: readonly StoredRecord[] }>(message: M, signal?: AbortSignal): M | Promise<M> {
+    const events = this.#decryptBatch('message', message.events, signal)
     return events instanceof Promise ? events.then((decrypted) => ({ ...message, events: decrypted })) : { ...message, events }
   }
 
@@ -119,7 +120,7 @@ export class StoreSubjects implements Subjects {
       throw new EventStoreError('busy', 'too many reads of personal data are in progress: try again in a moment')
     this.#pageBytes += bytes
     try {
-      if (!isLarge) return await this.#decryptBatch(events, signal, count)
+      if (!isLarge) return await this.#decryptBatch('page', events, signal, count)
       return await this.#largePages.run(() => this.#decryptInTurns(events, signal), signal)
     } finally {
       this.#pageBytes -= bytes
@@ -129,15 +130,16 @@ export class StoreSubjects implements Subjects {
   async #decryptInTurns<E extends StoredRecord>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
     const decrypted: E[] = []
     while (decrypted.length < events.length)
-      decrypted.push(...(await this.#decryptBatch(events.slice(decrypted.length, decrypted.length + eventsPerTurn), signal)))
+      decrypted.push(...(await this.#decryptBatch('page', events.slice(decrypted.length, decrypted.length + eventsPerTurn), signal)))
     return decrypted
   }
 
   /**
-   * Decrypts the data of events, taking turns with all other readers. Events of forgotten subjects have no data, even
+   * Decrypts the data of events, taking turns with other readers. Events of forgotten subjects have no data, even
    * if the subject is forgotten while this call waits for its turn.
    */
   #decryptBatch<E extends StoredRecord>(
+    kind: 'page' | 'message',
     events: readonly E[],
     signal?: AbortSignal,
     count = countPersonal(events),
@@ -145,7 +147,7 @@ export class StoreSubjects implements Subjects {
     if (count === 0) return events
     const run = (): readonly E[] =>
       events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#decrypt(event.record) } : event))
-    return this.#decrypting.spend(count, signal)?.then(run) ?? run()
+    return this.#decrypting[kind].spend(count, signal)?.then(run) ?? run()
   }
 
   /**

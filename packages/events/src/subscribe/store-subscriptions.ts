@@ -112,7 +112,7 @@ export class StoreSubscriptions {
         if (message === undefined || ending.signal.aborted) return
         if (message.kind === 'events') {
           fingerprints.onDelivered(message.events.at(-1)!)
-          yield this.#subjects.decryptMessage(message)
+          yield this.#subjects.decryptMessage(message, ending.signal)
         } else yield { ...message, fingerprint: await fingerprints.at(message.position) }
       }
     } catch (error) {
