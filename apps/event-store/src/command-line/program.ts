@@ -131,7 +131,7 @@ function addAppend(program: Command): void {
     )
     .option(
       '--source <name>',
-      "for lines: name from which event ids are derived (default: the file's path, or a random one for standard input)",
+      "for lines: name from which event ids are derived (default: the file's absolute path; random for standard input or a pipe)",
     )
     .option('--skip <count>', 'for lines: skip this many at the beginning', integer(0, countMax))
     .option('--in-flight <count>', 'for lines: appends in flight at a time, at most one per stream (default: 256)', integer(1, 1024))
@@ -275,7 +275,7 @@ function addDoctor(program: Command): void {
 
 function addAudit(program: Command): void {
   clusterOptions(program.command('audit'))
-    .description('Shows who asked for which changes: deletions, metadata, groups, limits and, for a stream, appends')
+    .description('Shows who asked for which changes: deletions, forgotten subjects, metadata, groups, limits and, for a stream, appends')
     .argument('[stream]', 'name of a stream (default: everything except for appends)')
     .option('--limit <count>', 'maximum number of changes to print', integer(1, countMax), 20)
     .addHelpText('after', examples('synod audit', 'synod audit order-7', 'synod audit --limit 1000 --json'))

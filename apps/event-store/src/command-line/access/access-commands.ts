@@ -20,14 +20,18 @@ export function addAccess(program: Command): void {
   access
     .command('grant')
     .description('Adds rights to a name, which keeps those it already has. Prints a token if the name is new')
-    .argument('<name>', 'name of a service or a person, which is stored with all events that it appends')
+    .argument('<name>', 'name of a service or a person, which is stored with every event that they append')
     .requiredOption(...config)
     .option('--read <prefix>', ofStreams('read'), collected)
     .option('--append <prefix>', ofStreams('append to'), collected)
-    .option('--manage <prefix>', ofStreams('delete, and set the metadata of,'), collected)
-    .option('--groups <prefix>', 'use and create consumer groups whose names begin with this. May be given several times', collected)
-    .option('--monitor', 'read metrics and checkups')
-    .option('--operate', 'change and back up the cluster')
+    .option('--manage <prefix>', ofStreams('delete and configure'), collected)
+    .option(
+      '--groups <prefix>',
+      'create, use and delete consumer groups whose names begin with this. May be given several times',
+      collected,
+    )
+    .option('--monitor', 'read metrics, checkups and the audit, which reveal the names of all streams, groups and forgotten subjects')
+    .option('--operate', 'change the cluster, and take backups, which contain all events')
     .option('--all', 'all of these rights, on everything')
     .addHelpText(
       'after',
