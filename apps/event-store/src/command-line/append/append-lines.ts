@@ -169,6 +169,8 @@ class LinesRun {
   #onAppended(lines: readonly EventLine[], { revision, position }: Appended, alreadyThere: boolean): void {
     const numbers = lines.map(({ number }) => number)
     this.#report.onAppended(numbers, position, alreadyThere)
+    const advice = this.#report.checkpoint()
+    if (advice !== undefined) this.#progress?.print(advice)
     if (!this.#options.json) return
     const stream = lines[0]?.stream
     this.#print({ kind: 'appended', lines: numbers, stream, revision, position, alreadyThere })

@@ -23,6 +23,9 @@ export interface AppendReportOptions {
 const failuresMax = 1000
 const failuresShownMax = 20
 const rangesShownMax = 20
+const checkpointLines = 100_000
+/** The store recognises the ids of its newest million events (`idWindow`). Half of them are left for other writers. */
+const repeatedLinesMax = 500_000
 
 export class AppendReport {
   readonly #options: AppendReportOptions
@@ -34,6 +37,7 @@ export class AppendReport {
   #appended = 0
   #alreadyThere = 0
   #lastPosition = 0n
+  #nextCheckpoint = checkpointLines
   #exitCode: number = exitCodes.ok
 
   constructor(options: AppendReportOptions) {
@@ -99,7 +103,7 @@ export class AppendReport {
     if (interrupted !== undefined) lines.push((interrupted as Error).message)
     lines.push(`lines that were appended: ${this.#done.text(rangesShownMax)}`)
     if (this.#inDoubt.size > 0) lines.push(`lines that may or may not have been appended: ${this.#inDoubt.text(rangesShownMax)}`)
-    lines.push('no other lines were appended', this.#retryAdvice())
+    lines.push('no other lines were appended', `to continue, ${this.#retryAdvice()}`)
     return lines.join('\n')
   }
 
@@ -119,14 +123,22 @@ export class AppendReport {
     })
   }
 
+  /** After every `checkpointLines` stored lines, returns advice that a killed run could no longer give. */
+  checkpoint(): string | undefined {
+    if (this.answered < this.#nextCheckpoint) return undefined
+    this.#nextCheckpoint = this.answered + checkpointLines
+    return `if this run is killed, ${this.#retryAdvice()}`
+  }
+
   #retryAdvice(): string {
     const { source, isSourceGiven, skip } = this.#options
-    const again = isSourceGiven ? 'the same command' : `the same command with --source ${source}`
     const [first] = this.#done.ranges
-    const isContiguous = this.#done.ranges.length === 1 && first?.[0] === skip + 1 && this.#inDoubt.size === 0
-    const skipping = isContiguous ? ` (to save time, add --skip ${first[1]})` : ''
+    const doneThrough = first?.[0] === skip + 1 ? first[1] : skip
+    if (this.#done.size - (doneThrough - skip) > repeatedLinesMax)
+      return 'append only the missing lines, and do not run the same command again: the store may not recognise so many repeated lines'
+    const options = `${isSourceGiven ? '' : ` --source ${source}`}${doneThrough === skip ? '' : ` --skip ${doneThrough}`}`
     const correction = this.#failed.size > 0 ? 'correct the input without adding or removing lines, and ' : ''
-    return `to continue, ${correction}run ${again} again: nothing is appended twice${skipping}`
+    return `${correction}run the same command again${options && ` with${options}`}: nothing is appended twice`
   }
 }
 
