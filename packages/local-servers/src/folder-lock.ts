@@ -28,6 +28,7 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
       rmSync(aside, { force: true })
     }
     const held = readOwner(file)
+    if (held === undefined) continue
     const [owner = '', bootOfOwner = ''] = held.trim().split('\t')
     const [pid = '', ...started] = owner.split(' ')
     const isOtherBoot = boot !== '' && bootOfOwner !== '' && boot !== bootOfOwner
@@ -37,7 +38,8 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
         `the data folder is in use by process ${pid} (${file}): stop it first, or use another folder`,
       )
     }
-    removeStaleLock(file, held, aside)
+    // The owner may have released the lock and ended while it was being checked, so the file may have a new owner.
+    if (readOwner(file) === held) removeStaleLock(file, held, aside)
   }
   throw new ServerError('data_folder_in_use', `several processes are trying to lock ${file} at the same time: try again`)
 }
@@ -74,14 +76,14 @@ function release(file: string, mine: string): void {
 }
 
 /**
- * Returns '' if the file does not exist. Any other error is thrown, because an unreadable file may belong to a running
- * process.
+ * Returns undefined if the file does not exist. Any other error is thrown, because an unreadable file may belong to a
+ * running process.
  */
-function readOwner(file: string): string {
+function readOwner(file: string): string | undefined {
   try {
     return readSmallFile(file, 'remove it')
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
-    return ''
+    return undefined
   }
 }

@@ -46,6 +46,27 @@ it.runIf(process.platform === 'linux').for(['lock', '/proc/1/stat'])('does not t
   expect(() => lockFolder(file)).toThrow('EMFILE')
 })
 
+it.for(['released', 'left behind'])(
+  'does not move a new lock aside after finding that the previous one was %s',
+  (how, { onTestFinished }) => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+    const file = join(folder.path, 'lock')
+    lockFolder(file)
+    const read = fs.readFileSync
+    let reads = 0
+    using _read = vi.spyOn(fs, 'readFileSync').mockImplementation((path, options) => {
+      if (path !== file || ++reads > 1) return read(path, options)
+      return how === 'released' ? read(`${file}.gone`) : `${process.pid} an earlier start\n`
+    })
+    using rename = vi.spyOn(fs, 'renameSync')
+    syncBuiltinESMExports()
+    onTestFinished(syncBuiltinESMExports)
+    expect(() => lockFolder(file)).toThrow('in use by process')
+    // A third process could take the lock while it is aside.
+    expect(rename).not.toHaveBeenCalled()
+  },
+)
+
 it('releases a lock that cannot be read', () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   const lock = lockFolder(join(folder.path, 'lock'))
