@@ -161,3 +161,11 @@ test('a checkpoint is saved in the target of a symbolic link, even if that targe
     expect(readFileSync(join(folder, 'volume'), 'utf8')).toContain(checkpoint)
   }
 })
+
+test('a grant does not replace a link to an access file whose disk is not mounted', async () => {
+  const deployed = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../deploy/config/node.json'), 'utf8')) as object
+  const config = written('node.json', JSON.stringify({ ...deployed, id: 'n1', cluster, access: 'access.json' }))
+  symlinkSync('volume/access.json', join(folder, 'access.json'))
+  const granted = await runSynodHere(['access', 'grant', 'orders', '--all', '--config', config], [])
+  expect(granted).toMatchObject({ out: '', err: expect.stringContaining('access.json is a link to a missing file') as string })
+})

@@ -2,7 +2,7 @@ import { readFileSync, realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError } from '@synod/local-servers'
-import { writeWhole } from '@synod/durable-files'
+import { isMissing, writeWhole } from '@synod/durable-files'
 import type { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
 import { readClusterConfig } from '../../config/read-node-config.ts'
@@ -38,7 +38,7 @@ export function findAccessFile(configFile: string): AccessFilePlace {
 }
 
 /**
- * Resolves the symlinks in `path`. If the file does not exist, returns `path` unchanged. Any other error is thrown,
+ * Resolves the symlinks in `path`. If nothing is at `path`, returns it unchanged. Any other error is thrown,
  * because the unresolved path may be a symlink.
  */
 function followLinks(path: string): string {
@@ -46,7 +46,8 @@ function followLinks(path: string): string {
     return realpathSync(path)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
-    return path
+    if (isMissing(path)) return path
+    throw new ConfigError('config_unreadable', `${path} is a link to a missing file: mount its disk, or remove the link`, { cause: error })
   }
 }
 
