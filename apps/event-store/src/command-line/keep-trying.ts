@@ -1,8 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { NoNodeError } from './command-errors.ts'
+import { CommandError, InputError, NoNodeError } from './command-errors.ts'
 import type { CommandRun } from './run-command.ts'
+import { tlsProblem } from './tls-problem.ts'
 
 const pauseMilliseconds = 200
+/** How long one request may take. A node searches for only a few seconds, but a large page may cross a slow link. */
+const requestMillisecondsMax = 60_000
+
+interface Answer {
+  readonly address: string
+  readonly status: number
+  readonly body: string
+}
 
 /** Retries `ask` until a node answers or `--timeout` expires. @throws NoNodeError, or any error from `ask` */
 export async function keepTrying<T>(
@@ -20,4 +29,24 @@ export async function keepTrying<T>(
     }
     await sleep(pauseMilliseconds, undefined, { signal }).catch(() => signal.throwIfAborted())
   }
+}
+
+/** Gets a path from one node, and returns its answer. @throws NoNodeError if there is none */
+export async function getFromNode(url: string, path: string, { ask, signal }: CommandRun): Promise<Answer> {
+  try {
+    const response = await ask(url + path, { signal: AbortSignal.any([signal, AbortSignal.timeout(requestMillisecondsMax)]) })
+    return { address: url + path, status: response.status, body: await response.text() }
+  } catch (error) {
+    signal.throwIfAborted()
+    if (error instanceof CommandError) throw error
+    throw new NoNodeError(`${url} does not answer: ${tlsProblem(url, (error as Error).cause) ?? (error as Error).message}`)
+  }
+}
+
+/** Returns the body of a successful answer. @throws NoNodeError if a retry may succeed, or else InputError */
+export function bodyOf({ address, status, body }: Answer): string {
+  if (status === 200) return body
+  // A node that is starting answers 503. A proxy answers 502, 503 or 504 while its node is down.
+  const Refusal = [502, 503, 504].includes(status) ? NoNodeError : InputError
+  throw new Refusal(`${address} answered ${status}: ${body.slice(0, 500)}`)
 }

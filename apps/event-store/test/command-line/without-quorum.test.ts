@@ -8,13 +8,17 @@ import { CommandError } from '../../src/command-line/command-errors.ts'
 import { findNode } from '../../src/command-line/describe-cluster.ts'
 import { runSynodHere } from './run-synod-here.ts'
 
-/** Opens a server that answers like a node in this state, after a delay. Its audit names the node as the principal. */
-async function openNode(id: string, state: string, delayMs = 0): Promise<string> {
+/**
+ * Opens a server that answers like a node in this state, after a delay. Its audit names the node as the principal, and
+ * goes back to the slot `from`. A request for earlier slots loses its connection.
+ */
+async function openNode(id: string, state: string, delayMs = 0, from = 1): Promise<string> {
   const unknown = { operating: null, appended: null, pid: null, decidedSlot: null, appliedSlot: null, position: null }
   const about = { cluster: '00', id, role: 'follower', leader: null, protocol: 'some', mode: 'some', transport: 'some', epoch: 1 }
   const cluster = { ...about, formats: { log: 1, commands: 1 }, nodes: [{ id, state, url: 'http://127.0.0.1:1', ...unknown }] }
-  const audit = { changes: [{ slot: 7, principal: id, action: 'delete', names: ['s'] }], from: 1, isReclaimed: false }
+  const audit = { changes: [{ slot: 7, principal: id, action: 'delete', names: ['s'] }], from, isReclaimed: false }
   const server = createServer(({ url }, response) => {
+    if (url?.includes('before=') === true) return void response.destroy()
     void sleep(delayMs).then(() => response.end(JSON.stringify(url === '/cluster' ? cluster : audit)))
   }).listen(0, '127.0.0.1')
   onTestFinished(() => void server.close())
@@ -44,6 +48,11 @@ test.each(['wiped', 'diverged'])('if no node is serving, audit prefers one that 
 test('audit says so if the only node that answers has no log', async () => {
   const { code, err } = await runSynodHere(['audit', '--timeout', '0.3'], ['http://127.0.0.1:1', await openNode('n1', 'wiped')])
   expect({ code, err }).toEqual({ code: 69, err: expect.stringContaining('error: n1 is wiped: name other nodes with --nodes') })
+})
+
+test('audit keeps trying until --timeout if its node fails during the search', async () => {
+  const { code, err } = await runSynodHere(['audit', '--timeout', '1'], [await openNode('n1', 'serving', 0, 5)])
+  expect({ code, err }).toEqual({ code: 69, err: expect.stringMatching(/Still trying\nerror: .* does not answer/) })
 })
 
 test('status shows what a serving node sees, even if a node that is cut off answers first', async () => {

@@ -1,8 +1,8 @@
 import type { z } from 'zod'
 import { auditShape } from '../../node/http/routes/audit-route.ts'
-import { InputError, NoNodeError } from '../command-errors.ts'
+import { NoNodeError } from '../command-errors.ts'
 import { findNode, statesWithLog } from '../describe-cluster.ts'
-import { keepTrying } from '../keep-trying.ts'
+import { bodyOf, getFromNode, keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
 
@@ -34,7 +34,7 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
     })
     let printed = 0
     for (let before: number | undefined; printed < options.limit;) {
-      const page = before === undefined ? first : await ask(url, { stream, before }, run)
+      const page = before === undefined ? first : await keepTrying(options.timeout, run, () => ask(url, { stream, before }, run))
       for (const change of page.changes.slice(0, options.limit - printed)) {
         await run.output.line(options.json === true ? JSON.stringify(change) : textOf(change))
         printed++
@@ -59,13 +59,10 @@ async function nodeToAsk(urls: readonly string[], { signal, ask: send, warn }: C
 async function ask(
   url: string,
   { stream, before }: { readonly stream: string | undefined; readonly before: number | undefined },
-  { ask: send, signal }: CommandRun,
+  run: CommandRun,
 ): Promise<Page> {
   const query = new URLSearchParams({ ...(stream !== undefined && { stream }), ...(before !== undefined && { before: String(before) }) })
-  const response = await send(`${url}/audit?${query.toString()}`, { signal })
-  if (response.ok) return auditShape.parse(await response.json())
-  const message = `${url} answered ${response.status}: ${(await response.text()).slice(0, 500)}`
-  throw response.status === 503 ? new NoNodeError(message) : new InputError(message)
+  return auditShape.parse(JSON.parse(bodyOf(await getFromNode(url, `/audit?${query.toString()}`, run))))
 }
 
 function textOf({ slot, time, principal, action, names }: Change): string {

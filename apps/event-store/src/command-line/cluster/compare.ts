@@ -3,10 +3,9 @@ import type { Direction } from '@synod/event-record'
 import { exitCodes } from '../../exit-codes.ts'
 import { describeNode } from '../../node/ask-node.ts'
 import type { EventJson } from '../../node/http/json/event-shapes.ts'
-import { CommandError, InputError, NoNodeError, UsageError } from '../command-errors.ts'
-import { keepTrying } from '../keep-trying.ts'
+import { UsageError } from '../command-errors.ts'
+import { bodyOf, getFromNode, keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
-import { tlsProblem } from '../tls-problem.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
 
 interface Page {
@@ -100,21 +99,13 @@ async function readPage(url: string, range: PageRange, timeout: number, run: Com
 async function askForPage(
   url: string,
   { direction, from, limit }: PageRange,
-  { ask, signal }: CommandRun,
+  run: CommandRun,
 ): Promise<Page | { readonly considered: number }> {
-  const address = `${url}/events?direction=${direction}&limit=${limit}${from === undefined ? '' : `&from=${from}`}&consistency=local`
-  const noAnswer = (error: unknown): never => {
-    signal.throwIfAborted()
-    if (error instanceof CommandError) throw error
-    throw new NoNodeError(`${url} does not answer: ${tlsProblem(url, (error as Error).cause) ?? (error as Error).message}`)
-  }
-  const response = await ask(address, { signal }).catch(noAnswer)
-  const body = await response.text().catch(noAnswer)
-  const considered = response.status === 503 ? /"considered":(\d+)/.exec(body)?.[1] : undefined
+  const path = `/events?direction=${direction}&limit=${limit}${from === undefined ? '' : `&from=${from}`}&consistency=local`
+  const answer = await getFromNode(url, path, run)
+  const considered = answer.status === 503 ? /"considered":(\d+)/.exec(answer.body)?.[1] : undefined
   if (considered !== undefined) return { considered: Number(considered) }
-  // A node that is starting answers 503. A proxy answers 502, 503 or 504 while its node is down.
-  const Refusal = [502, 503, 504].includes(response.status) ? NoNodeError : InputError
-  if (!response.ok) throw new Refusal(`${address} answered ${response.status}: ${body.slice(0, 500)}`)
+  const body = bodyOf(answer)
   const { events } = JSON.parse(body) as Pick<Page, 'events'>
   return { events, body }
 }
