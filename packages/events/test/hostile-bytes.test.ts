@@ -46,6 +46,12 @@ test('120,000 damaged appends are refused or decoded, and leave no memory in use
   expect(grownBytesMax).toBeLessThan(100_000_000)
 })
 
+test('a match at position 0 is refused, because the verdict would depend on which streams a node has cached', () => {
+  const condition = { after: 0, items: [{ types: ['T'], tags: [] }], through: 1, found: { stream: 's', revision: 0, position: 0 } }
+  const body = encodeAppendCommand({ writes: [{ stream: 'w', expected: 'any', count: 1 }], condition })
+  expect(() => readAppendCommand(kindReader({ body, blobs: [] }), 1)).toThrow('position 0')
+})
+
 test('60,000 damaged verdicts are refused or decoded, and leave no memory in use', () => {
   const verdicts: AppendVerdict[] = [
     { kind: 'appended', position: 9, revisions: [1, 2] },

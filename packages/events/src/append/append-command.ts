@@ -141,11 +141,13 @@ function readChecks(reader: ByteReader): readonly StreamCheck[] {
 function readVisible(reader: ByteReader): readonly EventPlace[] {
   const count = reader.u16()
   if (count < 1 || count > formatLimits.visibleMax) throw new MalformedError(`${count} events that must be visible`)
-  return Array.from({ length: count }, () => {
-    const place = { stream: readStream(reader), revision: reader.u53(), position: reader.u53() }
-    if (place.position === 0) throw new MalformedError('an event at position 0')
-    return place
-  })
+  return Array.from({ length: count }, () => readPlace(reader))
+}
+
+function readPlace(reader: ByteReader): EventPlace {
+  const place = { stream: readStream(reader), revision: reader.u53(), position: reader.u53() }
+  if (place.position === 0) throw new MalformedError('an event at position 0')
+  return place
 }
 
 function readStream(reader: ByteReader): string {
@@ -202,7 +204,7 @@ function readFound(reader: ByteReader): Condition['found'] {
   const kind = reader.u8()
   if (kind > 2) throw new MalformedError(`an unknown result of a lookup: ${kind}`)
   if (kind !== 1) return kind === 0 ? undefined : 'tooBroad'
-  return { stream: reader.string(formatLimits.streamNameBytesMax), revision: reader.u53(), position: reader.u53() }
+  return readPlace(reader)
 }
 
 function readTexts(reader: ByteReader): readonly string[] {
