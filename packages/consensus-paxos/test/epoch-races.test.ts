@@ -337,3 +337,19 @@ test('a node catches up if it has missed dozens of epochs', async () => {
   await cluster.until(() => cluster.node('n3').log.status().epoch === 41)
   expect(await cluster.propose('n3', 'on')).toMatchObject({ kind: 'answered', output: 1 })
 })
+
+test('a node catches up if it learns of the end of an epoch while it is still opening that epoch', async () => {
+  cluster = await LogCluster.open({ mode: 'basic' })
+  // n3 votes in epoch 1 until its seal, and then needs a long time to load the package of epoch 2.
+  const { applied } = cluster.node('n1').log.status()
+  const changed = cluster.node('n3').log.reconfigure(to('multi'))
+  changed.catch(() => undefined)
+  await cluster.until(() => cluster.node('n3').log.status().decided > applied)
+  cluster.loadMs.set('n3', 20_000)
+  await cluster.scheduler.run(100)
+  cluster.loadMs.clear()
+  await cluster.change('n1', to('basic'))
+  expect(cluster.members.map((id) => cluster.node(id).log.status().epoch)).toEqual([3, 3, 1])
+  await cluster.until(() => cluster.node('n3').log.status().epoch === 3)
+  expect(await cluster.propose('n3', 'on')).toMatchObject({ kind: 'answered', output: 1 })
+})

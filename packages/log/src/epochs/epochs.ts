@@ -133,6 +133,8 @@ export class Epochs {
     // may have been reclaimed since.
     const own = typeof factory === 'string' ? undefined : await recoverEpoch(store, recovered, epoch, Math.max(0, flushed - record.base))
     if (this.#closed) return
+    // A peer may have proved in the meantime that the epoch has ended. That is reported only once.
+    if (typeof factory !== 'string' && this.#isOver(epoch)) return this.open(flushed)
     this.#options.onOpening(record.configuration)
     this.#running = typeof factory === 'string' ? this.#follow(record, factory) : this.#openAsVoter(record, factory, own!)
     this.#running.loglet.onStatus(() => this.#options.onStatus())
