@@ -3,7 +3,7 @@
  * must be kept, no matter which survivor is asked to end the epoch.
  */
 import { afterEach, expect, test } from 'vitest'
-import { command, LogCluster } from './log-cluster.ts'
+import { command, LogCluster, to } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -190,4 +190,19 @@ test('a survivor that has followed a forced end halfway can end the epoch itself
   const { leader, follower, lost } = await followHalfway('survivor')
   await force(follower, [leader, ...lost])
   expect(await cluster.propose(follower, 'on')).toMatchObject({ kind: 'answered' })
+})
+
+test('a node that has missed dozens of epochs and a forced end learns of them over a link that loses frames', async () => {
+  cluster = await LogCluster.open()
+  await cluster.crash('n3')
+  for (let round = 0; round < 40; round++) await cluster.change('n1', to(round % 2 === 0 ? 'basic' : 'multi'))
+  await cluster.crash('n2')
+  await cluster.until(() => isUnavailable('n1'))
+  await force('n1', ['n2', 'n3'])
+  for (const link of [{ from: 'n3' }, { to: 'n3' }]) cluster.faults.set(link, { lossRate: 0.1 })
+  await cluster.start('n3')
+  await cluster.until(() => cluster.node('n3').log.status().epoch > 1)
+  cluster.faults.heal()
+  await cluster.converge()
+  expect(cluster.node('n3').log.status().applied).toBe(cluster.node('n1').log.status().applied)
 })

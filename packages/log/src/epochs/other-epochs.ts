@@ -77,6 +77,8 @@ const hintMs = 200
  * message arrives.
  */
 const sealMs = 500
+/** How often to ask for each of `SealProof.later`. If one lost frame voided a long proof, it might never be completed. */
+const attemptsMax = 5
 /**
  * While the log has two branches, a node asks its peers about the other branch at this interval. A member of that
  * branch is forgotten if it has been silent for `splitSilentMs`.
@@ -191,7 +193,9 @@ export class OtherEpochs {
     if (answer?.seal === undefined) return answer
     const later: EpochRecord[] = []
     for (let last = answer.seal.next; last.configuration.epoch < answer.forced;) {
-      const next = (await askAbout(last))?.seal?.next
+      let further: Answer | undefined
+      for (let attempts = 0; further === undefined && attempts < attemptsMax; attempts++) further = await askAbout(last)
+      const next = further?.seal?.next
       if (next?.configuration.epoch !== last.configuration.epoch + 1) return undefined
       later.push(next)
       last = next
