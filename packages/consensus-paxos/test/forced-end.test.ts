@@ -135,7 +135,7 @@ async function beginForcedEpoch(id: string, without: readonly string[]): Promise
  * Ends an epoch by force at its leader, which is the only node that has the last entry. That entry fills a chunk. The
  * leader is cut off when `follower` has fetched the entry but not the seal, and `follower` is restarted.
  */
-async function followHalfway(role: 'survivor' | 'voter from an earlier epoch') {
+async function followHalfway(role: 'survivor' | 'voter from an earlier epoch' | 'voter without the package') {
   cluster = await LogCluster.openFive()
   await cluster.converge()
   const follower = cluster.members.findLast((id) => id !== cluster.node('n1').log.status().leader)!
@@ -153,6 +153,7 @@ async function followHalfway(role: 'survivor' | 'voter from an earlier epoch') {
   await cluster.until(() => isUnavailable(leader))
   cluster.faults.set({ from: follower }, { delayMsMin: 20, delayMsMax: 20 })
   await beginForcedEpoch(leader, role === 'survivor' ? lost : [...lost, follower])
+  if (role === 'voter without the package') cluster.withoutPackages.add(follower)
   if (role !== 'survivor') await cluster.start(follower)
   const { log } = cluster.node(follower)
   await cluster.until(() => log.status().epoch === epoch && log.status().role === 'learner' && log.counters()['entriesFetched']! > 0)
@@ -160,12 +161,13 @@ async function followHalfway(role: 'survivor' | 'voter from an earlier epoch') {
   cluster.faults.isolate(leader)
   await cluster.scheduler.run(100)
   await cluster.crash(follower)
+  cluster.withoutPackages.clear()
   await cluster.start(follower)
   expect(cluster.node(follower).log.status().epoch).toBe(epoch)
   return { leader, follower, lost }
 }
 
-test.each(['survivor', 'voter from an earlier epoch'] as const)(
+test.each(['survivor', 'voter from an earlier epoch', 'voter without the package'] as const)(
   'a %s that has followed a forced end halfway brings none of its slots into the old epoch',
   async (role) => {
     const { leader, follower, lost } = await followHalfway(role)
@@ -205,4 +207,16 @@ test('a node that has missed dozens of epochs and a forced end learns of them ov
   cluster.faults.heal()
   await cluster.converge()
   expect(cluster.node('n3').log.status().applied).toBe(cluster.node('n1').log.status().applied)
+})
+
+test('a voter that cannot load the package follows a forced end', async () => {
+  cluster = await LogCluster.open()
+  for (const id of ['n2', 'n3']) await cluster.crash(id)
+  cluster.withoutPackages.add('n2')
+  await cluster.until(() => isUnavailable('n1'))
+  await force('n1', ['n2', 'n3'])
+  await cluster.propose('n1', 'on')
+  await cluster.start('n2')
+  await cluster.converge()
+  expect(cluster.node('n2').list).toEqual(['on'])
 })

@@ -84,12 +84,7 @@ export class Epochs {
       ...options,
       part: () => ({ hasVote: this.#running?.isFollowed === false, isAvailable: this.#running?.loglet.status().available === true }),
       isTakenOver: (taken) => this.#isTakenOver(this.running, taken),
-      onOver: (peer, seal) => {
-        this.#provenEnd = { peer, seal }
-        // Closing the loglet ends this node's part in the epoch. The generator `decided()` then fetches the remaining
-        // slots from the peers.
-        void this.running.loglet.close()
-      },
+      onOver: (peer, seal) => this.#onOver(peer, seal),
       onSplit: options.onStatus,
     })
   }
@@ -353,6 +348,24 @@ export class Epochs {
     return this.#provenEnd !== undefined && this.#provenEnd.seal.current > epoch
   }
 
+  #onOver(peer: NodeId, seal: SealProof): void {
+    this.#provenEnd = { peer, seal }
+    // Closing the loglet ends this node's part in the epoch. The generator `decided()` then fetches the remaining slots
+    // from the peers.
+    void this.running.loglet.close()
+  }
+
+  /**
+   * Confirms that a peer has not ended the epoch by force. If it has, the epoch is reopened with the peer's proof. A
+   * voter that cannot load the consensus package gets no proof otherwise, and may vote again after its next start.
+   */
+  async #confirmUnforced(peer: NodeId, record: EpochRecord): Promise<boolean> {
+    const answer = await this.#others.askWithLaterEpochs(peer, record)
+    if (answer?.seal?.next.taken === undefined) return answer !== undefined
+    if (record === this.#chain.current && !this.#isOver(record.configuration.epoch)) this.#onOver(peer, answer.seal)
+    return false
+  }
+
   #openAsVoter(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
     const { self, incarnation, boot, nonce, store, router, scheduler, accepts, warn, onFailure } = this.#options
     // @fault removed-node-counts-quorum
@@ -411,6 +424,7 @@ export class Epochs {
       scheduler,
       why,
       ...(first !== undefined && this.#hasVote(record) && this.#isOver(epoch) && { source: { peer: first, onSilent } }),
+      ...(this.#hasVote(record) && !this.#isOver(epoch) && { confirm: (peer) => this.#confirmUnforced(peer, record) }),
     })
     return { record, loglet, mode: '', isFollowed: true, counters: () => loglet.counters() }
   }

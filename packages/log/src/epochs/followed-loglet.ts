@@ -26,6 +26,8 @@ interface FollowedLogletOptions extends RequestedEpoch {
   readonly peers: () => readonly NodeId[]
   /** Whether the peer has compared its history with this node's, and no difference was found. */
   readonly accepts: (peer: NodeId) => boolean
+  /** If present, this is called for each chunk. The chunk is dropped unless the result is true. */
+  readonly confirm?: (peer: NodeId) => Promise<boolean>
   readonly scheduler: Scheduler
   /** Tells an operator why this node takes no part in the epoch. */
   readonly why: string
@@ -48,7 +50,7 @@ export class FollowedLoglet implements Loglet {
   #decidedHigh: Index = 0
 
   constructor(options: FollowedLogletOptions) {
-    const { exchange, peers, scheduler, source, onDiscarded } = options
+    const { exchange, peers, scheduler, source, confirm, onDiscarded } = options
     this.#options = options
     this.#catchUp = new CatchUp({
       peers,
@@ -58,7 +60,9 @@ export class FollowedLoglet implements Loglet {
         const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), timeout)
         // The check comes after the answer, because the peer may have restarted with another store.
         if (!options.accepts(peer)) throw new LogError('refused', `the history of ${peer} is not known to match`)
-        return entriesAnswerCodec.decode(answer)
+        const entries = entriesAnswerCodec.decode(answer)
+        if (confirm === undefined || typeof entries === 'string' || entries.length === 0) return entries
+        return (await confirm(peer)) ? entries : []
       },
       onRefusal: (why, from) => {
         if (why === 'ended') onDiscarded()

@@ -152,7 +152,7 @@ export class OtherEpochs {
     const { chain, accepts, isTakenOver, onOver } = this.#options
     const { current } = chain()
     this.#asked.add(peer)
-    const answer = await this.#askWithLaterEpochs(peer, current)
+    const answer = await this.askWithLaterEpochs(peer, current)
     const next = answer?.seal?.next
     let isOver: boolean
     try {
@@ -182,7 +182,7 @@ export class OtherEpochs {
   }
 
   /** Asks whether an epoch has ended, and completes the proof. Resolves with undefined if any answer is missing. */
-  async #askWithLaterEpochs(peer: NodeId, current: EpochRecord): Promise<Answer | undefined> {
+  async askWithLaterEpochs(peer: NodeId, current: EpochRecord): Promise<Answer | undefined> {
     const askAbout = async ({ configuration: { epoch }, hash: epochHash }: EpochRecord): Promise<Answer | undefined> => {
       const body = await this.#options.exchange
         .ask(peer, 'seal', encode(questionShape, { epoch, epochHash }), sealMs)
