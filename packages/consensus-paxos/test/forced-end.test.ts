@@ -220,3 +220,25 @@ test('a voter that cannot load the package follows a forced end', async () => {
   await cluster.converge()
   expect(cluster.node('n2').list).toEqual(['on'])
 })
+
+test('a voter enters the new epoch if it installs a snapshot that was flushed among the forced slots', async () => {
+  cluster = await LogCluster.open({ pieceBytes: 200 })
+  await cluster.converge()
+  const leader = cluster.node('n1').log.status().leader!
+  const [behind = '', lost = ''] = cluster.members.filter((id) => id !== leader)
+  await cluster.crash(behind)
+  await cluster.proposeNumbers(leader, 1, 30)
+  // The machine flushes every third slot. So it will flush the forced entry, but not the seal.
+  while (cluster.node(leader).log.status().applied % 3 !== 2) await cluster.propose(leader, 'more')
+  expect(await cluster.reclaim(leader, Infinity)).toBeGreaterThan(10)
+  await cluster.crash(lost)
+  void cluster.node(leader).log.propose(command('forced'))
+  await cluster.until(() => isUnavailable(leader))
+  cluster.faults.set({ kind: '1' }, { cut: true })
+  await cluster.start(behind)
+  await cluster.until(() => isUnavailable(behind))
+  await beginForcedEpoch(leader, [lost])
+  await cluster.until(() => cluster.node(behind).list.includes('forced'))
+  await cluster.until(() => cluster.node(behind).log.status().epoch === 2)
+  expect(await cluster.propose(behind, 'on')).toMatchObject({ kind: 'answered' })
+})

@@ -822,6 +822,18 @@ it('the pages still begin at the first slot after a repair has merged two pieces
   expect(await ranges()).toEqual([[1, second!.to]])
 })
 
+it('a backup ends at the slot of its state, even if that is a forced slot', async () => {
+  const node = await start(new Sequencer(), disks())
+  await propose(node, 14)
+  const slot = node.machine.flushed()
+  const taken = { from: slot, digests: new Map() }
+  const chain = EpochChain.begin(genesis.configuration).sealed(slot + 2, { ...genesis.configuration, epoch: 2 }, taken)
+  const source = sourceOf(node, { chain: () => chain })
+  const { manifest } = await takeBackup({ folder: await backupFolder(), node: 'n1', ask: asking(source, true) })
+  expect(manifest).toMatchObject({ slot, epochs: [{ through: slot }] })
+  expect((await install(disks(), asking(source))).epochs.at(-1)).toMatchObject({ decidedThrough: slot + 2 })
+})
+
 it('a snapshot is refused if it has slots that were discarded when the epoch was ended by force', async () => {
   const abandoned = await start(new Sequencer(), disks())
   await propose(abandoned, 12)

@@ -131,6 +131,12 @@ export class EpochChain {
     return slot >= base + (this.of(configuration.epoch + 1)?.taken?.from ?? Infinity)
   }
 
+  /** If a forced end has added this slot before its seal, returns the slot of that seal. */
+  forcedSealAfter(slot: Slot): Slot | undefined {
+    const before = this.asOf(slot)
+    return this.discards(before, slot) ? this.endOf(before.current.configuration.epoch) : undefined
+  }
+
   /** Returns the chain as it was when this slot was applied. */
   asOf(slot: Slot): EpochChain {
     return new EpochChain(this.#records.filter(({ base }, at) => at === 0 || base <= slot))

@@ -72,7 +72,8 @@ interface HeldSnapshot {
 export class SnapshotSource {
   readonly #options: Required<SnapshotSourceOptions>
   readonly #hashes: LogPageHashes
-  #taken: HeldSnapshot | undefined
+  /** The two versions share the machine's pages, and differ only after a forced end (see `#take`). */
+  #taken: (HeldSnapshot & { readonly forBackup: HeldSnapshot }) | undefined
   #taking: Promise<void> | undefined
   /** Resolves when the state machine has released its previous copy. A machine can only have one copy at a time. */
   #releasing: Promise<void> = Promise.resolve()
@@ -157,7 +158,7 @@ export class SnapshotSource {
       void this.#release()
     }
     if (request.kind === 'latest' || request.kind === 'fresh') return this.#latest(isBackup)
-    const taken = this.#taken
+    const taken = isBackup ? this.#taken?.forBackup : this.#taken
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
     if (request.kind === 'done') {
       // Release the snapshot now, unless a peer has recently requested a page of it. If snapshots were left to expire,
@@ -180,7 +181,7 @@ export class SnapshotSource {
   }
 
   #latest(isBackup: boolean): SnapshotReply {
-    const taken = this.#taken
+    const taken = isBackup ? this.#taken?.forBackup : this.#taken
     if (taken !== undefined) return { kind: 'ready', name: taken.name, size: taken.encoded.length }
     const failure = this.#failure
     this.#failure = undefined
@@ -212,11 +213,11 @@ export class SnapshotSource {
    * Reads a page of the state machine's copy. Drops the snapshot if the page cannot be read, for example because the
    * machine's database has crashed and lost the pages.
    */
-  async #machinePage({ name, machine }: HeldSnapshot, place: number): Promise<Bytes> {
+  async #machinePage({ machine }: HeldSnapshot, place: number): Promise<Bytes> {
     try {
       return await machine.page(place)
     } catch (error) {
-      if (this.#taken?.name === name) await this.#release()
+      if (this.#taken?.machine === machine) await this.#release()
       throw error
     }
   }
@@ -225,14 +226,14 @@ export class SnapshotSource {
    * Reads a page of the log. If its hash no longer matches the manifest, the snapshot is useless: this method then
    * drops the snapshot and returns undefined.
    */
-  async #logPage({ name, manifest }: HeldSnapshot, place: number): Promise<Bytes | undefined> {
+  async #logPage({ machine, manifest }: HeldSnapshot, place: number): Promise<Bytes | undefined> {
     const digest = manifest.logPages[place]
     if (digest === undefined) return undefined
     const page = await readLogPage(this.#options.store, digest)
     const bytes = page && encodeLogPage(page)
     if (bytes !== undefined && hasHash(bytes, digest)) return bytes
     this.#hashes.forget()
-    if (this.#taken?.name === name) await this.#release()
+    if (this.#taken?.machine === machine) await this.#release()
     return undefined
   }
 
@@ -257,28 +258,36 @@ export class SnapshotSource {
       // A state machine that is being rebuilt from the log may still be behind the log's saved state. If so, the
       // snapshot contains no saved state, and a node that starts from it applies the whole log.
       const saved = found !== undefined && found.slot <= machine.slot ? found : undefined
-      // If a store's epoch chain shows an epoch as sealed, the store must hold every slot of that epoch. So the chain
-      // in the snapshot must not include seals that come after the snapshot's last slot.
-      const chain = this.#options.chain().asOf(machine.slot)
-      const epochs = epochsOf(chain, machine.slot, saved?.slot ?? 0)
-      const pages: (readonly LogPageDigest[])[] = []
-      for (const { epoch, through } of epochs) pages.push(await this.#hashes.of(epoch, through, pace))
-      if (this.#isPieceReplaced) throw new StoreError('unavailable', 'a piece of the log was repaired in the meantime')
-      const manifest: Manifest = {
-        logIdentity,
-        slot: machine.slot,
-        saved: { slot: saved?.slot ?? 0, hash: saved?.hash ?? chainStart },
-        meta: new Map([
-          [chainKey, chain.encode()],
-          .../* @fault log-state-not-in-the-snapshot */ (saved && state ? [[stateKey, state] as const] : []),
-        ]),
-        epochs,
-        header: machine.header,
-        logPages: pages.flat(),
-        machinePages,
+      const known = this.#options.chain()
+      const withLogThrough = async (copy: MachineSnapshot, last: Slot): Promise<HeldSnapshot> => {
+        // If a store's epoch chain shows an epoch as sealed, the store must hold every slot of that epoch. So the chain
+        // in the snapshot must not include seals that come after the snapshot's last slot.
+        const chain = known.asOf(last)
+        const epochs = epochsOf(chain, last, saved?.slot ?? 0)
+        const pages: (readonly LogPageDigest[])[] = []
+        for (const { epoch, through } of epochs) pages.push(await this.#hashes.of(epoch, through, pace))
+        if (this.#isPieceReplaced) throw new StoreError('unavailable', 'a piece of the log was repaired in the meantime')
+        const manifest: Manifest = {
+          logIdentity,
+          slot: copy.slot,
+          saved: { slot: saved?.slot ?? 0, hash: saved?.hash ?? chainStart },
+          meta: new Map([
+            [chainKey, chain.encode()],
+            .../* @fault log-state-not-in-the-snapshot */ (saved && state ? [[stateKey, state] as const] : []),
+          ]),
+          epochs,
+          header: copy.header,
+          logPages: pages.flat(),
+          machinePages,
+        }
+        const encoded = encodeManifest(manifest)
+        return { name: nameOf(encoded), encoded, manifest, machine: copy, takenAt: scheduler.now() }
       }
-      const encoded = encodeManifest(manifest)
-      this.#taken = { name: nameOf(encoded), encoded, manifest, machine, takenAt: scheduler.now() }
+      const forBackup = await withLogThrough(machine, machine.slot)
+      // A node must get all slots of a forced end or none (decision 0032). A backup's log always ends at the machine's
+      // slot, because restore-point.ts continues it from there.
+      const seal = known.forcedSealAfter(machine.slot)
+      this.#taken = { ...(seal === undefined ? forBackup : await withLogThrough(machine, seal)), forBackup }
       this.#counters.snapshots_taken++
       this.#keep(this.#taken)
     } catch (error) {
