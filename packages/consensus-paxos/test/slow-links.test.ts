@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { command, LogCluster } from './log-cluster.ts'
+import { command, LogCluster, to } from './log-cluster.ts'
 
 test('entries that are just small enough to stay in their messages are decided on links of 1.2 MB/s', async () => {
   const cluster = await LogCluster.open()
@@ -39,3 +39,21 @@ test('a node without a vote catches up even if every answer about its history is
   await cluster.wait(cluster.start('n3'))
   await cluster.until(() => cluster.node('n3').list.length === 12, 20_000)
 })
+
+test.for([{ delayMsMin: 600, delayMsMax: 600 }, { delayMsMin: 2000, delayMsMax: 2000 }, { bytesPerSecond: 8000 }])(
+  'a voter that has missed the end of an epoch catches up over links with %j, and does not restart',
+  async (link) => {
+    const cluster = await LogCluster.open()
+    onTestFinished(() => cluster.close())
+    await cluster.crash('n3')
+    await cluster.propose('n1', 'x'.repeat(300_000))
+    await cluster.change('n1', to('basic'))
+    await cluster.propose('n1', 'last')
+    cluster.faults.set({ from: 'n3' }, link)
+    cluster.faults.set({ to: 'n3' }, link)
+    await cluster.wait(cluster.start('n3'))
+    const started = cluster.node('n3')
+    expect(await cluster.scheduler.runUntil(() => cluster.node('n3').list.includes('last'), 120_000)).toBe(true)
+    expect(cluster.node('n3') === started).toBe(true)
+  },
+)

@@ -99,7 +99,8 @@ it('two members stop reporting a split once they are in the same epoch and branc
       ask: async (to: string, _topic: string, question: Bytes) => handlers.get(to)!(self, question),
     }
     const part = () => ({ hasVote: true, isAvailable: true })
-    const options = { router, exchange, scheduler, part, peers: () => [peer], chain: () => chains[self], onSplit() {} }
+    const network = { latestStart() {} }
+    const options = { router, network, exchange, scheduler, part, peers: () => [peer], chain: () => chains[self], onSplit() {} }
     return { router, others: new OtherEpochs(options as never) }
   }
   const [n1, n2] = [member('n1', 'n2'), member('n2', 'n1')]

@@ -130,3 +130,12 @@ it.each([
     expect(await scheduler.runUntil(() => seen.silences > 0, 100_000)).toBe(true)
   },
 )
+
+it('a learner that hears from no peer waits longer, but still reports its source', async () => {
+  const { scheduler, faults, seen, follow } = openLearner()
+  faults.set({}, { cut: true })
+  void follow()
+  await scheduler.run(10_000)
+  expect(seen.silences).toBe(0)
+  expect(await scheduler.runUntil(() => seen.silences > 0, 10_000)).toBe(true)
+})

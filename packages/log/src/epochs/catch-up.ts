@@ -38,8 +38,11 @@ interface CatchUpOptions {
   readonly retryMs?: number
   /** Called if a peer says why it cannot send the entry at `from`. */
   readonly onRefusal?: (why: 'reclaimed' | 'ended', from: Index) => void
-  /** Called if a peer was asked in vain, with the time since this node last heard from it. */
-  readonly onMiss?: (peer: NodeId, silenceMs: number) => void
+  /**
+   * Called if a peer was asked in vain, with the time since this node last heard from it. Unless the peer has answered,
+   * its chunk may still arrive.
+   */
+  readonly onMiss?: (peer: NodeId, silenceMs: number, hasAnswered: boolean) => void
 }
 
 /** One pass over all peers. Rounds are told apart by object identity. */
@@ -136,7 +139,7 @@ export class CatchUp {
       this.#asked = [...this.#asked.filter((other) => other !== peer), peer]
       await this.#ask(peer, round)
       if (this.#round !== round) return
-      onMiss?.(peer, scheduler.now() - (this.#heardAt.get(peer) ?? this.#startedAt))
+      onMiss?.(peer, scheduler.now() - (this.#heardAt.get(peer) ?? this.#startedAt), !this.#unanswered.has(peer))
     }
     this.#asked = []
     if (retryMs !== undefined) await pause(scheduler, retryMs * Math.max(1, peers.length), this.#closing.signal)

@@ -42,7 +42,13 @@ interface FollowedLogletOptions extends RequestedEpoch {
 
 /** While no peer has new entries, the node asks one peer per `retryMs` on average. */
 const retryMs = 25
+/** How long the source may be silent once a peer has answered without entries. That peer may need this node's vote. */
 const sourceSilenceMsMax = 1500
+/**
+ * How long the source may be silent until then. No peer is known to need the vote, and the silence may only mean that
+ * the link is slow. This is enough for one part of a chunk on a link of 3 KB/s.
+ */
+const slowSourceSilenceMsMax = 15_000
 
 export class FollowedLoglet implements Loglet {
   readonly #options: FollowedLogletOptions
@@ -52,6 +58,7 @@ export class FollowedLoglet implements Loglet {
   constructor(options: FollowedLogletOptions) {
     const { exchange, peers, scheduler, source, confirm, onDiscarded } = options
     this.#options = options
+    let silenceMsMax = slowSourceSilenceMsMax
     this.#catchUp = new CatchUp({
       peers,
       scheduler,
@@ -69,11 +76,12 @@ export class FollowedLoglet implements Loglet {
         // A reclaimed entry must have been decided. missing-slots.ts finds out whether all peers have reclaimed it.
         else this.#decidedHigh = Math.max(this.#decidedHigh, from)
       },
-      onMiss: (peer, silenceMs) => {
+      onMiss: (peer, silenceMs, hasAnswered) => {
+        if (hasAnswered) silenceMsMax = sourceSilenceMsMax
         // A source that is still sending an overdue chunk is not silent. Reporting it as silent would restart this
         // node, and the chunk would be lost on every attempt.
-        const isSending = scheduler.now() - exchange.lastPartAt(peer) < sourceSilenceMsMax
-        if (peer === source?.peer && silenceMs >= sourceSilenceMsMax && !isSending) source.onSilent()
+        const isSending = scheduler.now() - exchange.lastPartAt(peer) < silenceMsMax
+        if (peer === source?.peer && silenceMs >= silenceMsMax && !isSending) source.onSilent()
       },
     })
   }

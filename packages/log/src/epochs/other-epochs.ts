@@ -72,13 +72,12 @@ interface Answer {
 
 /** The minimum time between two hints to a peer. A hint tells the peer that its epoch has ended. */
 const hintMs = 200
-/**
- * How long to wait for a peer's answer to a request for the seal. After that, this node asks again when the peer's next
- * message arrives.
- */
+/** How long to wait for a peer's answer before asking for the seal again. */
 const sealMs = 500
-/** How often to ask for each of `SealProof.later`. If one lost frame voided a long proof, it might never be completed. */
+/** How many times a question is sent. A proof can need many questions, so one lost frame must not void it. */
 const attemptsMax = 5
+/** How long an overdue answer is still used. On a slow link, every answer may be overdue. */
+const lateMs = 15_000
 /**
  * While the log has two branches, a node asks its peers about the other branch at this interval. A member of that
  * branch is forgotten if it has been silent for `splitSilentMs`.
@@ -97,7 +96,7 @@ const answerShape = record<Answer>({
 export class OtherEpochs {
   readonly #options: OtherEpochsOptions
   readonly #hintedAt = new Map<NodeId, number>()
-  /** The peers that were asked for the seal and have not answered yet. */
+  /** The peers that were asked for the seal, and whose answer has neither arrived nor become overdue. */
   readonly #asked = new Set<NodeId>()
   readonly #onOtherBranch = new Map<NodeId, Answer & { readonly heardAt: number }>()
   /**
@@ -152,7 +151,12 @@ export class OtherEpochs {
     const { chain, accepts, isTakenOver, onOver } = this.#options
     const { current } = chain()
     this.#asked.add(peer)
-    const answer = await this.askWithLaterEpochs(peer, current)
+    let isWaiting = true
+    const stopWaiting = (): void => {
+      if (isWaiting) this.#asked.delete(peer)
+      isWaiting = false
+    }
+    const answer = await this.askWithLaterEpochs(peer, current, stopWaiting)
     const next = answer?.seal?.next
     let isOver: boolean
     try {
@@ -166,7 +170,7 @@ export class OtherEpochs {
       if (error instanceof StoreError) return
       throw error
     } finally {
-      this.#asked.delete(peer)
+      stopWaiting()
     }
     // Ignore further answers once the epoch is known to have ended (`#over`). From then on, this node stores the
     // epoch's remaining entries, so its votes no longer match those that the forced end took into account. That
@@ -182,25 +186,43 @@ export class OtherEpochs {
   }
 
   /** Asks whether an epoch has ended, and completes the proof. Resolves with undefined if any answer is missing. */
-  async askWithLaterEpochs(peer: NodeId, current: EpochRecord): Promise<Answer | undefined> {
-    const askAbout = async ({ configuration: { epoch }, hash: epochHash }: EpochRecord): Promise<Answer | undefined> => {
-      const body = await this.#options.exchange
-        .ask(peer, 'seal', encode(questionShape, { epoch, epochHash }), sealMs)
-        .catch(() => undefined)
-      return body && unlessMalformed(() => decode(answerShape, body))
-    }
-    const answer = await askAbout(current)
+  async askWithLaterEpochs(peer: NodeId, current: EpochRecord, onOverdue?: () => void): Promise<Answer | undefined> {
+    const answer = await this.#askAbout(peer, current, onOverdue)
     if (answer?.seal === undefined) return answer
     const later: EpochRecord[] = []
     for (let last = answer.seal.next; last.configuration.epoch < answer.forced;) {
-      let further: Answer | undefined
-      for (let attempts = 0; further === undefined && attempts < attemptsMax; attempts++) further = await askAbout(last)
-      const next = further?.seal?.next
+      const next = (await this.#askAbout(peer, last, onOverdue))?.seal?.next
       if (next?.configuration.epoch !== last.configuration.epoch + 1) return undefined
       later.push(next)
       last = next
     }
     return { ...answer, seal: { ...answer.seal, later } }
+  }
+
+  /** Repeats the question while it is overdue, and takes the first answer. Calls `onOverdue` after the last attempt. */
+  async #askAbout(
+    peer: NodeId,
+    { configuration: { epoch }, hash: epochHash }: EpochRecord,
+    onOverdue?: () => void,
+  ): Promise<Answer | undefined> {
+    const { exchange, network } = this.#options
+    const nonce = network.latestStart(peer)?.nonce
+    const { promise, resolve } = Promise.withResolvers<Bytes | undefined>()
+    let attempts = 0
+    let isSettled = false
+    const attempt = (): void => {
+      if (isSettled) return
+      if (++attempts > attemptsMax) return onOverdue?.()
+      exchange
+        .ask(peer, 'seal', encode(questionShape, { epoch, epochHash }), { forMs: sealMs, lateMs, onOverdue: attempt, onWorking: () => {} })
+        .then(resolve, () => resolve(undefined))
+    }
+    attempt()
+    const body = await promise
+    isSettled = true
+    // If the peer has restarted since the question, a late answer may describe a store that it no longer has.
+    if (attempts > 1 && nonce !== network.latestStart(peer)?.nonce) return undefined
+    return body && unlessMalformed(() => decode(answerShape, body))
   }
 
   /**
