@@ -16,6 +16,11 @@ import { SequencerError, type SequencedMessage, type Sequencer, type SequencerFa
 const prepareRetryMs = 250
 /** The default message size limit of a NATS server. Larger messages would not be faster. */
 const messageBytesMax = 1024 * 1024
+/**
+ * A server with a lower limit is not used, because a message must have room for more than its header. The server
+ * announces its limit before TLS begins, so an attacker can forge it.
+ */
+const payloadBytesMin = 1024
 const unansweredMax = 4096
 /**
  * How long `prepare` keeps retrying after failures that are not caused by an election. For example, a new stream needs
@@ -183,6 +188,11 @@ class JetstreamSequencer implements Sequencer {
   }
 
   #onOpen(connection: NatsConnection): boolean {
+    const payloadBytes = connection.info?.max_payload ?? messageBytesMax
+    if (!Number.isInteger(payloadBytes) || payloadBytes < payloadBytesMin) {
+      this.#why = `NATS at ${connection.getServer()} only accepts messages of up to ${payloadBytes} bytes: raise its max_payload`
+      return false
+    }
     this.#counters.natsConnectionsOpened++
     const { replicas, answerMsMax } = this.#options
     const stream = new JetstreamStream(connection, this.#name, replicas, answerMsMax)

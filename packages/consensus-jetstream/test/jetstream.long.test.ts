@@ -311,6 +311,17 @@ describe('one NATS server', () => {
     await nodes.decide('n1', 'a', 30_000)
   })
 
+  test.each([
+    ['does not offer TLS', 'tls', {}],
+    ['only accepts messages of up to 100 bytes', 'nats', { payloadBytesMax: 100 }],
+  ])('that %s is not used with a %s:// URL', async (why, scheme, options) => {
+    await using unfit = await startNats({ jetstream: true, ...options })
+    vi.stubEnv('NATS_URL', `${scheme}://${unfit.host}:${unfit.port}`)
+    nodes = new LogletNodes(loglet({ replicas: 1 }), 1)
+    await nodes.start()
+    await expect.poll(() => nodes.node('n1').loglet.status().why).toContain(why)
+  })
+
   test('that does not let the user subscribe to answers is reported with the missing permission', async () => {
     await using strict = await startNats({ jetstream: true, credentials: { user: 'u', password: 'p', subjects: ['$JS.>'] } })
     vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)
