@@ -141,8 +141,11 @@ test.each([true, false])('a node with slots that a forced end has discarded is n
   expect(cluster.node('n3').log.configuration()?.voters).toMatchObject([{ node: 'n3' }])
 })
 
-/** A forced end at `survivor` has kept a different entry in a slot that `node` has applied. `node` is still down. */
-async function keepAnotherEntry(): Promise<{ readonly survivor: string; readonly node: string }> {
+/**
+ * A forced end at `survivor` has kept an entry that `node` lacks. If `hasOwnEntry` is true, `node` has applied a
+ * different entry in that slot. `node` is still down.
+ */
+async function keepAnotherEntry(hasOwnEntry = true): Promise<{ readonly survivor: string; readonly node: string }> {
   await open()
   await cluster.proposeNumbers('n1', 1, 5)
   await cluster.converge()
@@ -152,7 +155,7 @@ async function keepAnotherEntry(): Promise<{ readonly survivor: string; readonly
   void cluster.node(survivor).log.propose(command('6'))
   await cluster.scheduler.run(20)
   await cluster.crash(survivor)
-  await cluster.proposeNumbers(other, 101, 101)
+  if (hasOwnEntry) await cluster.proposeNumbers(other, 101, 101)
   await cluster.converge()
   await cluster.wait(cluster.node(node).log.close())
   for (const id of [other, node]) await cluster.crash(id)
@@ -188,7 +191,8 @@ test.each([
   ['from the start', 1],
   ['once it has passed that end', 2],
 ])('after a forced end, a node is not added while the questions about its history are lost %s', async (_, epoch) => {
-  const { survivor, node } = await keepAnotherEntry()
+  // A node with a different entry never passes the forced end.
+  const { survivor, node } = await keepAnotherEntry(epoch === 1)
   cluster.faults.isolate(node)
   await cluster.wait(cluster.start(node))
   const { log } = cluster.node(node)

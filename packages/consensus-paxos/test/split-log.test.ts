@@ -6,7 +6,7 @@ import { ByteWriter } from '@synod/codec'
 import { StoreError, type LogStore } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { LogCluster } from './log-cluster.ts'
+import { command, LogCluster } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -217,4 +217,63 @@ test('a forged frame in the name of a member does not split the log', async () =
   await cluster.scheduler.run(3000)
   for (const id of cluster.members) expect(status(id)).toMatchObject({ state: 'serving' })
   for (const id of cluster.members) expect(status(id).split).toBeUndefined()
+})
+
+/**
+ * Forces the leader to continue alone while it holds the `undecided` entries. The other voters decide "majority". The
+ * learner n5 has compared its history with all of them before, and hears nothing more until it joins a side.
+ */
+async function splitBesideLearner(undecided: readonly string[]) {
+  await cluster.close()
+  cluster = await LogCluster.openFive()
+  await cluster.wipe('n5')
+  // The operator gives up when n5 has joined, but has no vote yet.
+  const patience = new AbortController()
+  const replaced = cluster.node('n1').log.reconfigure({ kind: 'replace', node: 'n5' }, { signal: patience.signal })
+  replaced.catch(() => undefined)
+  await cluster.until(() => status('n5').role === 'learner')
+  patience.abort()
+  await cluster.propose('n1', 'common')
+  await cluster.scheduler.run(3000)
+  expect(status('n5')).toMatchObject({ role: 'learner', applied: status('n1').applied })
+  const leader = cluster.members.find((id) => status(id).role === 'leader')!
+  const others = cluster.members.filter((id) => id !== leader && id !== 'n5')
+  for (const id of [leader, 'n5']) cluster.faults.isolate(id)
+  for (const body of undecided) {
+    void cluster.node(leader).log.propose(command(body))
+    await cluster.scheduler.run(20)
+  }
+  await cluster.until(() => status(leader).state === 'unavailable')
+  await cluster.wait(cluster.node(leader).log.reconfigure({ kind: 'force', without: [...others, 'n5'] }))
+  await cluster.propose(others[0]!, 'majority')
+  const join = (side: 'forced' | 'majority'): void => {
+    cluster.faults.heal()
+    if (side === 'forced') cluster.faults.partition([leader, 'n5'], others)
+    else cluster.faults.isolate(leader)
+  }
+  return { learner: cluster.node('n5'), leader, other: others[0]!, join }
+}
+
+test('a learner that has followed the majority takes no slots from the forced branch', async () => {
+  const { learner, join } = await splitBesideLearner(['a', 'b', 'c'])
+  join('majority')
+  await cluster.until(() => learner.list.includes('majority'))
+  join('forced')
+  await cluster.scheduler.run(10_000)
+  expect(learner.list).toEqual(['common', 'majority'])
+  expect(status('n5').state).toBe('diverged')
+})
+
+test('a learner that has fetched only some of the forced slots drops them, and follows the majority', async () => {
+  const { learner, leader, other, join } = await splitBesideLearner(['a'.repeat(1_100_000)])
+  await cluster.proposeNumbers(other, 1, 3)
+  join('forced')
+  cluster.faults.set({ from: 'n5' }, { delayMsMin: 200, delayMsMax: 200 })
+  const send = vi.spyOn(cluster.node(leader).transport, 'send')
+  // The first chunk arrives, but the request for the second one does not.
+  await cluster.until(() => send.mock.calls.some(([to, frame]) => to === 'n5' && frame.length > 10_000))
+  await cluster.scheduler.run(100)
+  join('majority')
+  await cluster.scheduler.run(15_000)
+  expect(learner.list.map((body) => body.slice(0, 8))).toEqual(['common', 'majority', '1', '2', '3'])
 })

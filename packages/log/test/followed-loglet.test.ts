@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { answerEntries } from '../src/epochs/decided-entries.ts'
 import { EpochChain } from '../src/epochs/epoch-chain.ts'
 import { FollowedLoglet } from '../src/epochs/followed-loglet.ts'
+import { OtherEpochs } from '../src/epochs/other-epochs.ts'
 import { openLogPeers } from '../src/peers/log-peers.ts'
 import { genesis } from './support/open-node.ts'
 
@@ -14,7 +15,7 @@ const chain = EpochChain.begin(genesis.configuration)
  * Opens a learner, n1, whose peers n2 and n3 have each applied three slots. They send one slot per answer, and need
  * `readMs` to read it. n2 is the source, which has proved that the epoch has ended.
  */
-function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } = {}) {
+function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known = chain } = {}) {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
   const network = memoryNetwork({ scheduler, faults })
@@ -29,12 +30,19 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } = {}) 
       await pause(scheduler, readMs)
       yield [{ index, header: new Uint8Array(0), entry: new Uint8Array(entryBytes) }]
     }
-    opened.exchange.answer('entries', (_, question) => answerEntries({ read }, chain, 3, question, scheduler))
+    opened.exchange.answer('entries', (_, question) => answerEntries({ read }, known, 3, question, scheduler))
+    void new OtherEpochs({ ...opened, scheduler, chain: () => known, part: () => ({ isAvailable: true }) } as never)
     return opened.exchange
   })
   const loglet = new FollowedLoglet({
     accepts: () => true,
     epoch: 1,
+    base: 0,
+    store: {
+      async *read(_epoch: number, index: number) {
+        yield [{ index, header: new Uint8Array(0), entry: new Uint8Array(entryBytes) }]
+      },
+    } as never,
     epochHash: chain.current.hash,
     exchange: exchange!,
     peers: () => ['n2', 'n3'],
@@ -44,8 +52,8 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false } = {}) 
     source: { peer: 'n2', onSilent: () => void seen.silences++ },
   })
   /** Reads the decided entries in the background, and takes `applyMs` for each batch. */
-  const follow = async (applyMs = 0): Promise<void> => {
-    for await (const batch of loglet.decided(1)) {
+  const follow = async (applyMs = 0, from = 1): Promise<void> => {
+    for await (const batch of loglet.decided(from)) {
       seen.delivered.push(...batch.map(({ index }) => index))
       await pause(scheduler, applyMs)
     }
@@ -59,6 +67,15 @@ it('a learner catches up even if a round trip takes longer than the timeout', as
   void follow()
   await scheduler.run(20_000)
   expect(seen.delivered).toEqual([1, 2, 3])
+})
+
+it.each([0, 1500])('a learner follows a forced end that has kept its last entry (delay: %i ms)', async (delayMs) => {
+  const known = chain.sealed(3, { ...genesis.configuration, epoch: 2 }, { from: 1, digests: new Map() })
+  const { scheduler, faults, seen, follow } = openLearner({ known })
+  faults.set({}, { delayMsMin: delayMs, delayMsMax: delayMs })
+  void follow(60_000, 2)
+  await scheduler.run(30_000)
+  expect(seen.delivered).toEqual([2, 3])
 })
 
 it('a learner asks for the next chunk only when its reader is ready for it', async () => {

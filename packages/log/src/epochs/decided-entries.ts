@@ -30,8 +30,8 @@ const chunkMsMax = answerMs / 4
  *
  * `ended` means that the epoch ended before the first requested entry. A node that had applied the epoch's seal would
  * not ask for later entries of that epoch. So the asking node has a different entry in the seal's slot: it has applied
- * entries that were discarded when the epoch was ended by force. A repair also gets this answer if the entry
- * may have been discarded.
+ * entries that were discarded when the epoch was ended by force. A node that sends `noNextEpoch` also gets this answer
+ * if the entry may have been discarded.
  */
 export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
 
@@ -47,7 +47,7 @@ export interface RequestedEpoch {
 }
 
 /**
- * A repair sends this as `nextEpochHash` if its node knows no next epoch. If the peer has ended the epoch by force, the
+ * A node sends this as `nextEpochHash` if it knows no next epoch. If the peer has ended the epoch by force, the
  * two may be on different branches of the log. So the peer sends only entries that were decided before the forced end.
  */
 export const noNextEpoch = firstEpochHash

@@ -355,17 +355,6 @@ export class Epochs {
     void this.running.loglet.close()
   }
 
-  /**
-   * Confirms that a peer has not ended the epoch by force. If it has, the epoch is reopened with the peer's proof. A
-   * voter that cannot load the consensus package gets no proof otherwise, and may vote again after its next start.
-   */
-  async #confirmUnforced(peer: NodeId, record: EpochRecord): Promise<boolean> {
-    const answer = await this.#others.askWithLaterEpochs(peer, record)
-    if (answer?.seal?.next.taken === undefined) return answer !== undefined
-    if (record === this.#chain.current && !this.#isOver(record.configuration.epoch)) this.#onOver(peer, answer.seal)
-    return false
-  }
-
   #openAsVoter(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
     const { self, incarnation, boot, nonce, store, router, scheduler, accepts, warn, onFailure } = this.#options
     // @fault removed-node-counts-quorum
@@ -414,8 +403,9 @@ export class Epochs {
     const loglet = new FollowedLoglet({
       epoch,
       epochHash: record.hash,
-      ...(next !== undefined && { nextEpochHash: next.hash }),
-      ...(next?.taken !== undefined && { forced: { from: next.taken.from, to: next.base - record.base } }),
+      base: record.base,
+      next,
+      store: this.#options.store,
       onDiscarded,
       exchange,
       accepts,
@@ -424,7 +414,6 @@ export class Epochs {
       scheduler,
       why,
       ...(first !== undefined && this.#hasVote(record) && this.#isOver(epoch) && { source: { peer: first, onSilent } }),
-      ...(this.#hasVote(record) && !this.#isOver(epoch) && { confirm: (peer) => this.#confirmUnforced(peer, record) }),
     })
     return { record, loglet, mode: '', isFollowed: true, counters: () => loglet.counters() }
   }

@@ -5,29 +5,34 @@
  *
  * Unlike other loglets, it does not store its entries. epochs.ts stores each batch, so that a seal and the new chain of
  * epochs become durable in one write.
+ *
+ * The slots that a forced end has added to the epoch need care, because the epoch never decided them, and another
+ * branch of the log may have different ones. A peer sends them only when this node names the next epoch. They are
+ * delivered in one batch with the seal, or not at all. surviving-log.ts limits their size. If this node has already
+ * stored entries in some of these slots, it fetches those slots too, and compares them.
  */
-import type { NodeId } from '@synod/codec'
+import { bytesEqual, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { CatchUp } from './catch-up.ts'
-import { encodeEntriesQuestion, entriesAnswerCodec, type IndexRange, type RequestedEpoch } from './decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec, noNextEpoch, type RequestedEpoch } from './decided-entries.ts'
+import type { EpochRecord } from './epoch-chain.ts'
+import { askForNextEpoch } from './other-epochs.ts'
+import { markDiverged } from '../history/divergence.ts'
+import { isReclaimed, readSlot, type LogStore } from '../log-store.ts'
 import type { LogExchange } from '../peers/log-exchange.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
-import type { Index } from '../slot.ts'
+import type { Index, Slot } from '../slot.ts'
 
-interface FollowedLogletOptions extends RequestedEpoch {
-  /**
-   * The slots that a forced end has added to the epoch, including the seal. They are delivered in one batch, or not at
-   * all. The epoch never decided them, so a node that has stored some of them must never vote in the epoch again.
-   * surviving-log.ts limits their size.
-   */
-  readonly forced?: IndexRange
+interface FollowedLogletOptions extends Omit<RequestedEpoch, 'nextEpochHash'> {
+  readonly base: Slot
+  /** The next epoch, if a peer has proved it already. */
+  readonly next?: EpochRecord | undefined
+  readonly store: LogStore
   readonly exchange: LogExchange
   readonly peers: () => readonly NodeId[]
   /** Whether the peer has compared its history with this node's, and no difference was found. */
   readonly accepts: (peer: NodeId) => boolean
-  /** If present, this is called for each chunk. The chunk is dropped unless the result is true. */
-  readonly confirm?: (peer: NodeId) => Promise<boolean>
   readonly scheduler: Scheduler
   /** Tells an operator why this node takes no part in the epoch. */
   readonly why: string
@@ -49,32 +54,55 @@ const sourceSilenceMsMax = 1500
  * the link is slow. This is enough for one part of a chunk on a link of 3 KB/s.
  */
 const slowSourceSilenceMsMax = 15_000
+/** If the branch of a forced end sends nothing for this long, a node that found it by itself tries all branches again. */
+const stallMsMax = 10_000
 
 export class FollowedLoglet implements Loglet {
   readonly #options: FollowedLogletOptions
-  readonly #catchUp: CatchUp
+  #catchUp: CatchUp
+  #next: EpochRecord | undefined
+  /** The first index that has not been delivered. */
+  #from: Index = 0
+  #isClosed = false
   #decidedHigh: Index = 0
 
   constructor(options: FollowedLogletOptions) {
-    const { exchange, peers, scheduler, source, confirm, onDiscarded } = options
     this.#options = options
+    this.#catchUp = this.#fetchTowards(options.next)
+  }
+
+  /** Prepares to fetch from the peers that know this next epoch. */
+  #fetchTowards(next: EpochRecord | undefined): CatchUp {
+    const options = this.#options
+    const { epoch, epochHash, exchange, peers, scheduler, source, onDiscarded } = options
+    const asked = { epoch, epochHash, nextEpochHash: next?.hash ?? noNextEpoch }
     let silenceMsMax = slowSourceSilenceMsMax
-    this.#catchUp = new CatchUp({
+    let progressAt = scheduler.now()
+    const beginAgain = (towards: EpochRecord | undefined): void => {
+      if (this.#isClosed || this.#catchUp !== catchUp) return
+      catchUp.close()
+      this.#catchUp = this.#fetchTowards(towards)
+    }
+    this.#next = next
+    const catchUp: CatchUp = new CatchUp({
       peers,
       scheduler,
       retryMs,
       ask: async (peer, { from, to }, timeout) => {
-        const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), timeout)
+        const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(asked, from, to), timeout)
         // The check comes after the answer, because the peer may have restarted with another store.
         if (!options.accepts(peer)) throw new LogError('refused', `the history of ${peer} is not known to match`)
         const entries = entriesAnswerCodec.decode(answer)
-        if (confirm === undefined || typeof entries === 'string' || entries.length === 0) return entries
-        return (await confirm(peer)) ? entries : []
+        if (typeof entries !== 'string' && entries.length > 0) progressAt = scheduler.now()
+        if (entries !== 'ended' || next !== undefined) return entries
+        const found = await askForNextEpoch(exchange, peer, asked, timeout)
+        if (found !== undefined) beginAgain(found)
+        return []
       },
       onRefusal: (why, from) => {
         if (why === 'ended') onDiscarded()
         // A reclaimed entry must have been decided. missing-slots.ts finds out whether all peers have reclaimed it.
-        else this.#decidedHigh = Math.max(this.#decidedHigh, from)
+        else this.#decidedHigh = Math.max(this.#decidedHigh, from, this.#from)
       },
       onMiss: (peer, silenceMs, hasAnswered) => {
         if (hasAnswered) silenceMsMax = sourceSilenceMsMax
@@ -82,8 +110,11 @@ export class FollowedLoglet implements Loglet {
         // node, and the chunk would be lost on every attempt.
         const isSending = scheduler.now() - exchange.lastPartAt(peer) < silenceMsMax
         if (peer === source?.peer && silenceMs >= silenceMsMax && !isSending) source.onSilent()
+        progressAt = Math.max(progressAt, exchange.lastPartAt(peer))
+        if (next !== options.next && scheduler.now() - progressAt >= stallMsMax) beginAgain(undefined)
       },
     })
+    return catchUp
   }
 
   offer(): Promise<'refused'> {
@@ -95,15 +126,38 @@ export class FollowedLoglet implements Loglet {
   }
 
   async *decided(from: Index): AsyncIterable<readonly DecidedEntry[]> {
-    this.#catchUp.want({ from, to: Number.MAX_SAFE_INTEGER })
-    const { forced } = this.#options
-    const chunks: (readonly DecidedEntry[])[] = []
-    for await (const entries of this.#catchUp.chunks()) {
-      chunks.push(entries)
-      const last = entries.at(-1)!.index
-      if (forced !== undefined && last >= forced.from && last < forced.to) continue
-      this.#decidedHigh = last
-      yield chunks.splice(0).flat()
+    const { base, store } = this.#options
+    this.#from = from
+    while (!this.#isClosed) {
+      const forcedFrom = this.#next?.taken?.from ?? Infinity
+      const seal = (this.#next?.base ?? Infinity) - base
+      this.#catchUp.want({ from: this.#from > seal ? this.#from : Math.min(this.#from, forcedFrom), to: Number.MAX_SAFE_INTEGER })
+      const chunks: (readonly DecidedEntry[])[] = []
+      for await (const entries of this.#catchUp.chunks()) {
+        for (const entry of entries) {
+          if (entry.index >= this.#from || !(await this.#differs(entry))) continue
+          const what = `a forced end has kept a different entry in slot ${base + entry.index} than this node has applied`
+          await markDiverged(store, what)
+          throw new LogError('restart', what)
+        }
+        chunks.push(entries.filter(({ index }) => index >= this.#from))
+        const last = entries.at(-1)!.index
+        if (last >= forcedFrom && last < seal) continue
+        this.#decidedHigh = last
+        this.#from = last + 1
+        yield chunks.splice(0).flat()
+      }
+    }
+  }
+
+  /** Whether this node has stored a different entry in this slot. A reclaimed slot can no longer be compared. */
+  async #differs({ index, entry }: DecidedEntry): Promise<boolean> {
+    try {
+      const own = await readSlot(this.#options.store, this.#options.epoch, index)
+      return own === undefined || !bytesEqual(own.entry, entry)
+    } catch (error) {
+      if (isReclaimed(error)) return false
+      throw error
     }
   }
 
@@ -122,6 +176,7 @@ export class FollowedLoglet implements Loglet {
   }
 
   close(): Promise<void> {
+    this.#isClosed = true
     this.#catchUp.close()
     return Promise.resolve()
   }

@@ -11,8 +11,10 @@
  * need this node's vote to end the epoch.
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
+import type { RequestedEpoch } from './decided-entries.ts'
 import { epochHashBytes, epochRecordShape, type EpochRecord } from './epoch-chain.ts'
 import { StoreError } from '../log-store.ts'
+import type { AnswerTimeout, LogExchange } from '../peers/log-exchange.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch } from '../slot.ts'
 import type { TakenVotes } from '../forced-end/taken-votes.ts'
@@ -93,6 +95,16 @@ const answerShape = record<Answer>({
   seal: optional(record<Omit<SealProof, 'later'>>({ current: u53, next: epochRecordShape })),
 })
 
+/** Asks a peer which epoch follows this one. Resolves with undefined if it knows none. Rejects if there is no answer. */
+export async function askForNextEpoch(
+  exchange: LogExchange,
+  peer: NodeId,
+  asked: RequestedEpoch,
+  timeout: AnswerTimeout,
+): Promise<EpochRecord | undefined> {
+  return decode(answerShape, await exchange.ask(peer, 'seal', encode(questionShape, asked), timeout)).seal?.next
+}
+
 export class OtherEpochs {
   readonly #options: OtherEpochsOptions
   readonly #hintedAt = new Map<NodeId, number>()
@@ -156,7 +168,7 @@ export class OtherEpochs {
       if (isWaiting) this.#asked.delete(peer)
       isWaiting = false
     }
-    const answer = await this.askWithLaterEpochs(peer, current, stopWaiting)
+    const answer = await this.#askWithLaterEpochs(peer, current, stopWaiting)
     const next = answer?.seal?.next
     let isOver: boolean
     try {
@@ -186,7 +198,7 @@ export class OtherEpochs {
   }
 
   /** Asks whether an epoch has ended, and completes the proof. Resolves with undefined if any answer is missing. */
-  async askWithLaterEpochs(peer: NodeId, current: EpochRecord, onOverdue?: () => void): Promise<Answer | undefined> {
+  async #askWithLaterEpochs(peer: NodeId, current: EpochRecord, onOverdue?: () => void): Promise<Answer | undefined> {
     const answer = await this.#askAbout(peer, current, onOverdue)
     if (answer?.seal === undefined) return answer
     const later: EpochRecord[] = []
