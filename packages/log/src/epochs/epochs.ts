@@ -84,7 +84,12 @@ export class Epochs {
       ...options,
       part: () => ({ hasVote: this.#running?.isFollowed === false, isAvailable: this.#running?.loglet.status().available === true }),
       isTakenOver: (taken) => this.#isTakenOver(this.running, taken),
-      onOver: (peer, seal) => this.#onOver(peer, seal),
+      onOver: (peer, seal) => {
+        this.#provenEnd = { peer, seal }
+        // Closing the loglet ends this node's part in the epoch. The generator `decided()` then fetches the remaining
+        // slots from the peers.
+        void this.running.loglet.close()
+      },
       onSplit: options.onStatus,
     })
   }
@@ -348,13 +353,6 @@ export class Epochs {
     return this.#provenEnd !== undefined && this.#provenEnd.seal.current > epoch
   }
 
-  #onOver(peer: NodeId, seal: SealProof): void {
-    this.#provenEnd = { peer, seal }
-    // Closing the loglet ends this node's part in the epoch. The generator `decided()` then fetches the remaining slots
-    // from the peers.
-    void this.running.loglet.close()
-  }
-
   #openAsVoter(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
     const { self, incarnation, boot, nonce, store, router, scheduler, accepts, warn, onFailure } = this.#options
     // @fault removed-node-counts-quorum
@@ -398,13 +396,12 @@ export class Epochs {
           `${self} has applied slots that were discarded when epoch ${epoch} was ended by force: empty its store, and add it again (synod members add ${self})`,
         ),
       )
-    const proof = this.#provenEnd?.seal
-    const next = proof && [proof.next, ...(proof.later ?? [])].find(({ configuration }) => configuration.epoch === epoch + 1)
+    const next = this.#provenEnd?.seal.next
     const loglet = new FollowedLoglet({
       epoch,
       epochHash: record.hash,
       base: record.base,
-      next,
+      next: next?.configuration.epoch === epoch + 1 ? next : undefined,
       store: this.#options.store,
       onDiscarded,
       exchange,

@@ -16,7 +16,7 @@ import type { Scheduler } from '@synod/scheduler'
 import { CatchUp } from './catch-up.ts'
 import { encodeEntriesQuestion, entriesAnswerCodec, noNextEpoch, type RequestedEpoch } from './decided-entries.ts'
 import type { EpochRecord } from './epoch-chain.ts'
-import { askForNextEpoch } from './other-epochs.ts'
+import { askAboutEpoch } from './other-epochs.ts'
 import { markDiverged } from '../history/divergence.ts'
 import { isReclaimed, readSlot, type LogStore } from '../log-store.ts'
 import type { LogExchange } from '../peers/log-exchange.ts'
@@ -95,8 +95,8 @@ export class FollowedLoglet implements Loglet {
         const entries = entriesAnswerCodec.decode(answer)
         if (typeof entries !== 'string' && entries.length > 0) progressAt = scheduler.now()
         if (entries !== 'ended' || next !== undefined) return entries
-        const found = await askForNextEpoch(exchange, peer, asked, timeout)
-        if (found !== undefined) beginAgain(found)
+        const { seal } = await askAboutEpoch(exchange, peer, asked, timeout)
+        if (seal !== undefined) beginAgain(seal.next)
         return []
       },
       onRefusal: (why, from) => {

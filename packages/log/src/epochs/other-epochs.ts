@@ -54,11 +54,6 @@ export interface SealProof {
   /** The current epoch of the member that sends the seal. */
   readonly current: Epoch
   readonly next: EpochRecord
-  /**
-   * The epochs after `next`, up to the last one that began after a forced end. The asker fetches them separately. It
-   * needs them to recognise forced slots (followed-loglet.ts).
-   */
-  readonly later?: readonly EpochRecord[]
 }
 
 /** A member's answer to the question of whether the asking node's current epoch has ended. */
@@ -74,10 +69,11 @@ interface Answer {
 
 /** The minimum time between two hints to a peer. A hint tells the peer that its epoch has ended. */
 const hintMs = 200
-/** How long to wait for a peer's answer before asking for the seal again. */
+/**
+ * How long to wait for a peer's answer to a request for the seal. After that, this node asks again when the peer's next
+ * message arrives.
+ */
 const sealMs = 500
-/** How many times a question is sent. A proof can need many questions, so one lost frame must not void it. */
-const attemptsMax = 5
 /** How long an overdue answer is still used. On a slow link, every answer may be overdue. */
 const lateMs = 15_000
 /**
@@ -92,17 +88,12 @@ const answerShape = record<Answer>({
   isOnOtherBranch: bool,
   isAvailable: bool,
   forced: u53,
-  seal: optional(record<Omit<SealProof, 'later'>>({ current: u53, next: epochRecordShape })),
+  seal: optional(record<SealProof>({ current: u53, next: epochRecordShape })),
 })
 
-/** Asks a peer which epoch follows this one. Resolves with undefined if it knows none. Rejects if there is no answer. */
-export async function askForNextEpoch(
-  exchange: LogExchange,
-  peer: NodeId,
-  asked: RequestedEpoch,
-  timeout: AnswerTimeout,
-): Promise<EpochRecord | undefined> {
-  return decode(answerShape, await exchange.ask(peer, 'seal', encode(questionShape, asked), timeout)).seal?.next
+/** Asks a peer whether an epoch has ended. Rejects if there is no answer, or a malformed one. */
+export async function askAboutEpoch(exchange: LogExchange, peer: NodeId, asked: RequestedEpoch, timeout: AnswerTimeout): Promise<Answer> {
+  return decode(answerShape, await exchange.ask(peer, 'seal', encode(questionShape, asked), timeout))
 }
 
 export class OtherEpochs {
@@ -160,7 +151,7 @@ export class OtherEpochs {
   }
 
   async #askForSeal(peer: NodeId): Promise<void> {
-    const { chain, accepts, isTakenOver, onOver } = this.#options
+    const { chain, exchange, network, accepts, isTakenOver, onOver } = this.#options
     const { current } = chain()
     this.#asked.add(peer)
     let isWaiting = true
@@ -168,7 +159,12 @@ export class OtherEpochs {
       if (isWaiting) this.#asked.delete(peer)
       isWaiting = false
     }
-    const answer = await this.#askWithLaterEpochs(peer, current, stopWaiting)
+    const nonce = network.latestStart(peer)?.nonce
+    const asked = { epoch: current.configuration.epoch, epochHash: current.hash }
+    const timeout = { forMs: sealMs, lateMs, onOverdue: stopWaiting, onWorking: () => {} }
+    const answer = await askAboutEpoch(exchange, peer, asked, timeout).catch(() => undefined)
+    // If the peer has restarted since the question, a late answer may describe a store that it no longer has.
+    if (!isWaiting && nonce !== network.latestStart(peer)?.nonce) return
     const next = answer?.seal?.next
     let isOver: boolean
     try {
@@ -195,46 +191,6 @@ export class OtherEpochs {
     // @fault epoch-left-on-hearsay
     if (isOver) onOver(peer, answer.seal!)
     else if (answer.isOnOtherBranch || next?.taken !== undefined) this.#recordOtherBranch(peer, answer)
-  }
-
-  /** Asks whether an epoch has ended, and completes the proof. Resolves with undefined if any answer is missing. */
-  async #askWithLaterEpochs(peer: NodeId, current: EpochRecord, onOverdue?: () => void): Promise<Answer | undefined> {
-    const answer = await this.#askAbout(peer, current, onOverdue)
-    if (answer?.seal === undefined) return answer
-    const later: EpochRecord[] = []
-    for (let last = answer.seal.next; last.configuration.epoch < answer.forced;) {
-      const next = (await this.#askAbout(peer, last, onOverdue))?.seal?.next
-      if (next?.configuration.epoch !== last.configuration.epoch + 1) return undefined
-      later.push(next)
-      last = next
-    }
-    return { ...answer, seal: { ...answer.seal, later } }
-  }
-
-  /** Repeats the question while it is overdue, and takes the first answer. Calls `onOverdue` after the last attempt. */
-  async #askAbout(
-    peer: NodeId,
-    { configuration: { epoch }, hash: epochHash }: EpochRecord,
-    onOverdue?: () => void,
-  ): Promise<Answer | undefined> {
-    const { exchange, network } = this.#options
-    const nonce = network.latestStart(peer)?.nonce
-    const { promise, resolve } = Promise.withResolvers<Bytes | undefined>()
-    let attempts = 0
-    let isSettled = false
-    const attempt = (): void => {
-      if (isSettled) return
-      if (++attempts > attemptsMax) return onOverdue?.()
-      exchange
-        .ask(peer, 'seal', encode(questionShape, { epoch, epochHash }), { forMs: sealMs, lateMs, onOverdue: attempt, onWorking: () => {} })
-        .then(resolve, () => resolve(undefined))
-    }
-    attempt()
-    const body = await promise
-    isSettled = true
-    // If the peer has restarted since the question, a late answer may describe a store that it no longer has.
-    if (attempts > 1 && nonce !== network.latestStart(peer)?.nonce) return undefined
-    return body && unlessMalformed(() => decode(answerShape, body))
   }
 
   /**
