@@ -242,3 +242,18 @@ test('a voter enters the new epoch if it installs a snapshot that was flushed am
   await cluster.until(() => cluster.node(behind).log.status().epoch === 2)
   expect(await cluster.propose(behind, 'on')).toMatchObject({ kind: 'answered' })
 })
+
+test('a learner gets large forced slots over a link of 3 KB/s', async () => {
+  cluster = await LogCluster.open()
+  await cluster.converge()
+  const leader = cluster.node('n1').log.status().leader!
+  const [learner = '', lost = ''] = cluster.members.filter((id) => id !== leader)
+  for (const id of [learner, lost]) await cluster.crash(id)
+  void cluster.node(leader).log.propose(command('x'.repeat(150_000)))
+  await cluster.until(() => isUnavailable(leader))
+  await force(leader, [learner, lost])
+  cluster.withoutPackages.add(learner)
+  cluster.faults.set({ to: learner }, { bytesPerSecond: 3000 })
+  await cluster.start(learner)
+  expect(await cluster.scheduler.runUntil(() => cluster.node(learner).list.length === 1, 300_000)).toBe(true)
+})

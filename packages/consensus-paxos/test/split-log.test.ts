@@ -274,6 +274,6 @@ test('a learner that has fetched only some of the forced slots drops them, and f
   await cluster.until(() => send.mock.calls.some(([to, frame]) => to === 'n5' && frame.length > 10_000))
   await cluster.scheduler.run(100)
   join('majority')
-  await cluster.scheduler.run(15_000)
+  await cluster.scheduler.run(20_000)
   expect(learner.list.map((body) => body.slice(0, 8))).toEqual(['common', 'majority', '1', '2', '3'])
 })

@@ -54,8 +54,11 @@ const sourceSilenceMsMax = 1500
  * the link is slow. This is enough for one part of a chunk on a link of 3 KB/s.
  */
 const slowSourceSilenceMsMax = 15_000
-/** If the branch of a forced end sends nothing for this long, a node that found it by itself tries all branches again. */
-const stallMsMax = 10_000
+/**
+ * If the branch of a forced end sends nothing for this long, a node that found it by itself tries all branches again.
+ * That drops any chunk in transit, so a slow link must have time to deliver one part.
+ */
+const stallMsMax = slowSourceSilenceMsMax
 
 export class FollowedLoglet implements Loglet {
   readonly #options: FollowedLogletOptions
