@@ -6,7 +6,7 @@ import { ByteWriter } from '@synod/codec'
 import { StoreError, type LogStore } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { command, LogCluster } from './log-cluster.ts'
+import { command, LogCluster, to as switchTo } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -276,4 +276,44 @@ test('a learner that has fetched only some of the forced slots drops them, and f
   join('majority')
   await cluster.scheduler.run(20_000)
   expect(learner.list.map((body) => body.slice(0, 8))).toEqual(['common', 'majority', '1', '2', '3'])
+})
+
+test('a voter from an earlier epoch joins the majority if it gets entries from there after a proof from the forced branch', async () => {
+  await cluster.close()
+  cluster = await LogCluster.openFive()
+  await cluster.converge()
+  await cluster.crash('n5')
+  await cluster.change('n1', switchTo('basic'))
+  await cluster.propose('n1', 'common')
+  await cluster.converge()
+  cluster.faults.isolate('n1')
+  await cluster.until(() => status('n1').state === 'unavailable')
+  await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: ['n2', 'n3', 'n4', 'n5'] }))
+  await cluster.proposeNumbers('n2', 1, 3)
+  cluster.faults.heal()
+  cluster.faults.partition(['n1', 'n5'], ['n2', 'n3', 'n4'])
+  cluster.faults.set({ from: 'n5', to: 'n1' }, { delayMsMin: 20, delayMsMax: 20 })
+  await cluster.start('n5')
+  await cluster.until(() => cluster.node('n5').list.includes('common'))
+  cluster.faults.heal()
+  cluster.faults.isolate('n1')
+  await cluster.scheduler.run(600)
+  cluster.faults.heal()
+  await cluster.scheduler.run(10_000)
+  expect(status('n5')).toMatchObject({ state: 'serving', hash: status('n2').hash })
+})
+
+test('if neither branch has a quorum, only the one that was left behind is told to empty its store', async () => {
+  await cluster.close()
+  cluster = await LogCluster.openFive()
+  await cluster.converge()
+  for (const id of ['n3', 'n4', 'n5']) await cluster.crash(id)
+  await cluster.until(() => ['n1', 'n2'].every((id) => status(id).state === 'unavailable'))
+  await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: ['n3', 'n4', 'n5'] }))
+  await cluster.crash('n2')
+  await cluster.start('n3')
+  await cluster.scheduler.run(10_000)
+  expect(status('n3').split).toContain('give it an empty database')
+  expect(status('n1').split).toContain('Keep the store of n1')
+  for (const id of ['n2', 'n4', 'n5']) await cluster.start(id)
 })

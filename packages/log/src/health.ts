@@ -9,7 +9,7 @@ const graceMs = 3000
 const behindSlots = 256
 
 /** Returns the message for a log that has split into two branches. It tells the operator what decision to make. */
-function splitText(self: NodeId, { members, isOurs }: Split, isAvailable: boolean): string {
+function splitText(self: NodeId, { members, isOurs, isChosen }: Split, isAvailable: boolean): string {
   const others = members.join(' and ')
   const discarded = isOurs ? [self] : members
   const commands = discarded.map((id) => `synod members replace ${id}`).join('; ')
@@ -18,6 +18,8 @@ function splitText(self: NodeId, { members, isOurs }: Split, isAvailable: boolea
     return `the epoch that ${self} ended by force continues at ${others}, so ${self} accepts no appends: the log is split, and one branch has to be discarded. To keep what ${others} acknowledged, ${advice}. To keep what ${self} has instead, stop ${others}`
   if (isAvailable)
     return `an epoch that continues here was ended by force at ${others}, which has events of its own: the log is split, and one branch has to be discarded. To keep what was acknowledged here, ${advice}`
+  if (isChosen)
+    return `${self} has no quorum, and ${others} did not follow when an epoch was ended by force: the log is split. Keep the store of ${self}. Start any members that are down, or end this epoch by force too`
   return `an epoch was ended by force at ${others} without ${self}, which still has its entries but serves no requests: give it an empty database and journal folder, start it, and add it to the cluster again (synod members add ${self})`
 }
 

@@ -15,7 +15,7 @@ const chain = EpochChain.begin(genesis.configuration)
  * Opens a learner, n1, whose peers n2 and n3 have each applied three slots. They send one slot per answer, and need
  * `readMs` to read it. n2 is the source, which has proved that the epoch has ended.
  */
-function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known = chain } = {}) {
+function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known = chain, hasSource = true } = {}) {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
   const network = memoryNetwork({ scheduler, faults })
@@ -49,7 +49,7 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known =
     scheduler,
     why: 'n1 has no vote',
     onDiscarded: () => {},
-    source: { peer: 'n2', onSilent: () => void seen.silences++ },
+    ...(hasSource && { source: { peer: 'n2', onSilent: () => void seen.silences++ } }),
   })
   /** Reads the decided entries in the background, and takes `applyMs` for each batch. */
   const follow = async (applyMs = 0, from = 1): Promise<void> => {
@@ -71,7 +71,7 @@ it('a learner catches up even if a round trip takes longer than the timeout', as
 
 it.each([0, 1500])('a learner follows a forced end that has kept its last entry (delay: %i ms)', async (delayMs) => {
   const known = chain.sealed(3, { ...genesis.configuration, epoch: 2 }, { from: 1, digests: new Map() })
-  const { scheduler, faults, seen, follow } = openLearner({ known })
+  const { scheduler, faults, seen, follow } = openLearner({ known, hasSource: false })
   faults.set({}, { delayMsMin: delayMs, delayMsMax: delayMs })
   void follow(60_000, 2)
   await scheduler.run(30_000)

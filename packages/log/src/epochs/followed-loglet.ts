@@ -40,7 +40,7 @@ interface FollowedLogletOptions extends Omit<RequestedEpoch, 'nextEpochHash'> {
   readonly onDiscarded: () => void
   /**
    * Present if this node has stopped voting because `peer` has proved that the epoch has ended. `onSilent` is called if
-   * the peer stops answering.
+   * the peer stops answering, or if another branch of the log has supplied the entries in its place.
    */
   readonly source?: { readonly peer: NodeId; readonly onSilent: () => void }
 }
@@ -81,8 +81,9 @@ export class FollowedLoglet implements Loglet {
     const asked = { epoch, epochHash, nextEpochHash: next?.hash ?? noNextEpoch }
     let silenceMsMax = slowSourceSilenceMsMax
     let progressAt = scheduler.now()
+    const isInUse = (): boolean => !this.#isClosed && this.#catchUp === catchUp
     const beginAgain = (towards: EpochRecord | undefined): void => {
-      if (this.#isClosed || this.#catchUp !== catchUp) return
+      if (!isInUse()) return
       catchUp.close()
       this.#catchUp = this.#fetchTowards(towards)
     }
@@ -99,7 +100,10 @@ export class FollowedLoglet implements Loglet {
         if (typeof entries !== 'string' && entries.length > 0) progressAt = scheduler.now()
         if (entries !== 'ended' || next !== undefined) return entries
         const { seal } = await askAboutEpoch(exchange, peer, asked, timeout)
-        if (seal !== undefined) beginAgain(seal.next)
+        if (seal === undefined || !isInUse()) return []
+        // A voter that is already past the forced end got these entries from a branch in which its epoch continues.
+        if (source !== undefined && this.#from > (seal.next.taken?.from ?? Infinity)) source.onSilent()
+        else beginAgain(seal.next)
         return []
       },
       onRefusal: (why, from) => {

@@ -47,6 +47,8 @@ export interface Split {
    * epoch by force.
    */
   readonly isOurs: boolean
+  /** True if the latest forced end happened on this side, so that the operator last chose this branch. */
+  readonly isChosen: boolean
 }
 
 /** Proves to another member that an epoch has ended. */
@@ -128,7 +130,8 @@ export class OtherEpochs {
     if (this.#onOtherBranch.size === 0) return undefined
     const forced = this.#options.chain().lastForced
     const isOurs = forced > 0 && [...this.#onOtherBranch.values()].some((other) => other.isAvailable && other.forced <= forced)
-    return { members: [...this.#onOtherBranch.keys()].toSorted(), isOurs }
+    const isChosen = this.#onOtherBranch.values().every((other) => other.forced < forced)
+    return { members: [...this.#onOtherBranch.keys()].toSorted(), isOurs, isChosen }
   }
 
   close(): void {
