@@ -41,7 +41,10 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
     // The owner may have released the lock and ended while it was being checked, so the file may have a new owner.
     if (readOwner(file) === held) removeStaleLock(file, held, aside)
   }
-  throw new ServerError('data_folder_in_use', `several processes are trying to lock ${file} at the same time: try again`)
+  throw new ServerError(
+    'data_folder_in_use',
+    `several processes are trying to lock ${file} at the same time: try again. If it is a broken link, remove it`,
+  )
 }
 
 /**

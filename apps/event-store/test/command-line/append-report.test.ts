@@ -12,15 +12,15 @@ test('the advice skips the stored lines up to the first gap, because the store m
   append(report, 11, 1_500_000)
   append(report, 1_500_002, 1_500_009)
   report.onFailed([1_500_001], new Error('no answer'), true)
-  expect(report.problems(undefined)).toMatch(/again with --source abc --skip 1500000: nothing is appended twice$/)
+  expect(report.problems(undefined)).toContain('again with --source abc --skip 1500000 instead of --skip 10 (')
 })
 
-test('the advice warns against another run if very many lines are stored after a bad one', () => {
+test('the advice skips and names bad lines if very many lines are stored after them', () => {
   const report = newReport()
-  report.onFailed([1], new Error('not JSON'), false)
-  append(report, 2, 1_000_002)
-  expect(report.problems(undefined)).toContain('do not run the same command again')
-  expect(report.checkpoint()).toContain('do not run the same command again')
+  report.onFailed([1, 2, 1_000_009], new Error('not JSON'), false)
+  append(report, 3, 1_000_002)
+  expect(report.problems(undefined)).toMatch(/--skip 1000002 .* lines that failed \(1-2\)/)
+  expect(report.checkpoint()).toMatch(/--skip 1000002 .* lines that failed \(1-2\)/)
 })
 
 test('a long run says now and then how to continue if it is killed', () => {
@@ -28,6 +28,6 @@ test('a long run says now and then how to continue if it is killed', () => {
   append(report, 1, 99_999)
   expect(report.checkpoint()).toBeUndefined()
   append(report, 100_001, 100_005)
-  expect(report.checkpoint()).toMatch(/^if this run is killed, .* --source abc --skip 99999:/)
+  expect(report.checkpoint()).toMatch(/^if this run is killed, .* --source abc --skip 99999 /)
   expect(report.checkpoint()).toBeUndefined()
 })

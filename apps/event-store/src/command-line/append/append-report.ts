@@ -123,22 +123,37 @@ export class AppendReport {
     })
   }
 
-  /** After every `checkpointLines` stored lines, returns advice that a killed run could no longer give. */
+  /** After every `checkpointLines` stored lines, returns advice on how to resume, in case the run is killed later. */
   checkpoint(): string | undefined {
     if (this.answered < this.#nextCheckpoint) return undefined
     this.#nextCheckpoint = this.answered + checkpointLines
-    return `if this run is killed, ${this.#retryAdvice()}`
+    return `if this run is killed, ${this.#adviceWithoutFailed()}`
   }
 
   #retryAdvice(): string {
-    const { source, isSourceGiven, skip } = this.#options
-    const [first] = this.#done.ranges
-    const doneThrough = first?.[0] === skip + 1 ? first[1] : skip
-    if (this.#done.size - (doneThrough - skip) > repeatedLinesMax)
-      return 'append only the missing lines, and do not run the same command again: the store may not recognise so many repeated lines'
-    const options = `${isSourceGiven ? '' : ` --source ${source}`}${doneThrough === skip ? '' : ` --skip ${doneThrough}`}`
+    const through = this.#done.endOfRunAfter(this.#options.skip)
+    if (this.#done.size - (through - this.#options.skip) > repeatedLinesMax) return this.#adviceWithoutFailed()
     const correction = this.#failed.size > 0 ? 'correct the input without adding or removing lines, and ' : ''
-    return `${correction}run the same command again${options && ` with${options}`}: nothing is appended twice`
+    return correction + this.#adviceToSkip(through)
+  }
+
+  /** Advises skipping the failed lines too, so that the many stored lines after them are not repeated. */
+  #adviceWithoutFailed(): string {
+    let through = this.#done.endOfRunAfter(this.#options.skip)
+    const skipped = new LineRanges()
+    while (this.#failed.endOfRunAfter(through) > through) {
+      skipped.add(through + 1)
+      through = this.#done.endOfRunAfter(through + 1)
+    }
+    const rest = skipped.size === 0 ? '' : `. This skips the lines that failed (${skipped.text(failuresMax)}): append them from a new file`
+    return this.#adviceToSkip(through) + rest
+  }
+
+  #adviceToSkip(through: number): string {
+    const { source, isSourceGiven, skip } = this.#options
+    const skipping = through === skip ? '' : ` --skip ${through}${skip === 0 ? '' : ` instead of --skip ${skip}`}`
+    const options = `${isSourceGiven ? '' : ` --source ${source}`}${skipping}`
+    return `run the same command again${options && ` with${options}`} (nothing will be appended twice)`
   }
 }
 
@@ -176,6 +191,11 @@ class LineRanges {
     } else if (extendsPrevious) before[1] = number
     else if (extendsNext) behind[0] = number
     else this.#ranges.splice(at, 0, [number, number])
+  }
+
+  /** Returns the end of the range that contains `number + 1`, or `number` if there is no such range. */
+  endOfRunAfter(number: number): number {
+    return this.#ranges.find(([from, to]) => from <= number + 1 && number < to)?.[1] ?? number
   }
 
   /** Formats the first `rangesMax` ranges like `1-56, 58`, and says how many more there are. */
