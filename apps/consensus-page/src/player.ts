@@ -53,7 +53,7 @@ export class Player {
     return this.#timeline.at(this.#time)
   }
 
-  /** The span of time within which the visitor can move. */
+  /** The earliest and latest times that the visitor can seek to. */
   get span(): { readonly start: number; readonly end: number } {
     return this.#timeline
   }

@@ -35,7 +35,10 @@ export interface CertificateRequest {
   readonly hosts: readonly string[]
   /** How long the certificate is valid. It never expires later than the authority's certificate. */
   readonly days: number
-  /** Forbids use by a server. Otherwise, TLS would accept the common name as a host name. */
+  /**
+   * Restricts the certificate to client authentication. Otherwise, its holder could pose as a server, because TLS would
+   * accept the common name as a host name.
+   */
   readonly isClientOnly?: boolean
 }
 

@@ -114,7 +114,7 @@ export class EventCodec {
 
   /**
    * Encodes the events of an append, and generates missing ids. `metadata` is added to the metadata of each event.
-   * @throws InvalidArgumentError, SchemaError, or rejects with them
+   * @throws InvalidArgumentError, SchemaError. If the result is a promise, it may reject instead.
    */
   encode(events: readonly UncheckedEvent[], metadata?: AddedMetadata): readonly Bytes[] | Promise<readonly Bytes[]> {
     // Encode the events before checking them, because the caller may change an event while an asynchronous check is
@@ -133,7 +133,7 @@ export class EventCodec {
   /**
    * Returns the events that the caller gets for a stored event, usually just one. Events that do not pass the filter
    * are left out. Events of undeclared types are also left out, if the client is configured to skip them.
-   * @throws SchemaError, ProtocolViolationError, or rejects with them
+   * @throws SchemaError, ProtocolViolationError. If the result is a promise, it may reject instead.
    */
   decode(stored: StoredRecord, filter?: EventFilter): Decoded {
     return this.#toEvents(decoded(stored, this.#parseJson), filter)

@@ -201,7 +201,7 @@ class TermLists {
     return list
   }
 
-  /** Fetches the missing postings of all lists, and returns how many lists were missing some. */
+  /** Fetches the postings that the lists are waiting for. Returns the number of lists that were waiting. */
   async fetch(): Promise<number> {
     const lacking = [...this.#lacking]
     this.#lacking = new Set()
@@ -221,7 +221,7 @@ class TermLists {
 }
 
 /**
- * The postings of one term. The list keeps in memory either a run of consecutive postings, or the results of looking up
+ * The postings of one term. The list caches one run of consecutive postings, and the results of its latest lookups of
  * individual ranks.
  */
 class TermList implements Seek {

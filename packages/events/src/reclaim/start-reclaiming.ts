@@ -40,7 +40,7 @@ export interface Reclaiming {
   stop(): Promise<void>
 }
 
-/** A piece that does not change is left alone for at most this many passes. */
+/** The maximum number of passes to skip before checking an unchanged piece again. */
 const restPassesMax = 32
 /** A piece counts as changed if the hidden fraction of its bytes has changed by at least this much. */
 const changedShare = 0.05
@@ -71,7 +71,7 @@ class Stopped extends Error {}
 
 class Reclaimer implements Reclaiming {
   readonly #options: Required<ReclaimingOptions>
-  /** The results of the last checks, by the first slot of each piece. */
+  /** The result of each piece's most recent check, keyed by the piece's first slot. */
   readonly #lastChecks = new Map<Slot, LastCheck>()
   readonly #counters = {
     reclaimPasses: 0,

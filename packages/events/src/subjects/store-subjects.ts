@@ -151,8 +151,7 @@ export class StoreSubjects implements Subjects {
   }
 
   /**
-   * Creates the cluster's keys. A single call serves all appends that are waiting for the keys, so it ignores their
-   * abort signals.
+   * Creates the cluster's keys. All waiting appends share one call, so aborting an append does not cancel the call.
    */
   async #createKeys(): Promise<void> {
     const { machine, log } = this.#parts

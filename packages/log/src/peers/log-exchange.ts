@@ -56,7 +56,7 @@ type QuestionHandler = (from: NodeId, body: Bytes) => Promise<Bytes | undefined>
 export interface AnswerTimeout {
   readonly forMs: number
   /**
-   * Called when the question times out. The question is not rejected yet. `isStillWorking` is true if the peer was
+   * Called when the question times out. A late answer is still accepted. `isStillWorking` is true if the peer was
    * still sending notices after `Question.workMs` had elapsed.
    */
   readonly onOverdue: (isStillWorking: boolean) => void
