@@ -3,8 +3,7 @@ import type pg from 'pg'
 /**
  * Settings that the session must not inherit from the server, the database or the role. These settings also make
  * Postgres use index scans, which read in order and can stop early. Without this restriction, Postgres could plan a
- * full scan or
- * sort while a table is empty, and still use that plan when the table is large.
+ * full scan or sort while a table is empty, and still use that plan when the table is large.
  */
 const sessionSettings: Readonly<Record<string, string>> = {
   synchronous_commit: 'on',

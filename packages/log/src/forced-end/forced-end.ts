@@ -80,8 +80,7 @@ export class ForcedEnd {
     await read(signal)
     // Fail if the running epoch does not match the request. Reporting success would lead the operator to empty the
     // stores of nodes that still vote. Check this even if a forced end was needed, because another change may have
-    // ended the epoch
-    // first.
+    // ended the epoch first.
     const difference = this.#differenceFrom(without, to, isNeeded)
     if (difference !== undefined) throw new LogError('refused', `the cluster has a quorum, so nothing was forced, and ${difference}`)
     return epochs.running.record.configuration
