@@ -139,15 +139,16 @@ export class FollowedLoglet implements Loglet {
       const forcedFrom = this.#next?.taken?.from ?? Infinity
       const seal = (this.#next?.base ?? Infinity) - base
       this.#catchUp.want({ from: this.#from > seal ? this.#from : Math.min(this.#from, forcedFrom), to: Number.MAX_SAFE_INTEGER })
+      const isDelivered = ({ index }: DecidedEntry): boolean => index >= forcedFrom && index < this.#from
       const chunks: (readonly DecidedEntry[])[] = []
       for await (const entries of this.#catchUp.chunks()) {
         for (const entry of entries) {
-          if (entry.index >= this.#from || !(await this.#differs(entry))) continue
+          if (!isDelivered(entry) || !(await this.#differs(entry))) continue
           const what = `a forced end has kept a different entry in slot ${base + entry.index} than this node has applied`
           await markDiverged(store, what)
           throw new LogError('restart', what)
         }
-        chunks.push(entries.filter(({ index }) => index >= this.#from))
+        chunks.push(entries.filter((entry) => !isDelivered(entry)))
         const last = entries.at(-1)!.index
         if (last >= forcedFrom && last < seal) continue
         this.#decidedHigh = last
