@@ -20,14 +20,14 @@ test('the advice skips and names bad lines if very many lines are stored after t
   report.onFailed([1, 2, 1_000_009], new Error('not JSON'), false)
   append(report, 3, 1_000_002)
   expect(report.problems(undefined)).toMatch(/--skip 1000002 .* lines that failed \(1-2\)/)
-  expect(report.checkpoint()).toMatch(/--skip 1000002 .* lines that failed \(1-2\)/)
+  expect(report.periodicAdvice()).toMatch(/--skip 1000002 .* lines that failed \(1-2\)/)
 })
 
 test('a long run says now and then how to continue if it is killed', () => {
   const report = newReport()
   append(report, 1, 99_999)
-  expect(report.checkpoint()).toBeUndefined()
+  expect(report.periodicAdvice()).toBeUndefined()
   append(report, 100_001, 100_005)
-  expect(report.checkpoint()).toMatch(/^if this run is killed, .* --source abc --skip 99999 /)
-  expect(report.checkpoint()).toBeUndefined()
+  expect(report.periodicAdvice()).toMatch(/^if this run is killed, .* --source abc --skip 99999 /)
+  expect(report.periodicAdvice()).toBeUndefined()
 })

@@ -56,7 +56,7 @@ const sourceSilenceMsMax = 1500
 const slowSourceSilenceMsMax = 15_000
 /**
  * If the branch of a forced end sends nothing for this long, a node that found it by itself tries all branches again.
- * That drops any chunk in transit, so a slow link must have time to deliver one part.
+ * The node then drops any chunk in transit, so this time must be long enough for one part to cross a slow link.
  */
 const stallMsMax = slowSourceSilenceMsMax
 

@@ -157,8 +157,8 @@ export class SnapshotSource {
       if (this.#taken !== undefined && scheduler.now() - this.#installedAt <= installingMs) return { kind: 'preparing' }
       void this.#release()
     }
-    if (request.kind === 'latest' || request.kind === 'fresh') return this.#latest(isBackup)
     const taken = isBackup ? this.#taken?.forBackup : this.#taken
+    if (request.kind === 'latest' || request.kind === 'fresh') return this.#latest(taken, isBackup)
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
     if (request.kind === 'done') {
       // Release the snapshot now, unless a peer has recently requested a page of it. If snapshots were left to expire,
@@ -180,8 +180,7 @@ export class SnapshotSource {
     return { kind: 'part', bytes }
   }
 
-  #latest(isBackup: boolean): SnapshotReply {
-    const taken = isBackup ? this.#taken?.forBackup : this.#taken
+  #latest(taken: HeldSnapshot | undefined, isBackup: boolean): SnapshotReply {
     if (taken !== undefined) return { kind: 'ready', name: taken.name, size: taken.encoded.length }
     const failure = this.#failure
     this.#failure = undefined

@@ -169,7 +169,7 @@ class LinesRun {
   #onAppended(lines: readonly EventLine[], { revision, position }: Appended, alreadyThere: boolean): void {
     const numbers = lines.map(({ number }) => number)
     this.#report.onAppended(numbers, position, alreadyThere)
-    const advice = this.#report.checkpoint()
+    const advice = this.#report.periodicAdvice()
     if (advice !== undefined) this.#progress?.print(advice)
     if (!this.#options.json) return
     const stream = lines[0]?.stream

@@ -23,7 +23,7 @@ export interface AppendReportOptions {
 const failuresMax = 1000
 const failuresShownMax = 20
 const rangesShownMax = 20
-const checkpointLines = 100_000
+const linesPerAdvice = 100_000
 /** The store recognises the ids of its newest million events (`idWindow`). Half of them are left for other writers. */
 const repeatedLinesMax = 500_000
 
@@ -37,7 +37,7 @@ export class AppendReport {
   #appended = 0
   #alreadyThere = 0
   #lastPosition = 0n
-  #nextCheckpoint = checkpointLines
+  #nextAdviceAt = linesPerAdvice
   #exitCode: number = exitCodes.ok
 
   constructor(options: AppendReportOptions) {
@@ -123,10 +123,10 @@ export class AppendReport {
     })
   }
 
-  /** After every `checkpointLines` stored lines, returns advice on how to resume, in case the run is killed later. */
-  checkpoint(): string | undefined {
-    if (this.answered < this.#nextCheckpoint) return undefined
-    this.#nextCheckpoint = this.answered + checkpointLines
+  /** After every `linesPerAdvice` stored lines, returns advice on how to resume, in case the run is killed later. */
+  periodicAdvice(): string | undefined {
+    if (this.answered < this.#nextAdviceAt) return undefined
+    this.#nextAdviceAt = this.answered + linesPerAdvice
     return `if this run is killed, ${this.#adviceWithoutFailed()}`
   }
 
