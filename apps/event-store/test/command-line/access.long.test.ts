@@ -187,6 +187,20 @@ test('the name __proto__ is refused, because the nodes would ignore it', async (
   expect(readFileSync(file, 'utf8')).toBe(before)
 })
 
+test('an invalid change is refused with the name of the access file, not of a temporary file', async () => {
+  const before = readFileSync(file, 'utf8')
+  const refused = await runSynodHere(['access', 'grant', '', '--all', '--config', config], [])
+  expect(refused).toMatchObject({ code: 1, out: '', err: expect.stringMatching(/was not changed.*access\.json: .*1 to 64 characters/s) })
+  expect(readFileSync(file, 'utf8')).toBe(before)
+})
+
+test('list fails if the access file is missing, because running nodes may still accept its tokens', async () => {
+  const elsewhere = join(mkdtempSync(join(folder, 'elsewhere-')), 'node.json')
+  writeFileSync(elsewhere, readFileSync(config))
+  const listed = await runSynodHere(['access', 'list', '--config', elsewhere], [])
+  expect(listed).toMatchObject({ code: 1, out: '', err: expect.stringContaining('access.json does not exist') })
+})
+
 test.for(['billing', "-it's me"])('the command that grant suggests for another token of %s works in a shell', async (name) => {
   const given = ['access', 'grant', '--monitor', '--config', config, '--', name]
   await runSynodHere(given, [])

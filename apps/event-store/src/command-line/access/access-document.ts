@@ -72,13 +72,19 @@ export class AccessDocument {
 
   /**
    * Replaces the file durably. The nodes can still read it afterwards, even if they run as another user.
-   * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
+   * @throws InputError if a node could not use the new content. The file is then left unchanged.
    */
-  save(): Promise<void> {
+  async save(): Promise<void> {
     // The `Proxy` keeps the names in order. A plain object would move integer-like names to the front.
     const names = new Proxy(Object.fromEntries(this.names), { ownKeys: () => [...this.names.keys()] })
     const text = JSON.stringify({ ...this.#content, names }, undefined, 2)
-    return writeWhole(this.path, `${text}\n`, { mode: 0o600, keepsReaders: true, beforeRename: checkAccessFile })
+    try {
+      checkAccessFile(this.path, text)
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error
+      throw new InputError(`the access file was not changed, because it would become invalid. ${error.message}`)
+    }
+    await writeWhole(this.path, `${text}\n`, { mode: 0o600, keepsReaders: true })
   }
 }
 
@@ -109,6 +115,6 @@ function read(path: string): string | undefined {
     throw new ConfigError('config_unreadable', `${path} cannot be read (${code}): ${advice}`, { cause })
   }
   // Report an invalid file with the same error that a node would give.
-  checkAccessFile(path)
+  checkAccessFile(path, text)
   return text
 }

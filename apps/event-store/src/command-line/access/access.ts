@@ -65,7 +65,8 @@ export function revoke(name: string, options: RevokeOptions): Promise<number> {
 
 export function list(options: AccessOptions): Promise<number> {
   return runLocalCommand(() => {
-    const { names } = new AccessDocument(findAccessFile(options.config).path)
+    const { names, path, isNew } = new AccessDocument(findAccessFile(options.config).path)
+    if (isNew) throw new InputError(`${path} does not exist: copy it from another node, or create it with "synod access grant"`)
     for (const [name, { tokens = [], ...rights }] of names) {
       const given = Object.entries(rights).map(([right, value]) => `${right} ${JSON.stringify(value)}`)
       const text = `${name}  ${counted(tokens.length, 'token')}  ${given.join('  ')}`

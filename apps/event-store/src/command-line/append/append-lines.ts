@@ -7,6 +7,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { ForbiddenError, type Appended } from '@synod/client'
+import { counted } from '../../counted.ts'
 import { exitCodes } from '../../exit-codes.ts'
 import { AppendReport } from './append-report.ts'
 import { InputError } from '../command-errors.ts'
@@ -129,16 +130,24 @@ class LinesRun {
   /** Appends lines until the input ends, a failure stops the run, or the command is interrupted. */
   async #takeAll(): Promise<void> {
     const lines = inputLines(this.#input.chunks)
-    while (!this.#appender.isStopped) {
+    for (let count = 0; !this.#appender.isStopped; count++) {
       // Create a new promise for each line. Racing every line against one long-lived promise would leak memory.
       const next = await new Promise<IteratorResult<InputLine, void> | 'stopped'>((resolve) => {
         this.#stopWaiting = () => resolve('stopped')
         lines.next().then(resolve, (error: Error) => resolve(this.#onInputBroken(error)))
       })
-      if (next === 'stopped' || next.done || this.#appender.isStopped) return
+      if (next === 'stopped' || this.#appender.isStopped) return
+      if (next.done) return this.#checkSkip(count)
       this.#bytesRead = next.value.bytesUpTo
       if (!(await this.#take(next.value))) return
     }
+  }
+
+  /** Throws if the input ended among the skipped lines. A resumed import would otherwise seem to be complete. */
+  #checkSkip(lineCount: number): void {
+    const { skip } = this.#options
+    if (lineCount < skip)
+      throw new InputError(`--skip is ${skip}, but the input has only ${counted(lineCount, 'line')}: check both. Nothing was appended`)
   }
 
   /** Handles one line of input. Returns false if the command should stop reading lines. */

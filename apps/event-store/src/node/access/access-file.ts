@@ -32,9 +32,9 @@ const advice: Readonly<Record<string, string>> = {
   EISDIR: 'replace this folder with the file',
 }
 
-/** Checks a file as a node does when it reads the file. @throws ConfigError */
-export function checkAccessFile(path: string): void {
-  parse(path, read(path))
+/** Checks the text of the file at `path`, as a node does when it reads the file. @throws ConfigError */
+export function checkAccessFile(path: string, text = read(path)): void {
+  parse(path, text)
 }
 
 const entryShape = rightsShape.extend({
