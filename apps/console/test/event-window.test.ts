@@ -30,6 +30,14 @@ test('large events leave room for fewer', () => {
   expect(positionsOf(events)).toEqual([100n, 70n])
 })
 
+test('long names and tags count towards the size of a list', () => {
+  const events = new EventWindow()
+  const name = 'x'.repeat(64 * 1024)
+  const names = { stream: name, type: name, tags: Array.from({ length: 14 }, () => name) }
+  for (let position = 1; position <= 100; position++) events.addNewest({ ...eventAt(position), ...names })
+  expect(positionsOf(events)).toEqual([100n, 70n])
+})
+
 test('an event that was dropped from the list takes no memory', async () => {
   const events = new EventWindow()
   const data = 'x'.repeat(20 * 1024 * 1024)

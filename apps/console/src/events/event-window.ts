@@ -3,10 +3,7 @@ import type { StoredEvent } from '../store.ts'
 
 const eventsMax = 10_000
 export const charactersMax = 32 * 1024 * 1024
-/**
- * The estimated overhead of an event, in characters. It is added to the length of the event's data and metadata for the
- * size limit.
- */
+/** The estimated size of an event without its names, data and metadata, in characters. */
 const overhead = 256
 
 export class EventWindow {
@@ -76,8 +73,8 @@ export class EventWindow {
   }
 }
 
-export function sizeOf({ data, metadata }: StoredEvent): number {
-  return overhead + lengthOf(data) + lengthOf(metadata)
+export function sizeOf({ stream, type, tags, data, metadata }: StoredEvent): number {
+  return [stream, type, ...tags, data, metadata].reduce<number>((sum, part) => sum + lengthOf(part), overhead)
 }
 
 function lengthOf(payload: unknown): number {

@@ -4,6 +4,7 @@ import { messageOf } from '@synod/codec'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { linkToEvents } from '../events/event-criteria.ts'
+import { charactersMax, sizeOf } from '../events/event-window.ts'
 import { formatCount } from '../parts/count.ts'
 import { previewOf } from '../parts/payload.tsx'
 import { useAnswer } from '../parts/use-answer.ts'
@@ -21,7 +22,8 @@ export interface ParkedEventsProps {
 }
 
 export function ParkedEvents({ group, parked, onReplayed }: ParkedEventsProps): JSX.Element | null {
-  const listed = useAnswer(() => Array.fromAsync(client.groups.parked(group, { limit: shownMax })), refreshMilliseconds)
+  const listed = useAnswer(() => readParked(group), refreshMilliseconds)
+  const { events = [], isFull = false } = listed.answer ?? {}
   const [outcome, setOutcome] = useState<string>()
   const [isReplaying, setIsReplaying] = useState(false)
   const replay = async (positions?: readonly bigint[]): Promise<void> => {
@@ -48,7 +50,7 @@ export function ParkedEvents({ group, parked, onReplayed }: ParkedEventsProps): 
       </h2>
       {listed.problem !== undefined && <p class="problem">{listed.problem}</p>}
       <ul>
-        {(listed.answer ?? []).map((one) => (
+        {events.map((one) => (
           <ParkedRow
             key={String(one.event.position)}
             parked={one}
@@ -57,7 +59,7 @@ export function ParkedEvents({ group, parked, onReplayed }: ParkedEventsProps): 
           />
         ))}
       </ul>
-      {parked > shownMax && <p class="dim">These are the first {shownMax}.</p>}
+      {isFull && parked > events.length && <p class="dim">These are the first {events.length}.</p>}
     </section>
   )
 }
@@ -83,6 +85,18 @@ function ParkedRow({ parked: { event, attempts, reason }, isDisabled, onReplay }
       <code>{previewOf(data, contentType)}</code>
     </li>
   )
+}
+
+/** Reads the first parked events, until their number or their total size reaches the limit. */
+async function readParked(group: string): Promise<{ readonly events: readonly ParkedEvent[]; readonly isFull: boolean }> {
+  const events: ParkedEvent[] = []
+  let characters = 0
+  for await (const parked of client.groups.parked(group, { limit: shownMax })) {
+    events.push(parked)
+    characters += sizeOf(parked.event)
+    if (characters >= charactersMax) return { events, isFull: true }
+  }
+  return { events, isFull: events.length === shownMax }
 }
 
 async function replayIn(group: string, positions: readonly bigint[] | undefined): Promise<string> {

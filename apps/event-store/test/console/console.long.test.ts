@@ -377,6 +377,22 @@ test('the page stays quick while 1,000 events a second come in', { timeout: 120_
   }
 })
 
+test('the list of parked events ends at its size limit', { timeout: 120_000 }, async () => {
+  await client.groups.put('scanner', { filter: { categories: ['scan'] }, from: 'end' })
+  const stopping = new AbortController()
+  const refuse = (): Promise<void> => Promise.reject(new Error('the scan is too large'))
+  client.groups.handle('scanner', refuse, { onFailure: () => 'park', signal: stopping.signal }).catch(() => undefined)
+  for (let n = 0; n < 36; n++) await client.append(`scan-${n}`, { type: 'Scanned', data: 'x'.repeat(1_000_000) })
+  await expect.poll(async () => (await client.groups.get('scanner')).parked, { timeout: 60_000 }).toBe(36)
+  stopping.abort()
+  const page = await open('groups')
+  await page.getByRole('link', { name: 'scanner' }).click()
+  await expect.poll(() => page.getByText('the scan is too large').count(), { timeout: 60_000 }).toBeGreaterThan(0)
+  expect(await page.getByText('the scan is too large').count()).toBe(34)
+  await page.getByText('These are the first 34.').waitFor()
+  await page.close()
+})
+
 test('the browser reported no error', () => {
   expect(browser.problems).toEqual([])
 })
