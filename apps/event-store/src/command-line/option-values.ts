@@ -86,6 +86,7 @@ export function nodeUrls(value: string): readonly string[] {
  * repeat the URL in full.
  */
 export function localPath(value: string): string {
+  if (value === '') throw new InvalidArgumentError('It must not be empty.')
   if (/^[a-z][\w+.-]+:\/\//i.test(value)) throw new InvalidArgumentError('It must be a path on this machine, not a URL.')
   return value
 }

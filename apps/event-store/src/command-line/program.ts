@@ -261,7 +261,7 @@ function addStatus(program: Command): void {
   clusterOptions(program.command('status'), { timeout: 0 })
     .description('Shows the role, state and progress of every node, updated continuously at a terminal')
     .option('--once', 'print once, after measuring the append rate for one second')
-    .option('--interval <seconds>', 'seconds between updates (default: 1 at a terminal)', seconds)
+    .option('--interval <seconds>', 'seconds between updates, which ignore --timeout (default: 1 at a terminal)', seconds)
     .addHelpText('after', examples('synod status', 'synod status --once --json', 'synod status --nodes http://10.0.0.1:2113'))
     .action(exitAfter(async (options: StatusCommandOptions) => (await import('./cluster/status.ts')).status(options)))
 }

@@ -46,8 +46,8 @@ const filePath = z
 const pemFile = filePath.refine((path) => !path.includes('-----BEGIN'), 'must be the path of a file, not its content')
 const port = z.int().min(1).max(65_535)
 const timerMilliseconds = z.int().min(10).max(timerMsMax)
-const hostName = z.string().regex(/^[a-z0-9_.-]{1,253}$/, 'must be a host name in lower case, without a port')
-const origin = z.string().refine((text) => URL.parse(text)?.origin === text, 'must be an origin, such as https://app.example')
+export const hostName = z.string().regex(/^[a-z0-9_.-]{1,253}$/, 'must be a host name in lower case, without a port')
+export const origin = z.string().refine((text) => URL.parse(text)?.origin === text, 'must be an origin, such as https://app.example')
 
 const peer = z.strictObject({
   /** The address at which the node's transport listens, in the transport's own form (`host:port` for TCP). */

@@ -3,7 +3,9 @@
  * `ready …` on standard output.
  */
 import { dataFolder } from '@synod/local-servers'
+import type { z } from 'zod'
 import { packageName } from '../command-line/cluster/package-name.ts'
+import { hostName, origin } from '../config/node-config.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { quoteForShell } from '../quote-for-shell.ts'
 import { stopSignals } from '../stop-signals.ts'
@@ -33,8 +35,9 @@ const transports: Readonly<Record<string, string>> = { tcp: '@synod/transport-tc
 /** Runs until a signal arrives, or no node is left. Returns the exit code. */
 export async function start(options: StartCommandOptions): Promise<number> {
   const report = (message: string): void => void process.stderr.write(`${message}\n`)
-  if (options.paxos !== undefined && options.consensus !== undefined && options.consensus !== paxosPackage) {
-    report(`error: --paxos applies to ${paxosPackage}, not to ${options.consensus}: leave out one of the two options`)
+  const [mistake] = mistakesIn(options)
+  if (mistake !== undefined) {
+    report(`error: ${mistake}`)
     return exitCodes.usage
   }
   const { path: data, notice } = dataFolder()
@@ -86,6 +89,19 @@ export async function start(options: StartCommandOptions): Promise<number> {
     report(`error: ${describeFailure(error)}`)
     return exitCodes.failure
   }
+}
+
+/** Finds mistakes in the options before any server is started. */
+function* mistakesIn({ paxos, consensus, allowOrigin = [], allowHost = [] }: StartCommandOptions): Iterable<string> {
+  if (paxos !== undefined && consensus !== undefined && consensus !== paxosPackage)
+    yield `--paxos applies to ${paxosPackage}, not to ${consensus}: leave out one of the two options`
+  for (const value of allowOrigin) yield* mistakesInValue('--allow-origin', value, origin)
+  for (const value of allowHost) yield* mistakesInValue('--allow-host', value, hostName)
+}
+
+/** The messages do not repeat the value, because a URL may contain a password. */
+function mistakesInValue(option: string, value: string, schema: z.ZodType): readonly string[] {
+  return schema.safeParse(value).error?.issues.map(({ message }) => `each value of ${option} ${message}`) ?? []
 }
 
 /** Tells the user what clients need, with commands that can be pasted into a shell. */

@@ -61,6 +61,14 @@ test('compare tells an old copy in a container from its replacement, and says wh
   expect(JSON.parse((await compare('--json')).out)).toEqual({ same: true, position: 1, hasMore: old.url })
 })
 
+test('compare with --from claims nothing about the positions that it skipped', async () => {
+  await using old = await openContainer('diverged', 3)
+  await using replacement = await openContainer('serving', 3)
+  const compareFrom = (from: string) => runSynodHere(['compare', old.url, replacement.url, '--from', from], [])
+  expect(await compareFrom('2')).toMatchObject({ code: 0, out: 'both have the same events from position 2 up to position 3\n' })
+  expect(await compareFrom('4')).toMatchObject({ code: 2, out: '', err: expect.stringContaining('nothing was compared') })
+})
+
 test('compare says what to do if it cannot tell two copies of a node apart', async () => {
   await using one = await openContainer('serving', 1)
   await using other = await openContainer('serving', 1)

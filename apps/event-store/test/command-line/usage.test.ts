@@ -43,6 +43,8 @@ describe('usage errors', () => {
     [['limits', 'set', 'tagsMax=3', 'tagsMax=4', '--timeout', '0.1'], /tagsMax takes only one value/],
     [['backup', 'orders.tar.zst', '--timeout', '0.1'], /would be a folder.*synod backup -/],
     [['node', '--config', 'n1.json', '--lock', 'n1.json'], /It must end in \.lock/],
+    [['backup', '', '--timeout', '0.1'], /It must not be empty/],
+    [['subscribe', '--checkpoint-file', '', '--timeout', '0.1'], /It must not be empty/],
     [['completion', 'tcsh'], /bash, zsh, fish/],
     [['status', '--config', '/nowhere/node.json'], /\/nowhere\/node\.json cannot be read \(ENOENT\)/],
   ])('%j', async (given, message) => {

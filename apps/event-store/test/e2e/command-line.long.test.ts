@@ -31,6 +31,8 @@ describe('the command line', { timeout: 60_000 }, () => {
     [['start', '--nodes', 'many'], /--nodes <count>.*'many'.*an integer from 1 to 15/],
     [['start', '--nodes', '0'], /an integer from 1 to 15/],
     [['start', '--port', '99999'], /an integer from 1 to 65535/],
+    [['start', '--allow-origin', 'http://localhost:5173/'], /--allow-origin must be an origin/],
+    [['start', '--allow-host', 'a', 'MyHost'], /--allow-host must be a host name in lower case/],
     [['start', '--paxos', 'fast'], /one of basic, multi/],
     [['start', '--paxos', 'basic', '--consensus', 'other'], /--paxos applies to @synod\/consensus-paxos/],
     [['start', 'now'], /too many arguments/],

@@ -48,6 +48,7 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       throw new UsageError(
         `${one} and ${other} are the same node, or copies of it that cannot be told apart: compare one of them with another member`,
       )
+    const start = options.from > 1 ? `from position ${options.from} ` : ''
     let reportedAt = performance.now()
     for (let last = options.from - 1; ;) {
       const [left, right] = await readBoth({ direction: 'forward', from: last + 1, limit: pageEvents })
@@ -62,17 +63,19 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
         return exitCodes.failure
       }
       last = left!.events[common - 1]?.position ?? last
+      if (options.from > 1 && last < options.from)
+        throw new UsageError(`nothing was compared, because one of the nodes shows no event after position ${last}: use a lower --from`)
       if (common === 0 || last >= Math.min(...ends)) {
         const further = [one, other].find((_, index) => ends[index]! > last)
         await print(
           { same: true, position: last, hasMore: further },
-          `both have the same events up to position ${last}${further === undefined ? '' : `; ${further} has more`}`,
+          `both have the same events ${start}up to position ${last}${further === undefined ? '' : `; ${further} has more`}`,
         )
         return exitCodes.ok
       }
       if (performance.now() - reportedAt < progressMilliseconds) continue
       reportedAt = performance.now()
-      note(`no differences up to position ${last}`)
+      note(`no differences ${start}up to position ${last}`)
     }
   })
 }

@@ -63,7 +63,7 @@ export function addGroups(program: Command): void {
 
 function addCreate(groups: Command): void {
   filterOptions(clusterOptions(groups.command('create')))
-    .description('Creates a group, or changes the deadline, attempts and parked limit of an existing one')
+    .description('Creates a group, or replaces its deadline, attempts and parked limit: any that you leave out get their defaults')
     .argument('<group>', 'name of the group')
     .option('--from <position>', 'first position, inclusive, or end for new events only (default: the beginning)', placeOrEnd)
     .option('--partition-by-tag <prefix>', 'keep events in order by their first tag with this prefix (default: by stream)')

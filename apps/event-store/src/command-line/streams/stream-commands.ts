@@ -40,7 +40,7 @@ export function addStreams(program: Command): void {
     .argument('<stream>', 'name of the stream, which need not exist yet')
     .option('--max-count <count>', 'keep only this many of the newest events', integer(1, countMax))
     .option('--max-age <seconds>', 'keep events for this long', integer(1, countMax))
-    .option('--truncate-before <revision>', 'hide all events below this revision for good', place)
+    .option('--truncate-before <revision>', 'hide all events below this revision for good, even those appended later', place)
     .option('--custom <json>', 'any JSON object of your own')
     .option('--clear', 'remove all metadata')
     .option('--local', "read one node's own store, without asking the others")
