@@ -315,5 +315,6 @@ test('if neither branch has a quorum, only the one that was left behind is told 
   await cluster.scheduler.run(10_000)
   expect(status('n3').split).toContain('give it an empty database')
   expect(status('n1').split).toContain('Keep the store of n1')
+  expect(status('n1').split).toMatch(/stop n3\. .* only members of the current epoch/)
   for (const id of ['n2', 'n4', 'n5']) await cluster.start(id)
 })
