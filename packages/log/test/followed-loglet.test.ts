@@ -49,7 +49,7 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known =
     scheduler,
     why: 'n1 has no vote',
     onDiscarded: () => {},
-    ...(hasSource && { source: { peer: 'n2', onSilent: () => void seen.silences++ } }),
+    ...(hasSource && { source: { peer: 'n2', onGiveUp: () => void seen.silences++ } }),
   })
   /** Reads the decided entries in the background, and takes `applyMs` for each batch. */
   const follow = async (applyMs = 0, from = 1): Promise<void> => {

@@ -379,14 +379,14 @@ export class Epochs {
     const { epoch } = record.configuration
     const first = this.#provenEnd?.peer
     // This is used only if this node stopped voting because a peer proved that the epoch has ended. This node still has
-    // to fetch the epoch's last slots. If that peer stops answering, the nodes that are still in the epoch may need
+    // to fetch the epoch's last slots. If that peer cannot send them, the nodes that are still in the epoch may need
     // this node's vote to recover those slots. To vote again, the node must restart, because its promises are loaded
     // only when the store is opened.
-    const onSilent = (): void =>
+    const onGiveUp = (reason: string): void =>
       onFailure(
         new LogError(
           'restart',
-          `${first} stopped answering before ${self} knew how epoch ${epoch} ended: ${self} will restart, and vote in that epoch again`,
+          `${self} cannot fetch the end of epoch ${epoch}, because ${reason}: ${self} will restart, and vote in that epoch`,
         ),
       )
     const onDiscarded = (): void =>
@@ -410,7 +410,7 @@ export class Epochs {
       peers: () => (diverged !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
       scheduler,
       why,
-      ...(first !== undefined && this.#hasVote(record) && this.#isOver(epoch) && { source: { peer: first, onSilent } }),
+      ...(first !== undefined && this.#hasVote(record) && this.#isOver(epoch) && { source: { peer: first, onGiveUp } }),
     })
     return { record, loglet, mode: '', isFollowed: true, counters: () => loglet.counters() }
   }

@@ -14,12 +14,19 @@
 import { bytesEqual, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { CatchUp } from './catch-up.ts'
-import { encodeEntriesQuestion, entriesAnswerCodec, noNextEpoch, type RequestedEpoch } from './decided-entries.ts'
+import {
+  encodeEntriesQuestion,
+  entriesAnswerCodec,
+  noNextEpoch,
+  type EntriesAnswer,
+  type IndexRange,
+  type RequestedEpoch,
+} from './decided-entries.ts'
 import type { EpochRecord } from './epoch-chain.ts'
 import { askAboutEpoch } from './other-epochs.ts'
 import { markDiverged } from '../history/divergence.ts'
 import { isReclaimed, readSlot, type LogStore } from '../log-store.ts'
-import type { LogExchange } from '../peers/log-exchange.ts'
+import type { AnswerTimeout, LogExchange } from '../peers/log-exchange.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Index, Slot } from '../slot.ts'
@@ -39,10 +46,10 @@ interface FollowedLogletOptions extends Omit<RequestedEpoch, 'nextEpochHash'> {
   /** Called if this node has applied slots that were discarded when the epoch was ended by force. */
   readonly onDiscarded: () => void
   /**
-   * Present if this node has stopped voting because `peer` has proved that the epoch has ended. `onSilent` is called if
-   * the peer stops answering, or if another branch of the log has supplied the entries in its place.
+   * Present if this node has stopped voting because `peer` has proved that the epoch has ended. `onGiveUp` is called if
+   * this node can no longer expect to reach that end, and so should vote again.
    */
-  readonly source?: { readonly peer: NodeId; readonly onSilent: () => void }
+  readonly source?: { readonly peer: NodeId; readonly onGiveUp: (reason: string) => void }
 }
 
 /** While no peer has new entries, the node asks one peer per `retryMs` on average. */
@@ -68,6 +75,9 @@ export class FollowedLoglet implements Loglet {
   #from: Index = 0
   #isClosed = false
   #decidedHigh: Index = 0
+  #silenceMsMax = slowSourceSilenceMsMax
+  /** When `#catchUp` began, or last received entries or a part of them. */
+  #progressAt = 0
 
   constructor(options: FollowedLogletOptions) {
     this.#options = options
@@ -76,52 +86,66 @@ export class FollowedLoglet implements Loglet {
 
   /** Prepares to fetch from the peers that know this next epoch. */
   #fetchTowards(next: EpochRecord | undefined): CatchUp {
-    const options = this.#options
-    const { epoch, epochHash, exchange, peers, scheduler, source, onDiscarded } = options
-    const asked = { epoch, epochHash, nextEpochHash: next?.hash ?? noNextEpoch }
-    let silenceMsMax = slowSourceSilenceMsMax
-    let progressAt = scheduler.now()
-    const isInUse = (): boolean => !this.#isClosed && this.#catchUp === catchUp
-    const beginAgain = (towards: EpochRecord | undefined): void => {
-      if (!isInUse()) return
-      catchUp.close()
-      this.#catchUp = this.#fetchTowards(towards)
-    }
+    const { peers, scheduler, onDiscarded } = this.#options
     this.#next = next
+    this.#silenceMsMax = slowSourceSilenceMsMax
+    this.#progressAt = scheduler.now()
     const catchUp: CatchUp = new CatchUp({
       peers,
       scheduler,
       retryMs,
-      ask: async (peer, { from, to }, timeout) => {
-        const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(asked, from, to), timeout)
-        // The check comes after the answer, because the peer may have restarted with another store.
-        if (!options.accepts(peer)) throw new LogError('refused', `the history of ${peer} is not known to match`)
-        const entries = entriesAnswerCodec.decode(answer)
-        if (typeof entries !== 'string' && entries.length > 0) progressAt = scheduler.now()
-        if (entries !== 'ended' || next !== undefined) return entries
-        const { seal } = await askAboutEpoch(exchange, peer, asked, timeout)
-        if (seal === undefined || !isInUse()) return []
-        // A voter that is already past the forced end got these entries from a branch in which its epoch continues.
-        if (source !== undefined && this.#from > (seal.next.taken?.from ?? Infinity)) source.onSilent()
-        else beginAgain(seal.next)
-        return []
-      },
+      ask: (peer, range, timeout) => this.#ask(catchUp, peer, range, timeout),
       onRefusal: (why, from) => {
         if (why === 'ended') onDiscarded()
         // A reclaimed entry must have been decided. missing-slots.ts finds out whether all peers have reclaimed it.
         else this.#decidedHigh = Math.max(this.#decidedHigh, from, this.#from)
       },
-      onMiss: (peer, silenceMs, hasAnswered) => {
-        if (hasAnswered) silenceMsMax = sourceSilenceMsMax
-        // A source that is still sending an overdue chunk is not silent. Reporting it as silent would restart this
-        // node, and the chunk would be lost on every attempt.
-        const isSending = scheduler.now() - exchange.lastPartAt(peer) < silenceMsMax
-        if (peer === source?.peer && silenceMs >= silenceMsMax && !isSending) source.onSilent()
-        progressAt = Math.max(progressAt, exchange.lastPartAt(peer))
-        if (next !== options.next && scheduler.now() - progressAt >= stallMsMax) beginAgain(undefined)
-      },
+      onMiss: (peer, silenceMs, hasAnswered) => this.#onMiss(peer, silenceMs, hasAnswered),
     })
     return catchUp
+  }
+
+  #beginAgain(next: EpochRecord | undefined): void {
+    if (this.#isClosed) return
+    this.#catchUp.close()
+    this.#catchUp = this.#fetchTowards(next)
+  }
+
+  /** Asks a peer for entries. If the answer hints at another branch, also asks how the epoch has ended there. */
+  async #ask(catchUp: CatchUp, peer: NodeId, { from, to }: IndexRange, timeout: AnswerTimeout): Promise<EntriesAnswer> {
+    const { epoch, epochHash, exchange, accepts, scheduler } = this.#options
+    const isStale = (): boolean => this.#isClosed || this.#catchUp !== catchUp
+    const asked = { epoch, epochHash, nextEpochHash: this.#next?.hash ?? noNextEpoch }
+    const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(asked, from, to), timeout)
+    if (isStale()) return []
+    // The check comes after the answer, because the peer may have restarted with another store.
+    if (!accepts(peer)) throw new LogError('refused', `the history of ${peer} is not known to match`)
+    const entries = entriesAnswerCodec.decode(answer)
+    if (typeof entries !== 'string' && entries.length > 0) this.#progressAt = scheduler.now()
+    if (entries === 'ended' && this.#next === undefined) {
+      const { seal } = await askAboutEpoch(exchange, peer, asked, timeout)
+      if (seal !== undefined && !isStale()) this.#onEndFound(peer, seal.next)
+      return []
+    }
+    return entries
+  }
+
+  #onEndFound(peer: NodeId, next: EpochRecord): void {
+    const { source } = this.#options
+    // A voter that is already past the forced end got these entries from a branch in which its epoch continues.
+    if (source !== undefined && this.#from > (next.taken?.from ?? Infinity)) source.onGiveUp(`${peer} is in another branch of the log`)
+    else this.#beginAgain(next)
+  }
+
+  #onMiss(peer: NodeId, silenceMs: number, hasAnswered: boolean): void {
+    const { exchange, scheduler, source, next: proven } = this.#options
+    if (hasAnswered) this.#silenceMsMax = sourceSilenceMsMax
+    // A source that is still sending an overdue chunk is not silent. Reporting it as silent would restart this node,
+    // and the chunk would be lost on every attempt.
+    const isSending = scheduler.now() - exchange.lastPartAt(peer) < this.#silenceMsMax
+    if (peer === source?.peer && silenceMs >= this.#silenceMsMax && !isSending) source.onGiveUp(`${peer} stopped answering`)
+    this.#progressAt = Math.max(this.#progressAt, exchange.lastPartAt(peer))
+    if (this.#next !== proven && scheduler.now() - this.#progressAt >= stallMsMax) this.#beginAgain(undefined)
   }
 
   offer(): Promise<'refused'> {
