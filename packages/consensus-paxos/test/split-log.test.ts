@@ -278,7 +278,10 @@ test('a learner that has fetched only some of the forced slots drops them, and f
   expect(learner.list.map((body) => body.slice(0, 8))).toEqual(['common', 'majority', '1', '2', '3'])
 })
 
-test('a voter from an earlier epoch joins the majority if it gets entries from there after a proof from the forced branch', async () => {
+test.each([
+  { when: 'in the epoch that was ended by force', hasMovedOn: false },
+  { when: 'in a later epoch', hasMovedOn: true },
+])('a lagging voter with a proof from the forced branch and entries from the majority votes there $when', async ({ hasMovedOn }) => {
   await cluster.close()
   cluster = await LogCluster.openFive()
   await cluster.converge()
@@ -290,6 +293,8 @@ test('a voter from an earlier epoch joins the majority if it gets entries from t
   await cluster.until(() => status('n1').state === 'unavailable')
   await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: ['n2', 'n3', 'n4', 'n5'] }))
   await cluster.proposeNumbers('n2', 1, 3)
+  // n1 ends its forced epoch too, and the majority enters a different epoch with the same number.
+  if (hasMovedOn) for (const id of ['n1', 'n2']) await cluster.change(id, switchTo('multi'))
   cluster.faults.heal()
   cluster.faults.partition(['n1', 'n5'], ['n2', 'n3', 'n4'])
   cluster.faults.set({ from: 'n5', to: 'n1' }, { delayMsMin: 20, delayMsMax: 20 })

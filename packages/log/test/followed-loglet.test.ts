@@ -10,12 +10,13 @@ import { openLogPeers } from '../src/peers/log-peers.ts'
 import { genesis } from './support/open-node.ts'
 
 const chain = EpochChain.begin(genesis.configuration)
+const sealedAt = (slot: number) => chain.sealed(slot, { ...genesis.configuration, epoch: 2 })
 
 /**
  * Opens a learner, n1, whose peers n2 and n3 have each applied three slots. They send one slot per answer, and need
  * `readMs` to read it. n2 is the source, which has proved that the epoch has ended.
  */
-function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known = chain, hasSource = true } = {}) {
+function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known = sealedAt(9), proven = chain, hasSource = true } = {}) {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
   const network = memoryNetwork({ scheduler, faults })
@@ -38,6 +39,7 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known =
     accepts: () => true,
     epoch: 1,
     base: 0,
+    next: proven.of(2),
     store: {
       async *read(_epoch: number, index: number) {
         yield [{ index, header: new Uint8Array(0), entry: new Uint8Array(entryBytes) }]
@@ -155,4 +157,14 @@ it('a learner that hears from no peer waits longer, but still reports its source
   await scheduler.run(10_000)
   expect(seen.silences).toBe(0)
   expect(await scheduler.runUntil(() => seen.silences > 0, 10_000)).toBe(true)
+})
+
+it.each([
+  { knows: 'no end', known: chain, givesUp: true },
+  { knows: 'another end', known: sealedAt(8), givesUp: true },
+  { knows: 'the proven end', known: sealedAt(9), givesUp: false },
+])('if its source has no more entries and knows $knows, a learner gives up: $givesUp', async ({ known, givesUp }) => {
+  const { scheduler, seen, follow } = openLearner({ known, proven: sealedAt(9) })
+  void follow()
+  expect(await scheduler.runUntil(() => seen.silences > 0, 5000)).toBe(givesUp)
 })

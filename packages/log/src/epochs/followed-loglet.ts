@@ -113,7 +113,7 @@ export class FollowedLoglet implements Loglet {
 
   /** Asks a peer for entries. If the answer hints at another branch, also asks how the epoch has ended there. */
   async #ask(catchUp: CatchUp, peer: NodeId, { from, to }: IndexRange, timeout: AnswerTimeout): Promise<EntriesAnswer> {
-    const { epoch, epochHash, exchange, accepts, scheduler } = this.#options
+    const { epoch, epochHash, exchange, accepts, scheduler, source, next: proven } = this.#options
     const isStale = (): boolean => this.#isClosed || this.#catchUp !== catchUp
     const asked = { epoch, epochHash, nextEpochHash: this.#next?.hash ?? noNextEpoch }
     const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(asked, from, to), timeout)
@@ -126,6 +126,13 @@ export class FollowedLoglet implements Loglet {
       const { seal } = await askAboutEpoch(exchange, peer, asked, timeout)
       if (seal !== undefined && !isStale()) this.#onEndFound(peer, seal.next)
       return []
+    }
+    // A source without entries may still be applying them. But it may also have lost its store, or its proof may be
+    // about another branch's epoch with the same number. An empty range is only a probe.
+    if (peer === source?.peer && entries.length === 0 && from <= to) {
+      const { seal } = await askAboutEpoch(exchange, peer, asked, timeout)
+      const knowsEnd = seal !== undefined && (proven === undefined || bytesEqual(seal.next.hash, proven.hash))
+      if (!knowsEnd && !isStale()) source.onGiveUp(`${peer} is in another branch of the log, or has lost entries`)
     }
     return entries
   }
