@@ -24,6 +24,10 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const slots = await nextNumber(client, schema)
   await client.query(createSlotsTable(schema, slots))
   const table = `"${schema}".slots_${former}`
+  // Postgres reads the first page of the index whenever it plans a query. If that fails, every row would seem to be
+  // unreadable, so the index is dropped. The lock has a time limit, because writes wait for this transaction.
+  if (!(await unlessDamaged(client, () => client.query(`select from ${table} limit 0`))))
+    await client.query(`set local lock_timeout = '2s'; alter table ${table} drop constraint if exists slots_${former}_pkey`)
   const copy = (where: string): Promise<boolean> =>
     unlessDamaged(client, async () => {
       await client.query(
@@ -87,7 +91,7 @@ export async function replaceTable(
  * Calls `run` in the current transaction. If `run` finds damaged data, this function rolls back the changes made by
  * `run` and returns false. The transaction can continue in both cases.
  */
-export async function unlessDamaged(client: ClientBase, run: () => Promise<void>): Promise<boolean> {
+export async function unlessDamaged(client: ClientBase, run: () => Promise<unknown>): Promise<boolean> {
   await client.query('savepoint sound')
   try {
     await run()

@@ -89,12 +89,14 @@ export class SlotRepairer {
  * and a store that forgets votes must begin a new incarnation. Damaged rows that look like votes are first deleted from
  * the new table, because a decided slot looks like a vote if a flipped bit has raised its `index`.
  */
-async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slots }: KnownPiece, now: number): Promise<void> {
+async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slots, to }: KnownPiece, now: number): Promise<void> {
   const { rows: epochs } = await client.query<{ decided: string }>(
     `select decided_through as decided from "${schema}".epochs where epoch = ${epoch}`,
   )
   const decided = Number(epochs[0]?.decided ?? 0)
   await deleteDamagedRows(client, `"${schema}".slots_${now}`, epoch, decided + 1)
+  // A piece that is wholly decided has no votes. Counting them would fail if the old table's index is damaged.
+  if (to <= decided) return
   const undecided = (table: number): string =>
     `(select count(*) from (select index from "${schema}".slots_${table} where epoch = ${epoch} and index > ${decided} order by index) open)`
   let isKept = false

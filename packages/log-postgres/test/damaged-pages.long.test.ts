@@ -125,3 +125,43 @@ it('a repair does not replace a vote with a damaged row that has the same index'
   for (const index of [2, 6]) await store.repair(1, [peers(index)])
   expect(await readable(store, 6)).toEqual([1, 2, 3, 4, 5, 6])
 })
+
+it.each([
+  ['an old piece', 1, 0],
+  ['an old piece', 1, 1],
+  ['the last piece', 2, 0],
+])(
+  'a repair keeps the other slots of %s (table %i) if page %i of its index is damaged',
+  async (_, table, page) => {
+    await using database = await testDatabase()
+    const { connectionString } = database
+    const [former, store] = [postgresLogStore({ connectionString, pieceBytes: 1000 }), postgresLogStore({ connectionString })]
+    onTestFinished(() => store.close())
+    await former.open('n1')
+    for (const index of [1, 2, 3, 4]) await former.write(write(index))
+    await former.write(table === 1 ? [write(5)[0]!] : write(5))
+    expect(former.pieces(1, 5)).toEqual([{ from: 1, to: 3 }])
+    await former.close()
+    await damageTable(connectionString, `synod_log.slots_${table}_pkey`, page)
+    await store.open('n1')
+    await store.repair(1, [peers(table === 1 ? 1 : 4)])
+    expect(await readable(store, 5)).toEqual([1, 2, 3, 4, 5])
+  },
+  60_000,
+)
+
+it.each([
+  ['slots_1_pkey', [1, 2, 3, 4]],
+  ['slots_1', [1, 4]],
+])('an old piece is repaired if the file of %s is missing', async (name, left) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const store = postgresLogStore({ connectionString, pieceBytes: 1000 })
+  onTestFinished(() => store.close())
+  await store.open('n1')
+  for (const index of [1, 2, 3, 4]) await store.write(write(index))
+  await run(connectionString, `update pg_class set relfilenode = 4000000000 where relname = '${name}'`)
+  expect(await readable(store, 4)).toEqual([4])
+  await store.repair(1, [peers(1)])
+  expect(await readable(store, 4)).toEqual(left)
+})
