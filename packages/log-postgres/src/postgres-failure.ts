@@ -20,11 +20,12 @@ export function isTableGone(error: unknown): boolean {
  * Whether a statement on a table of slots or kept parts has found damage. Postgres reports an entry with a missing
  * TOAST chunk as XX000, and a missing file as 58P01. These codes can also have other meanings, but not when a slot is
  * being read. This function therefore accepts more codes than `isDamaged` in describe-failure.ts, which has to work for
- * any statement. A null checksum (23502) means that a write has found the wrong row (write-statement.ts).
+ * any statement. A null checksum (23502) means that a write has found the wrong row (write-statement.ts). A duplicate
+ * key (23505) means that a copied table has two rows for one slot (salvage-piece.ts).
  */
 export function isSlotDamage(error: unknown): boolean {
   if (!(error instanceof pg.DatabaseError)) return false
-  return /^(XX00[012]|58030|58P01)$/.test(error.code ?? '') || (error.code === '23502' && error.column === 'checksum')
+  return /^(XX00[012]|58030|58P01|23505)$/.test(error.code ?? '') || (error.code === '23502' && error.column === 'checksum')
 }
 
 /** Converts any error into a StoreError, as the LogStore interface requires. */

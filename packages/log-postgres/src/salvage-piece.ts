@@ -24,17 +24,13 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const slots = await nextNumber(client, schema)
   await client.query(createSlotsTable(schema, slots))
   const table = `"${schema}".slots_${former}`
+  const target = `"${schema}".slots_${slots}`
   // Postgres reads the first page of the index whenever it plans a query. If that fails, every row would seem to be
   // unreadable, so the index is dropped. The lock has a time limit, because writes wait for this transaction.
   if (!(await unlessDamaged(client, () => client.query(`select from ${table} limit 0`))))
     await client.query(`set local lock_timeout = '2s'; alter table ${table} drop constraint if exists slots_${former}_pkey`)
   const copy = (where: string): Promise<boolean> =>
-    unlessDamaged(client, async () => {
-      await client.query(
-        `insert into "${schema}".slots_${slots} (${slotColumns})
-          select ${slotColumns} from ${table} where ${where} on conflict do nothing`,
-      )
-    })
+    unlessDamaged(client, () => client.query(`insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`))
   const copyPages = async (from: number, to: number): Promise<void> => {
     if (await copy(pagesFrom(from, to))) return
     if (to - from > 1) {
@@ -45,7 +41,12 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
     }
     // Try the rows one by one. The page itself may be intact, because the damage may be in an entry that is stored
     // outside the page.
-    for (const row of await rowsOf(client, table, from)) await copy(`ctid = '${row}'`)
+    for (const { row, index } of await rowsOf(client, table, from)) {
+      if (await copy(`ctid = '${row}'`)) continue
+      // A flipped bit may have given an earlier row the same index. That row fails its checksum, and must give way.
+      await deleteDamagedRows(client, target, epoch, Number(index), Number(index))
+      await copy(`ctid = '${row}'`)
+    }
   }
   const { rows } = await client.query<{ pages: string }>(
     `select pg_relation_size('${table}') / current_setting('block_size')::bigint as pages`,
@@ -61,12 +62,12 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
 }
 
 /**
- * Deletes the rows at or after the index `from` that fail their checksum, in a table that `salvagePiece` has just filled.
+ * Deletes the rows from `from` to `to` that fail their checksum, in a table that `salvagePiece` has just filled.
  * The caller must deal with any votes that are missing afterwards.
  */
-export async function deleteDamagedRows(client: ClientBase, table: string, epoch: Epoch, from: Index): Promise<void> {
+export async function deleteDamagedRows(client: ClientBase, table: string, epoch: Epoch, from: Index, to?: Index): Promise<void> {
   const { rows } = await client.query<{ index: string; checksum: number; header: Buffer; entry: Buffer }>(
-    `select index, checksum, header, entry from ${table} where epoch = ${epoch} and index >= ${from}`,
+    `select index, checksum, header, entry from ${table} where epoch = ${epoch} and index >= ${from}${to === undefined ? '' : ` and index <= ${to}`}`,
   )
   for (const { index, checksum, header, entry } of rows)
     if (slotChecksum(epoch, Number(index), header, entry) !== checksum)
@@ -104,11 +105,13 @@ export async function unlessDamaged(client: ClientBase, run: () => Promise<unkno
   }
 }
 
-async function rowsOf(client: ClientBase, table: string, page: number): Promise<readonly string[]> {
-  let found: readonly string[] = []
+type RowPlace = Readonly<Record<'row' | 'index', string>>
+
+async function rowsOf(client: ClientBase, table: string, page: number): Promise<readonly RowPlace[]> {
+  let found: readonly RowPlace[] = []
   await unlessDamaged(client, async () => {
-    const { rows } = await client.query<{ row: string }>(`select ctid::text as row from ${table} where ${pagesFrom(page, page + 1)}`)
-    found = rows.map(({ row }) => row)
+    const { rows } = await client.query<RowPlace>(`select ctid::text as row, index from ${table} where ${pagesFrom(page, page + 1)}`)
+    found = rows
   })
   return found
 }

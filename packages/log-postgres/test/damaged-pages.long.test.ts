@@ -114,15 +114,27 @@ it.each([20, 62, 63])('a slot is repaired after bit %i of its index has flipped,
   expect((await next.open('n1')).setBack).toBeUndefined()
 })
 
+it.each(['before', 'after'])('a repair keeps an intact vote that lies %s a damaged row with the same index', async (place) => {
+  await using database = await testDatabase()
+  const store = await withFlippedIndex(database.connectionString, 2)
+  if (place === 'after') await store.write([write(6)[0]!])
+  await store.repair(1, [peers(2)])
+  expect(await readable(store, 6)).toEqual([1, 2, 3, 6])
+})
+
 it('a repair does not replace a vote with a damaged row that has the same index', async () => {
   await using database = await testDatabase()
   const store = await withFlippedIndex(database.connectionString, 2)
   // A new header moves the vote behind the damaged row, so the damaged row is copied first.
   await store.write([{ op: 'slot', epoch: 1, ...peers(6), header: Uint8Array.of(8) }])
+  // The repair must wait while neither of the two rows is intact.
+  const flipChecksum = 'update synod_log.slots_1 set checksum = checksum # 1 where get_byte(header, 0) = 8'
+  await run(database.connectionString, flipChecksum)
   await expect(store.repair(1, [peers(2)])).rejects.toThrow(/not decided yet/)
+  await run(database.connectionString, flipChecksum)
   expect(await readable(store, 6)).toEqual([1, 3, 6])
   await store.write([4, 5, 6].flatMap(write))
-  for (const index of [2, 6]) await store.repair(1, [peers(index)])
+  await store.repair(1, [peers(2)])
   expect(await readable(store, 6)).toEqual([1, 2, 3, 4, 5, 6])
 })
 
