@@ -846,3 +846,11 @@ it('a snapshot is refused if it has slots that were discarded when the epoch was
   await store.close()
   await expect(install(on, asking(sourceOf(abandoned)), { failuresMax: 0 })).rejects.toThrow(/another branch of the log/)
 })
+
+it('a node that has reclaimed slots takes no snapshot while the saved state of its log is missing', async () => {
+  const from = await sender(new Sequencer())
+  vi.spyOn(from.store, 'meta').mockResolvedValue(new Map())
+  const source = sourceOf(from)
+  await expect(install(disks(), asking(source, true))).rejects.toThrow(/no usable saved state/)
+  expect(source.counters()).toMatchObject({ snapshots_taken: 0 })
+})

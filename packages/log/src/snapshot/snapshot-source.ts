@@ -263,6 +263,11 @@ export class SnapshotSource {
         // in the snapshot must not include seals that come after the snapshot's last slot.
         const chain = known.asOf(last)
         const epochs = epochsOf(chain, last, saved?.slot ?? 0)
+        // Slots are reclaimed only after a state was saved, but a disk can lose that state without an error. No node
+        // could start from such a snapshot.
+        const pieces = epochs.flatMap(({ epoch, through }) => store.pieces(epoch, through))
+        if (saved === undefined && pieces.some(({ keptBytes }) => keptBytes !== undefined))
+          throw new StoreError('damaged', 'the log has reclaimed slots, but no usable saved state: check the disk, and replace this node')
         const pages: (readonly LogPageDigest[])[] = []
         for (const { epoch, through } of epochs) pages.push(await this.#hashes.of(epoch, through, pace))
         if (this.#isPieceReplaced) throw new StoreError('unavailable', 'a piece of the log was repaired in the meantime')
