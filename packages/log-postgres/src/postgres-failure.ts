@@ -34,6 +34,9 @@ export function storeErrorOf(error: unknown): StoreError {
   const { cause, code, isDamaged, detail, remedy } = describeFailure(error)
   if (code === 'XX002')
     return new StoreError('damaged', `Postgres has found a damaged index: run REINDEX DATABASE, or replace this node: ${detail}`, { cause })
+  // A write of only a header has found no row to take the entry from (write-statement.ts).
+  if (code === '23502' && (cause as pg.DatabaseError).column === 'entry')
+    return new StoreError('damaged', `Postgres has lost a slot: check the disk, and restart this node: ${detail}`, { cause })
   if (isDamaged) return new StoreError('damaged', `Postgres has found damaged data: replace this node: ${detail}`, { cause })
   const message = `the log store's Postgres cannot be used: ${remedy}, then restart this node: ${detail}`
   return new StoreError(code === '53100' ? 'disk_full' : 'unavailable', message, { cause })

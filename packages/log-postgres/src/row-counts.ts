@@ -15,9 +15,16 @@ export interface RowCounts {
   readonly undecided: Readonly<Record<Epoch, number>>
 }
 
-/** Parses the column `fence.row_counts`, which is null until the first write. */
+/** Parses `fence.row_counts`, which is null until the first write. Throws a StoreError `damaged` if it is garbled. */
 export function parseRowCounts(text: string | null): RowCounts {
-  return text === null ? { meta: 0, epochs: 0, undecided: {} } : (JSON.parse(text) as RowCounts)
+  if (text === null) return { meta: 0, epochs: 0, undecided: {} }
+  try {
+    const counts = JSON.parse(text) as RowCounts
+    if ([counts.meta, counts.epochs, ...Object.values(counts.undecided)].every(Number.isInteger)) return counts
+  } catch {
+    // The error below covers this case too.
+  }
+  throw new StoreError('damaged', 'the row counts in the table fence are garbled: check the disk, and replace this node')
 }
 
 export function lostRowsError(schema: string, table: string): StoreError {

@@ -59,3 +59,24 @@ it('a missing fence row is reported as damage, and not as another owner', async 
     await expect(store.write([slot(1)])).rejects.toMatchObject({ code: 'damaged' })
   })
 })
+
+it.each(['{"meta":0,"epochs":0,"undecided":{}|', '{"meta":0,"epochs":0,"undecidee":{}}', '{"metc":0,"epochs":0,"undecided":{}}'])(
+  'the garbled row counts %s are reported as damage',
+  async (text) => {
+    await using database = await testDatabase()
+    await boot(database.connectionString)
+    await run(database.connectionString, `update synod_log.fence set row_counts = '${text}'`)
+    await expect(boot(database.connectionString)).rejects.toMatchObject({ code: 'damaged' })
+  },
+)
+
+it('a new header for a lost vote is reported as damage, and the next start recovers', async () => {
+  await using database = await testDatabase()
+  const vote = { op: 'slot', epoch: 1, index: 1, header: Uint8Array.of(1), entry: Uint8Array.of(1) } as const
+  await boot(database.connectionString, async (store) => {
+    await store.write([vote])
+    await run(database.connectionString, 'delete from synod_log.slots_1')
+    await expect(store.write([{ ...vote, isEntryThere: true }])).rejects.toMatchObject({ code: 'damaged' })
+  })
+  expect((await boot(database.connectionString)).setBack).toMatch(/not decided yet/)
+})
