@@ -16,7 +16,15 @@ const sealedAt = (slot: number) => chain.sealed(slot, { ...genesis.configuration
  * Opens a learner, n1, whose peers n2 and n3 have each applied three slots. They send one slot per answer, and need
  * `readMs` to read it. n2 is the source, which has proved that the epoch has ended.
  */
-function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known = sealedAt(9), proven = chain, hasSource = true } = {}) {
+function openLearner({
+  readMs = 0,
+  entryBytes = 1,
+  isUnreadable = false,
+  known = sealedAt(9),
+  proven = chain,
+  hasSource = true,
+  tellsSeal = true,
+} = {}) {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
   const network = memoryNetwork({ scheduler, faults })
@@ -32,7 +40,7 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known =
       yield [{ index, header: new Uint8Array(0), entry: new Uint8Array(entryBytes) }]
     }
     opened.exchange.answer('entries', (_, question) => answerEntries({ read }, known, 3, question, scheduler))
-    void new OtherEpochs({ ...opened, scheduler, chain: () => known, part: () => ({ isAvailable: true }) } as never)
+    if (tellsSeal) void new OtherEpochs({ ...opened, scheduler, chain: () => known, part: () => ({ isAvailable: true }) } as never)
     return opened.exchange
   })
   const loglet = new FollowedLoglet({
@@ -167,4 +175,12 @@ it.each([
   const { scheduler, seen, follow } = openLearner({ known, proven: sealedAt(9) })
   void follow()
   expect(await scheduler.runUntil(() => seen.silences > 0, 5000)).toBe(givesUp)
+})
+
+it('a source that answers requests for entries is not silent, even if the question about its seal gets no answer', async () => {
+  const { scheduler, faults, seen, follow } = openLearner({ tellsSeal: false })
+  faults.set({}, { delayMsMin: 200, delayMsMax: 200 })
+  void follow()
+  await scheduler.run(20_000)
+  expect(seen).toMatchObject({ delivered: [1, 2, 3], silences: 0 })
 })

@@ -140,6 +140,7 @@ export class CatchUp {
       await this.#ask(peer, round)
       if (this.#round !== round) return
       onMiss?.(peer, scheduler.now() - (this.#heardAt.get(peer) ?? this.#startedAt), !this.#unanswered.has(peer))
+      if (this.#closing.signal.aborted) return // `onMiss` has called `close`
     }
     this.#asked = []
     if (retryMs !== undefined) await pause(scheduler, retryMs * Math.max(1, peers.length), this.#closing.signal)

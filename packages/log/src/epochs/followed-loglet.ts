@@ -130,6 +130,7 @@ export class FollowedLoglet implements Loglet {
     // A source without entries may still be applying them. But it may also have lost its store, or its proof may be
     // about another branch's epoch with the same number. An empty range is only a probe.
     if (peer === source?.peer && entries.length === 0 && from <= to) {
+      catchUp.onHeard(peer)
       const { seal } = await askAboutEpoch(exchange, peer, asked, timeout)
       const knowsEnd = seal !== undefined && (proven === undefined || bytesEqual(seal.next.hash, proven.hash))
       if (!knowsEnd && !isStale()) source.onGiveUp(`${peer} is in another branch of the log, or has lost entries`)
