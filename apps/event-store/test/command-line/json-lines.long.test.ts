@@ -126,6 +126,7 @@ describe('JSON lines', { timeout: 120_000 }, () => {
   test('a --skip beyond the end of the input is an error, but skipping exactly all lines is not', async () => {
     const input = linesOf('short', 3, 1).join('')
     expect(await synod(['append', '--skip', '4'], input)).toMatchObject({ code: 1, err: expect.stringContaining('only 3 lines') })
+    expect((await synod(['append', '--skip', '4', '--json'], input)).out).toMatch(/"kind":"summary".*"exitCode":1}\n$/)
     expect(await synod(['append', '--skip', '3'], input)).toMatchObject({ code: 0, out: expect.stringMatching(/^appended 0 events/) })
   })
 

@@ -143,11 +143,15 @@ class LinesRun {
     }
   }
 
-  /** Throws if the input ended among the skipped lines. A resumed import would otherwise seem to be complete. */
+  /** Reports an input that ended among the skipped lines. A resumed import would otherwise seem to be complete. */
   #checkSkip(lineCount: number): void {
     const { skip } = this.#options
     if (lineCount < skip)
-      throw new InputError(`--skip is ${skip}, but the input has only ${counted(lineCount, 'line')}: check both. Nothing was appended`)
+      this.#reportFailure(
+        [],
+        new InputError(`it has only ${counted(lineCount, 'line')}, but --skip is ${skip}: correct one of them`),
+        false,
+      )
   }
 
   /** Handles one line of input. Returns false if the command should stop reading lines. */

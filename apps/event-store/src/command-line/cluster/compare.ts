@@ -64,7 +64,9 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       }
       last = left!.events[common - 1]?.position ?? last
       if (options.from > 1 && last < options.from)
-        throw new UsageError(`nothing was compared, because one of the nodes shows no event after position ${last}: use a lower --from`)
+        throw new UsageError(
+          `nothing was compared, because ${ends[0]! <= last ? one : other} shows no event after position ${last}: use a lower --from`,
+        )
       if (common === 0 || last >= Math.min(...ends)) {
         const further = [one, other].find((_, index) => ends[index]! > last)
         await print(
