@@ -38,7 +38,8 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
         `the data folder is in use by process ${pid} (${file}): stop it first, or use another folder`,
       )
     }
-    // The owner may have released the lock and ended while it was being checked, so the file may have a new owner.
+    // Read the file again, because the owner may have exited during the check, and another process may now hold the
+    // lock.
     if (readOwner(file) === held) removeStaleLock(file, held, aside)
   }
   throw new ServerError(

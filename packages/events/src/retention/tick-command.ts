@@ -5,8 +5,8 @@ import { kindWriter } from '../machine/command-kinds.ts'
 
 const nodeBytesMax = 64
 /**
- * The maximum number of voters that a tick can list. It is larger than any cluster, yet small enough that every tick
- * can include the full list.
+ * The maximum number of voters that a tick can list. Every tick lists all voters, so this limit bounds the size of a
+ * tick. No cluster has this many voters.
  */
 const tickVotersMax = 64
 /**

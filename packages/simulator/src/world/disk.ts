@@ -59,7 +59,10 @@ export class Disk {
   /** The reclaimed slots, by epoch and index. */
   #given = new Set<string>()
   #genesis: Genesis | undefined
-  /** The incarnation that the node started after the disk was set back. Undefined if the disk was never set back. */
+  /**
+   * If set, overrides the incarnation in the genesis record. After a rollback that the journal can detect, it is
+   * `noIncarnation` until the node starts a new incarnation.
+   */
   #incarnation: string | undefined
   #chain: EpochChain | undefined
   #store: DiskStore | undefined

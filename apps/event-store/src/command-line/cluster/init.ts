@@ -27,9 +27,9 @@ export function init(options: InitOptions): Promise<number> {
 }
 
 /**
- * Founds the store of one node with `write`, and prints what to do next. The `command` callback is called after the
- * store has been founded, and returns the command to run on the other nodes. `drawCluster` returns the id of a new
- * cluster.
+ * Calls `write` to initialise one node's store, and prints a confirmation. With `--new`, it takes the cluster's id from
+ * `drawCluster`, and also prints the command to run on the other nodes. `command` returns that command, and is called
+ * only after `write` has finished.
  */
 export function found(
   { config: configFile, new: isNew = false }: InitOptions,

@@ -19,7 +19,7 @@ export function servingStore({ node, caller }: NodeAccess): EventStore {
 /**
  * Returns the node's store, for a subscription. Normally, the node does not have to be serving. But if it has diverged
  * or the log is split, it may have events that the other nodes will never have. A subscriber must not get those events,
- * because it may later resume at another node. So in these two cases, the node has to be serving.
+ * because it may later resume at another node.
  * @throws HttpError 503 if the node has diverged, or if the log is split and the node is not serving
  */
 export function subscribedStore(access: NodeAccess): EventStore {
