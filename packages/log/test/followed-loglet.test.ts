@@ -16,15 +16,7 @@ const sealedAt = (slot: number) => chain.sealed(slot, { ...genesis.configuration
  * Opens a learner, n1, whose peers n2 and n3 have each applied three slots. They send one slot per answer, and need
  * `readMs` to read it. n2 is the source, which has proved that the epoch has ended.
  */
-function openLearner({
-  readMs = 0,
-  entryBytes = 1,
-  isUnreadable = false,
-  known = sealedAt(9),
-  proven = chain,
-  hasSource = true,
-  tellsSeal = true,
-} = {}) {
+function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known = sealedAt(9), proven = chain, hasSource = true } = {}) {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
   const network = memoryNetwork({ scheduler, faults })
@@ -40,7 +32,7 @@ function openLearner({
       yield [{ index, header: new Uint8Array(0), entry: new Uint8Array(entryBytes) }]
     }
     opened.exchange.answer('entries', (_, question) => answerEntries({ read }, known, 3, question, scheduler))
-    if (tellsSeal) void new OtherEpochs({ ...opened, scheduler, chain: () => known, part: () => ({ isAvailable: true }) } as never)
+    void new OtherEpochs({ ...opened, scheduler, chain: () => known, part: () => ({ isAvailable: true }) } as never)
     return opened.exchange
   })
   const loglet = new FollowedLoglet({
@@ -177,10 +169,17 @@ it.each([
   expect(await scheduler.runUntil(() => seen.silences > 0, 5000)).toBe(givesUp)
 })
 
-it('a source that answers requests for entries is not silent, even if the question about its seal gets no answer', async () => {
-  const { scheduler, faults, seen, follow } = openLearner({ tellsSeal: false })
-  faults.set({}, { delayMsMin: 200, delayMsMax: 200 })
-  void follow()
-  await scheduler.run(20_000)
-  expect(seen).toMatchObject({ delivered: [1, 2, 3], silences: 0 })
+it('one lost question does not make a source on a slow link seem silent', async () => {
+  for (let lostAt = 6000; lostAt < 7300; lostAt += 100) {
+    const { scheduler, faults, seen, follow } = openLearner({ proven: sealedAt(9) })
+    const slow = { delayMsMin: 200, delayMsMax: 200 }
+    faults.set({}, slow)
+    void follow()
+    await scheduler.run(lostAt)
+    faults.set({ to: 'n2' }, { cut: true })
+    await scheduler.run(100)
+    faults.set({ to: 'n2' }, { ...slow, cut: false })
+    await scheduler.run(6000)
+    expect({ lostAt, silences: seen.silences }).toEqual({ lostAt, silences: 0 })
+  }
 })
