@@ -15,6 +15,8 @@ import { isSlotDamage } from './postgres-failure.ts'
 
 /** How many pages to copy at once: 8 MiB of rows, plus the entries that are stored outside their rows. */
 const pagesAtOnce = 1024
+/** A salvage must not wait long for a lock, because writes wait for its transaction. */
+const limitLockWait = "set local lock_timeout = '2s'"
 
 /**
  * Copies the readable rows of a piece into a new table, in the caller's transaction. Resolves with the numeric id of
@@ -26,9 +28,10 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const table = `"${schema}".slots_${former}`
   const target = `"${schema}".slots_${slots}`
   // Postgres reads the first page of the index whenever it plans a query. If that fails, every row would seem to be
-  // unreadable, so the index is dropped. The lock has a time limit, because writes wait for this transaction.
-  if (!(await unlessDamaged(client, () => client.query(`select from ${table} limit 0`))))
-    await client.query(`set local lock_timeout = '2s'; alter table ${table} drop constraint if exists slots_${former}_pkey`)
+  // unreadable, so the index is dropped.
+  if (!(await canQuery(client, table)))
+    await client.query(`${limitLockWait}; alter table ${table} drop constraint if exists slots_${former}_pkey`)
+  let reindexing: Promise<boolean> | undefined
   const copy = (where: string): Promise<boolean> =>
     unlessDamaged(client, () => client.query(`insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`))
   const copyPages = async (from: number, to: number): Promise<void> => {
@@ -43,6 +46,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
     // outside the page.
     for (const { row, index } of await rowsOf(client, table, from)) {
       if (await copy(`ctid = '${row}'`)) continue
+      // A damaged TOAST index makes intact large entries unreadable, so try once to rebuild it.
+      await (reindexing ??= unlessDamaged(client, () => client.query(`${limitLockWait}; reindex table ${table}`)))
       // A flipped bit may have given an earlier row the same index. That row fails its checksum, and must give way.
       await deleteDamagedRows(client, target, epoch, Number(index), Number(index))
       await copy(`ctid = '${row}'`)
@@ -72,6 +77,11 @@ export async function deleteDamagedRows(client: ClientBase, table: string, epoch
   for (const { index, checksum, header, entry } of rows)
     if (slotChecksum(epoch, Number(index), header, entry) !== checksum)
       await client.query(`delete from ${table} where epoch = ${epoch} and index = ${index}`)
+}
+
+/** Whether Postgres can open the table and plan a query on it. */
+export function canQuery(client: ClientBase, table: string): Promise<boolean> {
+  return unlessDamaged(client, () => client.query(`select from ${table} limit 0`))
 }
 
 /** Makes readers use the new table, and drops the old one. */

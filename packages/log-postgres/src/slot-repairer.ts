@@ -5,12 +5,12 @@
  * index, which may point to another slot's data (slot-reader.ts). Each piece is repaired in one transaction. There are
  * no other writes at the same time.
  */
-import { StoreError, type Epoch, type StoredSlot } from '@synod/log'
+import { StoreError, type Epoch, type Index, type StoredSlot } from '@synod/log'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { slotColumns, slotValues } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
-import { deleteDamagedRows, replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
+import { canQuery, deleteDamagedRows, replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
 import { withConnection } from './write-connection.ts'
 import { replaceSlot } from './write-statement.ts'
 import { beginOwned } from './fence-row.ts'
@@ -67,13 +67,10 @@ export class SlotRepairer {
     const { schema } = this.#settings
     if (piece?.slots === undefined) throw new StoreError('unavailable', 'the piece of a damaged slot was reclaimed in the meantime')
     await beginOwned(client, schema, this.#boot, 'update')
-    const isInPlace =
-      slots !== undefined && (await unlessDamaged(client, () => insertMissing(client, `"${schema}".slots_${piece.slots}`, piece, slots)))
-    const now = isInPlace ? piece : { ...piece, slots: await salvagePiece(client, schema, piece) }
-    if (!isInPlace) {
-      await refuseLostVotes(client, schema, piece, now.slots!)
-      await writeSlots(client, `"${schema}".slots_${now.slots}`, piece, slots ?? [])
-    }
+    const table = `"${schema}".slots_${piece.slots}`
+    const isInPlace = slots !== undefined && (await unlessDamaged(client, () => insertMissing(client, table, piece, slots)))
+    const now = isInPlace ? piece : { ...piece, slots: await salvageWithVotes(client, schema, piece) }
+    if (!isInPlace) await writeSlots(client, `"${schema}".slots_${now.slots}`, piece, slots ?? [])
     this.#isMoveUnanswered = !isInPlace
     await client.query('commit')
     this.#isMoveUnanswered = false
@@ -85,30 +82,41 @@ export class SlotRepairer {
 }
 
 /**
- * Throws if the new table would lack a slot that is accepted but not yet decided. Such slots are votes of this node,
- * and a store that forgets votes must begin a new incarnation. Damaged rows that look like votes are first deleted from
- * the new table, because a decided slot looks like a vote if a flipped bit has raised its `index`.
+ * Calls `salvagePiece`, but throws if the new table lacks a slot that is accepted but not yet decided. Such slots are
+ * votes of this node, and a store that forgets votes must begin a new incarnation.
  */
-async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slots, to }: KnownPiece, now: number): Promise<void> {
+async function salvageWithVotes(client: ClientBase, schema: string, piece: KnownPiece): Promise<number> {
+  const { epoch } = piece
   const { rows: epochs } = await client.query<{ decided: string }>(
     `select decided_through as decided from "${schema}".epochs where epoch = ${epoch}`,
   )
   const decided = Number(epochs[0]?.decided ?? 0)
-  await deleteDamagedRows(client, `"${schema}".slots_${now}`, epoch, decided + 1)
-  // A piece that is wholly decided has no votes. Counting them would fail if the old table's index is damaged.
-  if (to <= decided) return
-  const undecided = (table: number): string =>
-    `(select count(*) from (select index from "${schema}".slots_${table} where epoch = ${epoch} and index > ${decided} order by index) open)`
-  let isKept = false
-  await unlessDamaged(client, async () => {
-    const { rows } = await client.query<{ is_kept: boolean }>(`select ${undecided(slots!)} = ${undecided(now)} as is_kept`)
-    isKept = rows[0]?.is_kept === true
-  })
-  if (!isKept)
+  const former = `"${schema}".slots_${piece.slots}`
+  // Count first, because the salvage may drop or rebuild the index, which can still list a vote whose row is lost.
+  const votes = await countVotes(client, former, piece, decided)
+  const slots = await salvagePiece(client, schema, piece)
+  const table = `"${schema}".slots_${slots}`
+  // A decided slot looks like a vote if a flipped bit has raised its `index`.
+  await deleteDamagedRows(client, table, epoch, decided + 1)
+  if (votes === undefined || votes !== (await countVotes(client, table, piece, decided)))
     throw new StoreError(
       'unavailable',
       `the damaged part of the log of epoch ${epoch} contains slots that are not decided yet: it will be repaired when they are decided, or at the next start`,
     )
+  // If the old table's file is missing, nothing was copied. Keep the table, because the file may come back.
+  if (!(await canQuery(client, former)))
+    throw new StoreError('damaged', `Postgres cannot open the table ${former}: restore its file, or replace this node`)
+  return slots
+}
+
+/** Counts the slots after `decided` in a table of this piece. Returns undefined if the table is too damaged. */
+async function countVotes(client: ClientBase, table: string, { epoch, to }: KnownPiece, decided: Index): Promise<number | undefined> {
+  if (to <= decided) return 0
+  let count: number | undefined
+  await unlessDamaged(client, async () => {
+    count = (await client.query(`select index from ${table} where epoch = ${epoch} and index > ${decided} order by index`)).rows.length
+  })
+  return count
 }
 
 /**

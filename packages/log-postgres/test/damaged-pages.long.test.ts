@@ -162,18 +162,43 @@ it.each([
   60_000,
 )
 
-it.each([
-  ['slots_1_pkey', [1, 2, 3, 4]],
-  ['slots_1', [1, 4]],
-])('an old piece is repaired if the file of %s is missing', async (name, left) => {
-  await using database = await testDatabase()
-  const { connectionString } = database
-  const store = postgresLogStore({ connectionString, pieceBytes: 1000 })
+/** Opens a store whose first piece has two large entries and is wholly decided. */
+async function withOldPiece(connectionString: string): Promise<LogStore> {
+  const store = postgresLogStore({ connectionString, pieceBytes: 80_000 })
   onTestFinished(() => store.close())
   await store.open('n1')
-  for (const index of [1, 2, 3, 4]) await store.write(write(index))
-  await run(connectionString, `update pg_class set relfilenode = 4000000000 where relname = '${name}'`)
-  expect(await readable(store, 4)).toEqual([4])
-  await store.repair(1, [peers(1)])
-  expect(await readable(store, 4)).toEqual(left)
+  for (let index = 1; index <= 160; index++) await store.write(write(index))
+  expect(store.pieces(1, 160)[0]?.to).toBeGreaterThan(100)
+  return store
+}
+
+it.each([
+  ['primary key', 'oid'],
+  ['TOAST index', 'reltoastrelid'],
+])('an old piece keeps all its slots if the file of its %s is missing', async (_, table) => {
+  await using database = await testDatabase()
+  const store = await withOldPiece(database.connectionString)
+  const index = `select indexrelid from pg_index where indrelid = (select ${table} from pg_class where relname = 'slots_1')`
+  await run(database.connectionString, `update pg_class set relfilenode = 4000000000 where oid = (${index})`)
+  expect(await readable(store, 160)).not.toContain(100)
+  await store.repair(1, [peers(50)])
+  expect(await readable(store, 160)).toHaveLength(160)
+})
+
+it('a repair does not drop a table whose file is missing, because the file may come back', async () => {
+  await using database = await testDatabase()
+  const store = await withOldPiece(database.connectionString)
+  await run(database.connectionString, "update pg_class set relfilenode = 4000000000 where relname = 'slots_1'")
+  await expect(store.repair(1, [peers(1)])).rejects.toThrow(/cannot open the table/)
+  await run(database.connectionString, "update pg_class set relfilenode = oid where relname = 'slots_1'")
+  expect(await readable(store, 160)).toHaveLength(160)
+})
+
+it('a repair waits if it cannot count the votes through the index that the table had before the repair', async () => {
+  await using database = await testDatabase()
+  const store = await withOldPiece(database.connectionString)
+  await store.write([write(161)[0]!])
+  await run(database.connectionString, 'delete from synod_log.slots_2 where index = 161')
+  await run(database.connectionString, "update pg_class set relfilenode = 4000000000 where relname = 'slots_2_pkey'")
+  await expect(store.repair(1, [peers(160)])).rejects.toThrow(/not decided yet/)
 })
