@@ -14,7 +14,7 @@ vi.mock('../src/store.ts', () => {
         hasFailed = true
         throw new Error('no node answered')
       }
-      yield { position, data: '1' }
+      yield { position, stream: 'a', type: 'A', tags: [], data: '1' }
     }
   }
   return { client: { readAll } }
