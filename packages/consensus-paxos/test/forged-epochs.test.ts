@@ -27,7 +27,11 @@ const epochs = (): number[] => cluster.members.map((id) => cluster.node(id).log.
 const learners = (): string[] => cluster.members.filter((id) => cluster.node(id).log.status().role === 'learner')
 
 test('a node stays in an epoch until a member shows the seal', async () => {
+  const started = new Set(cluster.members.map((id) => cluster.node(id)))
   await forge()
+  // A node that had left its epoch would soon restart and vote again, so its role alone would not show the mistake.
+  const restarted = cluster.members.filter((id) => !started.has(cluster.node(id)))
+  expect(restarted).toEqual([])
   expect(learners()).toEqual([])
   expect(await cluster.propose('n1', 'on')).toMatchObject({ kind: 'answered' })
   expect(epochs()).toEqual([1, 1, 1])
