@@ -7,7 +7,7 @@
  */
 import { StoreError, type Epoch, type Index } from '@synod/log'
 import { dropUnlessLocked } from '@synod/postgres-schema'
-import type { ClientBase } from 'pg'
+import type { ClientBase, QueryResultRow } from 'pg'
 import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { createSlotsTable, nextNumber, slotColumns } from './piece-tables.ts'
@@ -29,11 +29,10 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const target = `"${schema}".slots_${slots}`
   // Postgres reads the first page of the index whenever it plans a query. If that fails, every row would seem to be
   // unreadable, so the index is dropped.
-  if (!(await canQuery(client, table)))
-    await client.query(`${limitLockWait}; alter table ${table} drop constraint if exists slots_${former}_pkey`)
-  let reindexing: Promise<boolean> | undefined
+  if (!(await canQuery(client, table))) await dropPrimaryKey(client, schema, former)
+  let reindexing: Promise<void> | undefined
   const copy = (where: string): Promise<boolean> =>
-    unlessDamaged(client, () => client.query(`insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`))
+    tryStatement(client, `insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`)
   const copyPages = async (from: number, to: number): Promise<void> => {
     if (await copy(pagesFrom(from, to))) return
     if (to - from > 1) {
@@ -44,13 +43,16 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
     }
     // Try the rows one by one. The page itself may be intact, because the damage may be in an entry that is stored
     // outside the page.
-    for (const { row, index } of await rowsOf(client, table, from)) {
-      if (await copy(`ctid = '${row}'`)) continue
-      // A damaged TOAST index makes intact large entries unreadable, so try once to rebuild it.
-      await (reindexing ??= unlessDamaged(client, () => client.query(`${limitLockWait}; reindex table ${table}`)))
+    const places = `select ctid::text as row, index from ${table} where ${pagesFrom(from, to)}`
+    for (const { row, index } of (await tryQuery<{ row: string; index: string }>(client, places)) ?? []) {
+      const copyRow = (): Promise<boolean> => copy(`ctid = '${row}'`)
+      if (await copyRow()) continue
       // A flipped bit may have given an earlier row the same index. That row fails its checksum, and must give way.
       await deleteDamagedRows(client, target, epoch, Number(index), Number(index))
-      await copy(`ctid = '${row}'`)
+      if (await copyRow()) continue
+      // A damaged TOAST index makes intact large entries unreadable, so try once to rebuild it.
+      await (reindexing ??= rebuildToastIndex(client, schema, former))
+      await copyRow()
     }
   }
   const { rows } = await client.query<{ pages: string }>(
@@ -64,6 +66,22 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
     slots,
   ])
   return slots
+}
+
+/**
+ * Tries to rebuild the TOAST index of a table of slots. Only a superuser may name that index, so all indexes of the
+ * table are rebuilt. A damaged page or a duplicate key would make that fail at the primary key, so the key is dropped in
+ * these cases. It is kept otherwise, because dropping it needs an exclusive lock on the table.
+ */
+async function rebuildToastIndex(client: ClientBase, schema: string, slots: number): Promise<void> {
+  const table = `"${schema}".slots_${slots}`
+  const hasKey = (await client.query(`select where to_regclass('${table}_pkey') is not null`)).rowCount === 1
+  if (hasKey && !(await tryStatement(client, `${limitLockWait}; reindex index ${table}_pkey`))) await dropPrimaryKey(client, schema, slots)
+  await tryStatement(client, `${limitLockWait}; reindex table ${table}`)
+}
+
+async function dropPrimaryKey(client: ClientBase, schema: string, slots: number): Promise<void> {
+  await client.query(`${limitLockWait}; alter table "${schema}".slots_${slots} drop constraint if exists slots_${slots}_pkey`)
 }
 
 /**
@@ -81,7 +99,7 @@ export async function deleteDamagedRows(client: ClientBase, table: string, epoch
 
 /** Whether Postgres can open the table and plan a query on it. */
 export function canQuery(client: ClientBase, table: string): Promise<boolean> {
-  return unlessDamaged(client, () => client.query(`select from ${table} limit 0`))
+  return tryStatement(client, `select from ${table} limit 0`)
 }
 
 /** Makes readers use the new table, and drops the old one. */
@@ -100,30 +118,29 @@ export async function replaceTable(
 
 /**
  * Calls `run` in the current transaction. If `run` finds damaged data, this function rolls back the changes made by
- * `run` and returns false. The transaction can continue in both cases.
+ * `run` and returns undefined. The transaction can continue in both cases.
  */
-export async function unlessDamaged(client: ClientBase, run: () => Promise<unknown>): Promise<boolean> {
+export async function unlessDamaged<T>(client: ClientBase, run: () => Promise<T>): Promise<T | undefined> {
   await client.query('savepoint sound')
   try {
-    await run()
+    const result = await run()
     await client.query('release savepoint sound')
-    return true
+    return result
   } catch (error) {
     if (!isSlotDamage(error) && !(error instanceof StoreError && error.code === 'damaged')) throw error
     await client.query('rollback to savepoint sound; release savepoint sound')
-    return false
+    return undefined
   }
 }
 
-type RowPlace = Readonly<Record<'row' | 'index', string>>
+/** Returns the rows of a query, or undefined if it finds damaged data. */
+export async function tryQuery<Row extends QueryResultRow>(client: ClientBase, text: string): Promise<Row[] | undefined> {
+  return (await unlessDamaged(client, () => client.query<Row>(text)))?.rows
+}
 
-async function rowsOf(client: ClientBase, table: string, page: number): Promise<readonly RowPlace[]> {
-  let found: readonly RowPlace[] = []
-  await unlessDamaged(client, async () => {
-    const { rows } = await client.query<RowPlace>(`select ctid::text as row, index from ${table} where ${pagesFrom(page, page + 1)}`)
-    found = rows
-  })
-  return found
+/** Returns false if the statement finds damaged data. */
+async function tryStatement(client: ClientBase, text: string): Promise<boolean> {
+  return (await unlessDamaged(client, () => client.query(text))) !== undefined
 }
 
 function pagesFrom(from: number, to: number): string {

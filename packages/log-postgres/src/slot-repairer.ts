@@ -10,7 +10,7 @@ import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { slotColumns, slotValues } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
-import { canQuery, deleteDamagedRows, replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
+import { canQuery, deleteDamagedRows, replaceTable, salvagePiece, tryQuery, unlessDamaged } from './salvage-piece.ts'
 import { withConnection } from './write-connection.ts'
 import { replaceSlot } from './write-statement.ts'
 import { beginOwned } from './fence-row.ts'
@@ -68,7 +68,8 @@ export class SlotRepairer {
     if (piece?.slots === undefined) throw new StoreError('unavailable', 'the piece of a damaged slot was reclaimed in the meantime')
     await beginOwned(client, schema, this.#boot, 'update')
     const table = `"${schema}".slots_${piece.slots}`
-    const isInPlace = slots !== undefined && (await unlessDamaged(client, () => insertMissing(client, table, piece, slots)))
+    const isInPlace =
+      slots !== undefined && (await unlessDamaged(client, () => insertMissing(client, table, piece, slots).then(() => true)))
     const now = isInPlace ? piece : { ...piece, slots: await salvageWithVotes(client, schema, piece) }
     if (!isInPlace) await writeSlots(client, `"${schema}".slots_${now.slots}`, piece, slots ?? [])
     this.#isMoveUnanswered = !isInPlace
@@ -112,11 +113,7 @@ async function salvageWithVotes(client: ClientBase, schema: string, piece: Known
 /** Counts the slots after `decided` in a table of this piece. Returns undefined if the table is too damaged. */
 async function countVotes(client: ClientBase, table: string, { epoch, to }: KnownPiece, decided: Index): Promise<number | undefined> {
   if (to <= decided) return 0
-  let count: number | undefined
-  await unlessDamaged(client, async () => {
-    count = (await client.query(`select index from ${table} where epoch = ${epoch} and index > ${decided} order by index`)).rows.length
-  })
-  return count
+  return (await tryQuery(client, `select index from ${table} where epoch = ${epoch} and index > ${decided} order by index`))?.length
 }
 
 /**

@@ -89,16 +89,21 @@ it('a vote is lost if its bytes have changed and Postgres has no checksums', asy
   expect(epochs[0]?.window.map(({ index }) => index)).toEqual([4, 6])
 })
 
-/** Opens a store with three decided slots and a vote for slot 6, and flips a bit in the column `index` of slot 2. */
+/** Flips a bit in the column `index` of slot 2. */
+async function flipIndex(connectionString: string, bit: number): Promise<void> {
+  // The primary key is switched off during the update, so that it still finds the row under the old value.
+  const setLive = (isLive: boolean): string => `update pg_index set indislive = ${isLive} where indrelid = 'synod_log.slots_1'::regclass`
+  const flip = `update synod_log.slots_1 set index = index # (1::bigint << ${bit}) where index = 2`
+  for (const statement of [setLive(false), flip, setLive(true)]) await run(connectionString, statement)
+}
+
+/** Opens a store with three decided slots and a vote for slot 6, and calls `flipIndex`. */
 async function withFlippedIndex(connectionString: string, bit: number): Promise<LogStore> {
   const store = postgresLogStore({ connectionString })
   onTestFinished(() => store.close())
   await store.open('n1')
   await store.write([...[1, 2, 3].flatMap(write), write(6)[0]!])
-  // The primary key is switched off during the update, so that it still finds the row under the old value.
-  const setLive = (isLive: boolean): string => `update pg_index set indislive = ${isLive} where indrelid = 'synod_log.slots_1'::regclass`
-  const flip = `update synod_log.slots_1 set index = index # (1::bigint << ${bit}) where index = 2`
-  for (const statement of [setLive(false), flip, setLive(true)]) await run(connectionString, statement)
+  await flipIndex(connectionString, bit)
   await expect(Array.fromAsync(store.read(1, 2, 2))).rejects.toMatchObject({ code: 'damaged' })
   return store
 }
@@ -172,18 +177,45 @@ async function withOldPiece(connectionString: string): Promise<LogStore> {
   return store
 }
 
+/** `table` is `oid` for the first piece's own table, or `reltoastrelid` for its TOAST table. */
+async function loseIndexFile(connectionString: string, table: string): Promise<void> {
+  const index = `select indexrelid from pg_index where indrelid = (select ${table} from pg_class where relname = 'slots_1')`
+  // Each index gets its own file number. Postgres crashes if a transaction drops two indexes that share one.
+  await run(connectionString, `update pg_class set relfilenode = 4000000000 + oid::bigint where oid = (${index})`)
+}
+
 it.each([
   ['primary key', 'oid'],
   ['TOAST index', 'reltoastrelid'],
 ])('an old piece keeps all its slots if the file of its %s is missing', async (_, table) => {
   await using database = await testDatabase()
   const store = await withOldPiece(database.connectionString)
-  const index = `select indexrelid from pg_index where indrelid = (select ${table} from pg_class where relname = 'slots_1')`
-  await run(database.connectionString, `update pg_class set relfilenode = 4000000000 where oid = (${index})`)
+  await loseIndexFile(database.connectionString, table)
   expect(await readable(store, 160)).not.toContain(100)
   await store.repair(1, [peers(50)])
   expect(await readable(store, 160)).toHaveLength(160)
 })
+
+it.each<[string, (connectionString: string) => Promise<void>]>([
+  ['a page is damaged', (server) => damageTable(server, 'synod_log.slots_1', 'index = 2')],
+  ['two rows have the same index', (server) => flipIndex(server, 2)],
+  ['the primary key is missing too', (server) => loseIndexFile(server, 'oid')],
+])(
+  'a repair keeps the large entries if the TOAST index is missing and %s',
+  async (_, damage) => {
+    await using database = await testDatabase()
+    const { connectionString } = database
+    await (await withOldPiece(connectionString)).close()
+    await damage(connectionString)
+    await loseIndexFile(connectionString, 'reltoastrelid')
+    const store = postgresLogStore({ connectionString })
+    onTestFinished(() => store.close())
+    await store.open('n1')
+    await store.repair(1, [peers(50)])
+    expect(await readable(store, 160)).toContain(100)
+  },
+  60_000,
+)
 
 it('a repair does not drop a table whose file is missing, because the file may come back', async () => {
   await using database = await testDatabase()
