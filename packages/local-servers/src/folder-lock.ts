@@ -1,4 +1,4 @@
-import { linkSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { linkSync, rmSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { bootId, isAlive, startedAt } from './process-table.ts'
 import { readSmallFile } from './read-small-file.ts'
@@ -38,9 +38,7 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
         `the data folder is in use by process ${pid} (${file}): stop it first, or use another folder`,
       )
     }
-    // Read the file again, because the owner may have exited during the check, and another process may now hold the
-    // lock.
-    if (readOwner(file) === held) removeStaleLock(file, held, aside)
+    removeStaleLock(file, held)
   }
   throw new ServerError(
     'data_folder_in_use',
@@ -49,17 +47,15 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
 }
 
 /**
- * Removes the lock file of a dead owner. If the removed file turns out to be a new lock file that another process has
- * just created, puts it back.
+ * Removes the lock file if it still names the dead owner. Checking and removing are two steps, so they need a lock of
+ * their own. Otherwise, another process could replace the stale file in between, and its new lock would be removed.
  */
-function removeStaleLock(file: string, held: string, aside: string): void {
+function removeStaleLock(file: string, held: string): void {
+  const takeover = lockFolder(`${file}.takeover`)
   try {
-    renameSync(file, aside)
-    if (readOwner(aside) !== held) linkSync(aside, file)
-  } catch {
-    // Another process has already removed or replaced the file. The next attempt reads the new owner.
+    if (readOwner(file) === held) rmSync(file, { force: true })
   } finally {
-    rmSync(aside, { force: true })
+    takeover.release()
   }
 }
 

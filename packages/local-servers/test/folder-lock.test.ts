@@ -46,26 +46,61 @@ it.runIf(process.platform === 'linux').for(['lock', '/proc/1/stat'])('does not t
   expect(() => lockFolder(file)).toThrow('EMFILE')
 })
 
-it.for(['released', 'left behind'])(
-  'does not move a new lock aside after finding that the previous one was %s',
-  (how, { onTestFinished }) => {
-    using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
-    const file = join(folder.path, 'lock')
-    lockFolder(file)
-    const read = fs.readFileSync
-    let reads = 0
-    using _read = vi.spyOn(fs, 'readFileSync').mockImplementation((path, options) => {
-      if (path !== file || ++reads > 1) return read(path, options)
-      return how === 'released' ? read(`${file}.gone`) : `${process.pid} an earlier start\n`
-    })
-    using rename = vi.spyOn(fs, 'renameSync')
-    syncBuiltinESMExports()
-    onTestFinished(syncBuiltinESMExports)
-    expect(() => lockFolder(file)).toThrow('in use by process')
-    // A third process could take the lock while it is aside.
-    expect(rename).not.toHaveBeenCalled()
-  },
-)
+const staleOwner = `${process.pid} an earlier start\n`
+
+it.for(['released', 'left behind'])('does not remove a new lock after finding that the previous one was %s', (how, { onTestFinished }) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const file = join(folder.path, 'lock')
+  lockFolder(file)
+  const read = fs.readFileSync
+  let reads = 0
+  using _read = vi.spyOn(fs, 'readFileSync').mockImplementation((path, options) => {
+    if (path !== file || ++reads > 1) return read(path, options)
+    return how === 'released' ? read(`${file}.gone`) : staleOwner
+  })
+  using remove = vi.spyOn(fs, 'rmSync')
+  syncBuiltinESMExports()
+  onTestFinished(syncBuiltinESMExports)
+  expect(() => lockFolder(file)).toThrow('in use by process')
+  expect(remove.mock.calls.map(([path]) => path)).not.toContain(file)
+})
+
+it.for([1, 2, 3])('only one caller takes over a stale lock, if rivals try after each read from read %i on', (first, { onTestFinished }) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const file = join(folder.path, 'lock')
+  writeFileSync(file, staleOwner)
+  let [reads, holders, isRival] = [0, 0, false]
+  const tryToLock = (): void => {
+    try {
+      lockFolder(file)
+      holders++
+    } catch (error) {
+      expect(error).toMatchObject({ code: 'data_folder_in_use' })
+    }
+  }
+  const read = fs.readFileSync
+  using _read = vi.spyOn(fs, 'readFileSync').mockImplementation((path, options) => {
+    const content = read(path, options)
+    if (!isRival && String(path).startsWith(file) && ++reads >= first) {
+      isRival = true
+      tryToLock()
+      isRival = false
+    }
+    return content
+  })
+  syncBuiltinESMExports()
+  onTestFinished(syncBuiltinESMExports)
+  tryToLock()
+  expect(reads).toBeGreaterThanOrEqual(first)
+  expect(holders).toBe(1)
+})
+
+it('takes over a stale lock although another process was killed while it did the same', () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  for (const name of ['lock', 'lock.takeover']) writeFileSync(join(folder.path, name), staleOwner)
+  lockFolder(join(folder.path, 'lock'))
+  expect(readdirSync(folder.path)).toEqual(['lock'])
+})
 
 it('releases a lock that cannot be read', () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
