@@ -30,6 +30,11 @@ export function metaChecksum(epoch: Epoch, key: string, value: Bytes): number {
   return crc32(nativeBytes(value), crc32(`${epoch}/${key}/`)) | 0
 }
 
+/** Returns the checksum of a row of `epochs`. An index of 0 stands for a missing row, whose checksum is 0. */
+export function decidedChecksum(epoch: Epoch, through: Index): number {
+  return through === 0 ? 0 : crc32(`${epoch}/${through}`) | 0
+}
+
 export function genesisChecksum(record: string): number {
   return crc32(record) | 0
 }

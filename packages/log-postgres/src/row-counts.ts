@@ -4,13 +4,18 @@
  * Decided slots need no count, because a missing one leaves a gap.
  */
 import { StoreError, type Epoch, type Index, type Recovered } from '@synod/log'
+import { decidedChecksum } from './checksum.ts'
 import type { Merged } from './operation-merge.ts'
+
+const replaceAdvice = 'check the disk, start this node on an empty database, and run synod members replace'
 
 /** The contents of the column `fence.row_counts`, as JSON. */
 export interface RowCounts {
   /** The number of rows in `meta`, not including the store's own values. */
   readonly meta: number
   readonly epochs: number
+  /** The XOR of the checksums of all rows in `epochs`. Absent if the last write came from a build without this field. */
+  readonly epochsChecksum?: number
   /** The number of undecided slots in each epoch that has any. */
   readonly undecided: Readonly<Record<Epoch, number>>
 }
@@ -27,11 +32,19 @@ export function parseRowCounts(text: string | null): RowCounts {
   throw new StoreError('damaged', 'the row counts in the table fence are garbled: check the disk, and replace this node')
 }
 
+/**
+ * Throws a StoreError `damaged` unless `decided` matches what the last write left in the table `epochs`. A decided index
+ * that is too high would make the node treat its own votes as decided.
+ */
+export function checkDecided(schema: string, decided: ReadonlyMap<Epoch, Index>, { epochs, epochsChecksum }: RowCounts): void {
+  if (decided.size < epochs) throw lostRowsError(schema, 'epochs')
+  const found = decided.entries().reduce((checksum, [epoch, through]) => checksum ^ decidedChecksum(epoch, through), 0)
+  if (epochsChecksum !== undefined && found !== epochsChecksum)
+    throw new StoreError('damaged', `the table ${schema}.epochs has a wrong checksum: ${replaceAdvice}`)
+}
+
 export function lostRowsError(schema: string, table: string): StoreError {
-  return new StoreError(
-    'damaged',
-    `rows are missing from the table ${schema}.${table}: check the disk, start this node on an empty database, and run synod members replace`,
-  )
+  return new StoreError('damaged', `rows are missing from the table ${schema}.${table}: ${replaceAdvice}`)
 }
 
 /** Tracks the rows in memory. Counting them in the database would hide any rows that were lost since `open`. */
@@ -40,6 +53,7 @@ export class RowCounter {
   readonly #meta = new Set<string>()
   readonly #decided = new Map<Epoch, Index>()
   readonly #undecided = new Map<Epoch, Set<Index>>()
+  #epochsChecksum = 0
 
   constructor({ epochs }: Recovered) {
     for (const { epoch, meta, decidedThrough, window } of epochs) {
@@ -62,7 +76,9 @@ export class RowCounter {
   }
 
   onDecided(epoch: Epoch, through: Index): void {
-    if (through <= this.decidedThrough(epoch)) return
+    const before = this.decidedThrough(epoch)
+    if (through <= before) return
+    this.#epochsChecksum ^= decidedChecksum(epoch, before) ^ decidedChecksum(epoch, through)
     this.#decided.set(epoch, through)
     this.#removeSlots(epoch, (index) => index <= through)
   }
@@ -70,7 +86,12 @@ export class RowCounter {
   /** Returns the value for the column `fence.row_counts`. */
   encode(): string {
     const undecided = Object.fromEntries(Array.from(this.#undecided, ([epoch, indexes]) => [epoch, indexes.size]))
-    return JSON.stringify({ meta: this.#meta.size, epochs: this.#decided.size, undecided } satisfies RowCounts)
+    return JSON.stringify({
+      meta: this.#meta.size,
+      epochs: this.#decided.size,
+      epochsChecksum: this.#epochsChecksum,
+      undecided,
+    } satisfies RowCounts)
   }
 
   #onSlot(epoch: Epoch, index: Index): void {

@@ -9,7 +9,7 @@ import { readUndecided } from './lost-votes.ts'
 import { isOwnValue, readOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { readCheckedPieces, savePieceCount } from './piece-tables.ts'
-import { lostRowsError, parseRowCounts } from './row-counts.ts'
+import { checkDecided, lostRowsError, parseRowCounts } from './row-counts.ts'
 import { readFence } from './fence-row.ts'
 
 /**
@@ -67,7 +67,7 @@ export async function takeOver(
     directory.load(await readCheckedPieces(client, schema))
     const epochs: RecoveredEpoch[] = []
     const decided = await readDecided(client, schema)
-    if (decided.size < counts.epochs) throw lostRowsError(schema, 'epochs')
+    checkDecided(schema, decided, counts)
     const metaByEpoch = new Map<Epoch, ReadonlyMap<string, Bytes>>()
     for (const epoch of await readEpochs(client, schema, directory, decided)) metaByEpoch.set(epoch, await readMeta(client, schema, epoch))
     if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < counts.meta) throw lostRowsError(schema, 'meta')

@@ -80,3 +80,33 @@ it('a new header for a lost vote is reported as damage, and the next start recov
   })
   expect((await boot(database.connectionString)).setBack).toMatch(/not decided yet/)
 })
+
+it.each([
+  ['makes a vote look decided', 'decided_through = decided_through # 1'],
+  ['makes decided slots look like votes', 'decided_through = decided_through # 2'],
+  ['moves the decided index to another epoch', 'epoch = epoch # 4'],
+])('a store does not open if a flipped bit %s, even after later writes', async (_, flip) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const damage = `update synod_log.epochs set ${flip}`
+  await boot(connectionString, async (store) => {
+    await store.write([slot(1), decided(1)])
+    await store.write([slot(2), slot(3), decided(2)])
+    await run(connectionString, damage)
+    await store.write([meta('other')])
+  })
+  await expect(boot(connectionString)).rejects.toMatchObject({
+    code: 'damaged',
+    message: expect.stringContaining('synod_log.epochs') as string,
+  })
+  // The refused start has changed nothing, so flipping the bit back makes the store usable again.
+  await run(connectionString, damage)
+  expect(await boot(connectionString)).toEqual({ boot: 2, epochs: [expect.objectContaining({ decidedThrough: 2 })] })
+})
+
+it('a store opens if its last write came from a build that saves no checksum of the decided indexes', async () => {
+  await using database = await testDatabase()
+  await boot(database.connectionString, (store) => store.write([slot(1), decided(1)]))
+  await run(database.connectionString, `update synod_log.fence set row_counts = '{"meta":0,"epochs":1,"undecided":{}}'`)
+  expect((await boot(database.connectionString)).epochs).toMatchObject([{ decidedThrough: 1 }])
+})
