@@ -89,7 +89,7 @@ export interface WriteOptions {
    */
   readonly keepsReaders?: boolean
   /** Called when the temporary file is complete. If this function throws, the file at `path` does not change. */
-  readonly beforeRename?: (temporary: string) => unknown
+  readonly beforeRename?: () => unknown
 }
 
 /**
@@ -107,7 +107,7 @@ export async function writeWhole(path: string, content: Uint8Array | string, opt
     if (keepsReaders) await copyReaders(path, file, mode)
     await file.sync()
     await file.close()
-    await beforeRename?.(temporary)
+    await beforeRename?.()
     await rename(temporary, path)
   } catch (error) {
     await rm(temporary, { force: true })

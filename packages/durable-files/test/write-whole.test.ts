@@ -42,8 +42,9 @@ test('with keepsReaders, the owner and the group can still read a secret, but ot
 
 test('the old file stays, and the temporary file is removed, if the new content is refused', async () => {
   await writeWhole(path, 'old')
-  const beforeRename = (temporary: string): Promise<void> => Promise.reject(new Error(`refused: ${readFileSync(temporary, 'utf8')}`))
-  await expect(writeWhole(path, 'new', { beforeRename })).rejects.toThrow('refused: new')
+  const temporary = `${path}.next`
+  const beforeRename = (): Promise<void> => Promise.reject(new Error(`refused: ${readFileSync(temporary, 'utf8')}`))
+  await expect(writeWhole(path, 'new', { temporary, beforeRename })).rejects.toThrow('refused: new')
   expect(found()).toMatchObject({ content: 'old', names: ['token'] })
 })
 

@@ -14,6 +14,11 @@ export function integer(min: number, max: number): (value: string) => number {
   }
 }
 
+export function notEmpty(value: string): string {
+  if (value === '') throw new InvalidArgumentError('It must not be empty.')
+  return value
+}
+
 function oneOf(...words: readonly string[]): (value: string) => string {
   return (value) => {
     if (!words.includes(value)) throw new InvalidArgumentError(`It must be one of ${words.join(', ')}.`)
@@ -86,8 +91,7 @@ export function nodeUrls(value: string): readonly string[] {
  * repeat the URL in full.
  */
 export function localPath(value: string): string {
-  if (value === '') throw new InvalidArgumentError('It must not be empty.')
-  if (/^[a-z][\w+.-]+:\/\//i.test(value)) throw new InvalidArgumentError('It must be a path on this machine, not a URL.')
+  if (/^[a-z][\w+.-]+:\/\//i.test(notEmpty(value))) throw new InvalidArgumentError('It must be a path on this machine, not a URL.')
   return value
 }
 

@@ -24,6 +24,7 @@ import {
   integer,
   localPath,
   lockPath,
+  notEmpty,
   nodeUrl,
   place,
   refuseSecondValues,
@@ -293,6 +294,7 @@ function addStart(program: Command): void {
     .option(
       '--host <address>',
       'address to listen on; unless it is loopback, clients need HTTPS and a token, which are set up for you',
+      notEmpty,
       '127.0.0.1',
     )
     .option('--transport <name>', 'tcp, nats (the server in NATS_URL, or one started for you), or a package', 'tcp')

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { AccessFile, checkAccessFile } from '../../src/node/access/access-file.ts'
+import { AccessFile } from '../../src/node/access/access-file.ts'
 import { anyone, Caller } from '../../src/node/access/caller.ts'
 import { permittedStore } from '../../src/node/access/permitted-store.ts'
 import { everything } from '../../src/node/access/rights.ts'
@@ -38,6 +38,10 @@ function append(stream: string, headers: Record<string, string> = {}): Promise<A
   return post(`${node.url}/append`, JSON.stringify({ writes: [{ stream, events: [{ type: 'Added', data: {} }] }] }), headers)
 }
 
+function loadAccessFile(path: string): void {
+  new AccessFile({ path, cluster: '', passes: { holderOf: () => Promise.resolve(undefined) }, warn: () => undefined }).close()
+}
+
 test('the examples of docs/security.md are valid', () => {
   const page = readFileSync(join(import.meta.dirname, '../../../../docs/security.md'), 'utf8')
   const examples = [...page.matchAll(/^```json\n(.*?)^```/gms)].map(([, text = '']) => text)
@@ -49,20 +53,20 @@ test('the examples of docs/security.md are valid', () => {
       path,
       example.replaceAll(/sha256:\w+…/g, () => hash(randomUUID())),
     )
-    new AccessFile({ path, cluster: '', passes: { holderOf: () => Promise.resolve(undefined) }, warn: () => undefined }).close()
+    loadAccessFile(path)
   }
 })
 
 // On Linux, reading the beginning of /proc/self/mem always fails with EIO.
 test.skipIf(process.platform !== 'linux')('the advice for an access file that cannot be read fits the error', () => {
-  expect(() => checkAccessFile('/proc/self/mem')).toThrow(/cannot be read \(EIO\): EIO: i\/o error, read$/)
-  expect(() => checkAccessFile(join(folder, 'absent.json'))).toThrow(/\(ENOENT\): create it with "synod access"$/)
+  expect(() => loadAccessFile('/proc/self/mem')).toThrow(/cannot be read \(EIO\): EIO: i\/o error, read$/)
+  expect(() => loadAccessFile(join(folder, 'absent.json'))).toThrow(/\(ENOENT\): create it with "synod access"$/)
 })
 
 test('an access file is refused if a prefix is not well-formed Unicode', () => {
   const path = join(folder, 'surrogate.json')
   writeFileSync(path, JSON.stringify({ names: { orders: { read: ['order-', '\ud83d'] } } }))
-  expect(() => checkAccessFile(path)).toThrow(/unpaired UTF-16 surrogate\s+→ at names.orders.read\[1]/)
+  expect(() => loadAccessFile(path)).toThrow(/unpaired UTF-16 surrogate\s+→ at names.orders.read\[1]/)
 })
 
 test('a caller without any right to read is told so, if its request names no stream', async () => {

@@ -33,6 +33,7 @@ describe('the command line', { timeout: 60_000 }, () => {
     [['start', '--port', '99999'], /an integer from 1 to 65535/],
     [['start', '--allow-origin', 'http://localhost:5173/'], /--allow-origin must be an origin/],
     [['start', '--allow-host', 'a', 'MyHost'], /--allow-host must be a host name in lower case/],
+    [['start', '--host', ''], /--host <address>.*must not be empty/],
     [['start', '--paxos', 'fast'], /one of basic, multi/],
     [['start', '--paxos', 'basic', '--consensus', 'other'], /--paxos applies to @synod\/consensus-paxos/],
     [['start', 'now'], /too many arguments/],

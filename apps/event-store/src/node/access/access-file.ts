@@ -33,7 +33,7 @@ const advice: Readonly<Record<string, string>> = {
 }
 
 /** Checks the text of the file at `path`, as a node does when it reads the file. @throws ConfigError */
-export function checkAccessFile(path: string, text = read(path)): void {
+export function checkAccessFile(path: string, text: string): void {
   parse(path, text)
 }
 
