@@ -30,7 +30,7 @@ export function metaChecksum(epoch: Epoch, key: string, value: Bytes): number {
   return crc32(nativeBytes(value), crc32(`${epoch}/${key}/`)) | 0
 }
 
-/** Returns the checksum of a row of `epochs`. An index of 0 stands for a missing row, whose checksum is 0. */
+/** Returns the checksum of a row of `epochs`. If `through` is 0, the epoch has no row, and the result is 0. */
 export function decidedChecksum(epoch: Epoch, through: Index): number {
   return through === 0 ? 0 : crc32(`${epoch}/${through}`) | 0
 }

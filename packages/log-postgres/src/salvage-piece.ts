@@ -45,14 +45,14 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
     // outside the page.
     const places = `select ctid::text as row, index from ${table} where ${pagesFrom(from, to)}`
     for (const { row, index } of (await tryQuery<{ row: string; index: string }>(client, places)) ?? []) {
-      const copyRow = (): Promise<boolean> => copy(`ctid = '${row}'`)
-      if (await copyRow()) continue
+      const thisRow = `ctid = '${row}'`
+      if (await copy(thisRow)) continue
+      // A damaged TOAST index makes intact large entries unreadable, so try once to rebuild it.
+      if (!(await tryStatement(client, `select ${slotColumns} from ${table} where ${thisRow}`)))
+        await (reindexing ??= unlessDamaged(client, () => rebuildToastIndex(client, schema, former)))
       // A flipped bit may have given an earlier row the same index. That row fails its checksum, and must give way.
       await deleteDamagedRows(client, target, epoch, Number(index), Number(index))
-      if (await copyRow()) continue
-      // A damaged TOAST index makes intact large entries unreadable, so try once to rebuild it.
-      await (reindexing ??= rebuildToastIndex(client, schema, former))
-      await copyRow()
+      await copy(thisRow)
     }
   }
   const { rows } = await client.query<{ pages: string }>(
@@ -69,15 +69,15 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
 }
 
 /**
- * Tries to rebuild the TOAST index of a table of slots. Only a superuser may name that index, so all indexes of the
- * table are rebuilt. A damaged page or a duplicate key would make that fail at the primary key, so the key is dropped in
- * these cases. It is kept otherwise, because dropping it needs an exclusive lock on the table.
+ * Rebuilds the TOAST index of a table of slots. Only a superuser may name that index, so all indexes of the table are
+ * rebuilt. If a damaged page or a duplicate key prevents rebuilding the primary key, the key is dropped first. Readers of
+ * the table are blocked until the caller commits or rolls back.
  */
 async function rebuildToastIndex(client: ClientBase, schema: string, slots: number): Promise<void> {
   const table = `"${schema}".slots_${slots}`
   const hasKey = (await client.query(`select where to_regclass('${table}_pkey') is not null`)).rowCount === 1
   if (hasKey && !(await tryStatement(client, `${limitLockWait}; reindex index ${table}_pkey`))) await dropPrimaryKey(client, schema, slots)
-  await tryStatement(client, `${limitLockWait}; reindex table ${table}`)
+  await client.query(`${limitLockWait}; reindex table ${table}`)
 }
 
 async function dropPrimaryKey(client: ClientBase, schema: string, slots: number): Promise<void> {

@@ -84,7 +84,8 @@ export class SlotRepairer {
 
 /**
  * Calls `salvagePiece`, but throws if the new table lacks a slot that is accepted but not yet decided. Such slots are
- * votes of this node, and a store that forgets votes must begin a new incarnation.
+ * votes of this node, and a store that forgets votes must begin a new incarnation. A vote that had already vanished
+ * from the old table may go unnoticed here. The row counts reveal that loss at the next start (row-counts.ts).
  */
 async function salvageWithVotes(client: ClientBase, schema: string, piece: KnownPiece): Promise<number> {
   const { epoch } = piece

@@ -5,7 +5,9 @@
 import type { LogStore, StoredSlot, StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { damageTable, testDatabase } from '@synod/local-servers'
+import pg from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
+import { salvagePiece } from '../src/salvage-piece.ts'
 import { run, toastTable } from './store-fixture.ts'
 
 const total = 300
@@ -89,11 +91,11 @@ it('a vote is lost if its bytes have changed and Postgres has no checksums', asy
   expect(epochs[0]?.window.map(({ index }) => index)).toEqual([4, 6])
 })
 
-/** Flips a bit in the column `index` of slot 2. */
-async function flipIndex(connectionString: string, bit: number): Promise<void> {
+/** Flips a bit in the column `index` of a slot. */
+async function flipIndex(connectionString: string, bit: number, index = 2): Promise<void> {
   // The primary key is switched off during the update, so that it still finds the row under the old value.
   const setLive = (isLive: boolean): string => `update pg_index set indislive = ${isLive} where indrelid = 'synod_log.slots_1'::regclass`
-  const flip = `update synod_log.slots_1 set index = index # (1::bigint << ${bit}) where index = 2`
+  const flip = `update synod_log.slots_1 set index = index # (1::bigint << ${bit}) where index = ${index}`
   for (const statement of [setLive(false), flip, setLive(true)]) await run(connectionString, statement)
 }
 
@@ -213,6 +215,26 @@ it.each<[string, (connectionString: string) => Promise<void>]>([
     await store.open('n1')
     await store.repair(1, [peers(50)])
     expect(await readable(store, 160)).toContain(100)
+  },
+  60_000,
+)
+
+it.each<[string, (connectionString: string) => Promise<void>]>([
+  ['a row has the index of an earlier row', (server) => flipIndex(server, 2, 6)],
+  ['a TOAST page is damaged', async (server) => damageTable(server, await toastTable(server), 'true')],
+])(
+  'the old table can still be read during a salvage if %s',
+  async (_, damage) => {
+    await using database = await testDatabase()
+    const { connectionString } = database
+    await (await withOldPiece(connectionString)).close()
+    await damage(connectionString)
+    const client = new pg.Client(connectionString)
+    await client.connect()
+    await using _end = { [Symbol.asyncDispose]: () => client.end() }
+    await client.query('begin')
+    await salvagePiece(client, 'synod_log', { epoch: 1, from: 1, to: 160, slots: 1, keptBytes: 0 })
+    expect(await run(`${connectionString}?lock_timeout=1000`, 'select from synod_log.slots_1 where index = 1')).toHaveLength(1)
   },
   60_000,
 )
