@@ -16,8 +16,9 @@ export function asError(thrown: unknown): Error {
 }
 
 /**
- * Makes `instanceof` accept every error with this name. A package that implements a port may be installed apart from
- * Synod. It then has its own copy of the port's error class, whose errors `instanceof` would not recognise.
+ * Makes `instanceof` accept every error with this name. A package that implements a port may be installed separately
+ * from Synod, with its own copy of the port's error class. A normal `instanceof` check would not recognise errors from
+ * that copy.
  */
 export function recogniseByName(type: abstract new (...parameters: never) => Error, name: string): void {
   Object.defineProperty(type, Symbol.hasInstance, {

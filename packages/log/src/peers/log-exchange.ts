@@ -200,7 +200,7 @@ export class LogExchange {
     for (const question of this.#questions.values()) this.#end(question, LogError.closed())
   }
 
-  /** Gives up on the question unless the peer shows a sign of life within `forMs` after `since`. */
+  /** Gives up on the question once the peer has been silent for `question.forMs`. The wait starts at `since`. */
   #startTimeout(question: Question, since: number): void {
     question.cancelTimeout = this.#scheduler.at(since + question.forMs, () => {
       const heardAt = this.#heardAt(question)

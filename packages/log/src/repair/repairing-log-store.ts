@@ -191,7 +191,8 @@ export class RepairingLogStore implements LogStore {
       await this.#store.reclaim(epoch, piece, keep)
       this.#damage.forgetLost(epoch, piece)
     } catch (error) {
-      // The store also reports `reclaimed` for a kept part that the disk has lost, so check the piece for lost parts.
+      // A `reclaimed` error can mean that the data was freed on purpose, or that the disk has lost it. So check the
+      // piece for lost parts.
       if (isReclaimed(error)) await this.#repairer.repairLostParts(epoch, piece.from)
       if (!isDamage(error)) throw error
       const { from, to, keptBytes } = piece
