@@ -26,10 +26,11 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const slots = await nextNumber(client, schema)
   await client.query(createSlotsTable(schema, slots))
   const table = `"${schema}".slots_${former}`
+  const key = `slots_${former}_pkey`
   const target = `"${schema}".slots_${slots}`
   // Postgres reads the first page of the index whenever it plans a query. If that fails, every row would seem to be
   // unreadable, so the index is dropped.
-  if (!(await canQuery(client, table))) await dropPrimaryKey(client, schema, former)
+  if (!(await canQuery(client, table))) await dropPrimaryKey(client, table, key)
   let reindexing: Promise<void> | undefined
   const copy = (where: string): Promise<boolean> =>
     tryStatement(client, `insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`)
@@ -49,7 +50,7 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
       if (await copy(thisRow)) continue
       // A damaged TOAST index makes intact large entries unreadable, so try once to rebuild it.
       if (!(await tryStatement(client, `select ${slotColumns} from ${table} where ${thisRow}`)))
-        await (reindexing ??= unlessDamaged(client, () => rebuildToastIndex(client, schema, former)))
+        await (reindexing ??= unlessDamaged(client, () => rebuildToastIndex(client, table, key)))
       // A flipped bit may have given an earlier row the same index. That row fails its checksum, and must give way.
       await deleteDamagedRows(client, target, epoch, Number(index), Number(index))
       await copy(thisRow)
@@ -73,15 +74,14 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
  * rebuilt. If a damaged page or a duplicate key prevents rebuilding the primary key, the key is dropped first. Readers of
  * the table are blocked until the caller commits or rolls back.
  */
-async function rebuildToastIndex(client: ClientBase, schema: string, slots: number): Promise<void> {
-  const table = `"${schema}".slots_${slots}`
+async function rebuildToastIndex(client: ClientBase, table: string, key: string): Promise<void> {
   const hasKey = (await client.query(`select where to_regclass('${table}_pkey') is not null`)).rowCount === 1
-  if (hasKey && !(await tryStatement(client, `${limitLockWait}; reindex index ${table}_pkey`))) await dropPrimaryKey(client, schema, slots)
+  if (hasKey && !(await tryStatement(client, `${limitLockWait}; reindex index ${table}_pkey`))) await dropPrimaryKey(client, table, key)
   await client.query(`${limitLockWait}; reindex table ${table}`)
 }
 
-async function dropPrimaryKey(client: ClientBase, schema: string, slots: number): Promise<void> {
-  await client.query(`${limitLockWait}; alter table "${schema}".slots_${slots} drop constraint if exists slots_${slots}_pkey`)
+async function dropPrimaryKey(client: ClientBase, table: string, key: string): Promise<void> {
+  await client.query(`${limitLockWait}; alter table ${table} drop constraint if exists ${key}`)
 }
 
 /**
