@@ -27,6 +27,8 @@ export interface DialOptions {
   readonly token?: string
   /** Whether to refuse a server that does not offer TLS. By default, the server decides. */
   readonly requireTls?: boolean
+  /** Whether to try the servers, and the addresses of each host, in random order. Default: false. */
+  readonly shuffle?: boolean
 }
 
 const attempts = new AsyncLocalStorage<Attempt>()
@@ -40,7 +42,7 @@ export class Attempt {
   #over = false
   #abandoned = false
 
-  /** Tries the servers in the given order. */
+  /** Tries the servers in the given order, unless `shuffle` is set. */
   constructor(servers: readonly string[], name: string, options: DialOptions) {
     listen()
     this.connection = attempts.run(this, () => this.#connect(servers, name, options))
@@ -74,13 +76,13 @@ export class Attempt {
   }
 
   async #connect(servers: readonly string[], name: string, options: DialOptions): Promise<NatsConnection> {
-    const { user, password, token, requireTls, dialMsMax, pingMs } = options
+    const { user, password, token, requireTls, shuffle = false, dialMsMax, pingMs } = options
     try {
       this.#opened = await connect({
         servers: [...servers],
         name,
         reconnect: false,
-        noRandomize: true,
+        noRandomize: !shuffle,
         ignoreClusterUpdates: true,
         noEcho: true,
         noAsyncTraces: true,

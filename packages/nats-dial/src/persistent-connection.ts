@@ -5,7 +5,8 @@
  *      ▲────────────┴─ lost, silent, refused ─┘
  *
  * Each attempt begins with the next server in the list. Within an attempt, nats.js skips a server that is down, but
- * not one that answers and then fails, for example because it has too many connections.
+ * not one that answers and then fails, for example because it has too many connections. The same is true of the
+ * addresses of one host, which cannot be rotated. So if a whole round of attempts fails, the order becomes random.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NatsConnection } from '@nats-io/transport-node'
@@ -14,7 +15,7 @@ import { Attempt, type DialOptions } from './attempt.ts'
 export interface PersistentConnectionOptions {
   /** The client's name, which the server shows. */
   readonly name: string
-  readonly dial: DialOptions
+  readonly dial: Omit<DialOptions, 'shuffle'>
   /** The servers, in the order in which the first attempt tries them. */
   readonly servers: readonly string[]
   /** Called when a connection is open. Returns false if the connection cannot be used and has to be closed. */
@@ -73,7 +74,8 @@ export class PersistentConnection {
     const { signal } = this.#closing
     const { name, dial, servers, onFailed } = this.#options
     for (let failures = 0, first = 0; !signal.aborted; first = (first + 1) % servers.length) {
-      const attempt = new Attempt([...servers.slice(first), ...servers.slice(0, first)], name, dial)
+      const rotated = [...servers.slice(first), ...servers.slice(0, first)]
+      const attempt = new Attempt(rotated, name, { ...dial, shuffle: failures >= servers.length })
       this.#attempt = attempt
       const startedAt = performance.now()
       const connection = await attempt.connection.catch((error: unknown) => {

@@ -1,7 +1,7 @@
 import dns from 'node:dns'
 import { once } from 'node:events'
 import { createServer, Socket, type AddressInfo, type Server } from 'node:net'
-import { Attempt } from '@synod/nats-dial'
+import { Attempt, PersistentConnection } from '@synod/nats-dial'
 import { parseNatsUrl } from '@synod/nats-dial/nats-url'
 import { startNats } from '@synod/local-servers'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
@@ -25,7 +25,14 @@ beforeEach(async () => {
 })
 afterEach(() => void silent.close())
 
-const address = (): string => `127.0.0.1:${(silent.address() as AddressInfo).port}`
+const address = (host = '127.0.0.1'): string => `${host}:${(silent.address() as AddressInfo).port}`
+
+/** Makes every host name resolve to these IP addresses. */
+function resolveTo(...addresses: string[]): Disposable {
+  const found = addresses.map((each) => ({ address: each, family: 4 }))
+  const lookup = (_host: string, _options: object, done: (error: null, all: object[]) => void): void => done(null, found)
+  return vi.spyOn(dns, 'lookup').mockImplementation(lookup as typeof dns.lookup)
+}
 
 test('a failed attempt leaves no socket open', async () => {
   await expect(new Attempt([address()], 'test', options).connection).rejects.toThrow()
@@ -87,9 +94,23 @@ test('an attempt returns no closed connection if only the first address of a hos
     socket.write('INFO {"version":"2.10.0","proto":1}\r\n')
     socket.once('data', () => (replies.length > 1 ? socket.end(replies.shift()!) : socket.write(replies[0]!)))
   })
-  const found = { address: '127.0.0.1', family: 4 }
-  const lookup = (_host: string, _options: object, done: (error: null, all: object[]) => void): void => done(null, [found, found])
-  using _ = vi.spyOn(dns, 'lookup').mockImplementation(lookup as typeof dns.lookup)
-  await expect(new Attempt([address().replace(found.address, 'localhost')], 'test', patient).connection).rejects.toThrow()
+  using _ = resolveTo('127.0.0.1', '127.0.0.1')
+  await expect(new Attempt([address('localhost')], 'test', patient).connection).rejects.toThrow()
   await vi.waitFor(() => expect(sockets.size).toBe(0), 10_000)
+})
+
+test('a persistent connection reaches the second address of a host if the first one keeps refusing clients', async () => {
+  await using nats = await startNats()
+  const full = createServer((socket) => {
+    socket.on('error', () => undefined).write('INFO {"version":"2.10.0","proto":1}\r\n')
+    socket.once('data', () => socket.end("-ERR 'maximum connections exceeded'\r\n"))
+  })
+  await once(full.listen(nats.port, '127.0.0.2'), 'listening')
+  onTestFinished(() => void full.close())
+  using _ = resolveTo('127.0.0.2', '127.0.0.1')
+  const handlers = { onOpen: () => true, onClosed: () => {}, onFailed: vi.fn<(error: unknown) => void>(), onSilent: () => {} }
+  const connection = new PersistentConnection({ name: 'test', dial: patient, servers: [`localhost:${nats.port}`], ...handlers })
+  onTestFinished(() => connection.close())
+  await vi.waitFor(() => expect(connection.current).toBeDefined(), 15_000)
+  expect(handlers.onFailed).toHaveBeenCalled()
 })
