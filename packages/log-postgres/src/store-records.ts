@@ -1,7 +1,6 @@
-import { isDeepStrictEqual } from 'node:util'
 import { plainBytes, type Bytes } from '@synod/codec'
 import { StoreError, type Epoch, type Genesis, type Index, type Recovered, type RecoveredEpoch, type StoredSlot } from '@synod/log'
-import { requireOwner } from '@synod/log/store-parts'
+import { requireOwner, requireSameGenesis } from '@synod/log/store-parts'
 import { inTransaction } from '@synod/postgres-schema'
 import type { ClientBase, Pool } from 'pg'
 import { genesisChecksum, metaChecksum } from './checksum.ts'
@@ -26,13 +25,7 @@ export async function foundStore(pool: Pool, schema: string, genesis: Genesis): 
     await client.query(durableCommit)
     const fence = await readFence(client, schema, 'update')
     const former = await readGenesis(client, schema)
-    if (former !== undefined) {
-      if (isDeepStrictEqual(former, genesis)) return
-      throw new StoreError(
-        'already_founded',
-        `this store belongs to node ${former.node} of cluster ${former.configuration.cluster}: use an empty database`,
-      )
-    }
+    if (former !== undefined) return requireSameGenesis(former, genesis)
     if (fence.sequence > 0)
       throw new StoreError('already_founded', `this store contains ${fence.sequence} writes but no genesis record: use an empty database`)
     const record = JSON.stringify(genesis)

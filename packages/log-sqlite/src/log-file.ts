@@ -5,7 +5,6 @@
  * SQLite does not verify its pages, so slots, kept parts, values, decided indexes, the boot number and the genesis
  * record have checksums. The sums in tally.ts reveal lost rows, and also cover the pieces.
  */
-import { isDeepStrictEqual } from 'node:util'
 import { DatabaseSync, type StatementSync } from 'node:sqlite'
 import { crc32 } from 'node:zlib'
 import { nativeBytes, type Bytes, type NodeId } from '@synod/codec'
@@ -20,7 +19,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import { reclaimedError, requireOwner } from '@synod/log/store-parts'
+import { reclaimedError, requireOwner, requireSameGenesis } from '@synod/log/store-parts'
 import { Pieces } from './pieces.ts'
 import { keepTally, recordsFound, votesFound } from './tally.ts'
 
@@ -122,12 +121,7 @@ export class LogFile {
 
   writeGenesis(genesis: Genesis): void {
     const found = this.genesis()
-    if (found !== undefined && isDeepStrictEqual(found, genesis)) return
-    if (found !== undefined)
-      throw new StoreError(
-        'already_founded',
-        `this store belongs to node ${found.node} of cluster ${found.configuration.cluster}: use an empty one`,
-      )
+    if (found !== undefined) return requireSameGenesis(found, genesis)
     if (this.#sql('SELECT epoch FROM epoch LIMIT 1').get() !== undefined)
       throw new StoreError('already_founded', 'this store contains records but no genesis record: use an empty one')
     this.#writeNode(this.boot, JSON.stringify(genesis))

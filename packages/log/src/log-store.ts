@@ -2,6 +2,7 @@
  * The LogStore port: the storage of one node. For each epoch, it stores slots and small values. It is independent of
  * the consensus protocol. A batch of operations is atomic (an idea from OmniPaxos). One process owns a store at a time.
  */
+import { isDeepStrictEqual } from 'node:util'
 import { recogniseByName, type Bytes, type NodeId } from '@synod/codec'
 import type { Genesis } from './members/configuration.ts'
 import type { Epoch, Index } from './slot.ts'
@@ -95,9 +96,9 @@ export interface LogStore {
    */
   open(self: NodeId, cluster?: string, usedBoot?: number): Promise<Recovered>
   /**
-   * Writes the genesis record into an empty store. Does nothing if the store already has the same record. Throws a
-   * StoreError `already_founded` if the store contains anything else. A process that has the store open sees the record
-   * the next time it opens the store.
+   * Writes the genesis record into an empty store. Does nothing if the store already has the same record, apart from
+   * `isRestored`. Throws a StoreError `already_founded` if the store contains anything else. A process that has the
+   * store open sees the record the next time it opens the store.
    */
   writeGenesis(genesis: Genesis): Promise<void>
   /**
@@ -261,6 +262,16 @@ export class StoreError extends Error {
     this.name = 'StoreError'
     this.code = code
   }
+}
+
+/**
+ * Throws a StoreError `already_founded` if the stored genesis record differs from the given one. `isRestored` is
+ * ignored, so that a script can found a store at every start, even after a restore.
+ */
+export function requireSameGenesis(stored: Genesis, given: Genesis): void {
+  const { node, incarnation, configuration } = stored
+  if (node === given.node && incarnation === given.incarnation && isDeepStrictEqual(configuration, given.configuration)) return
+  throw new StoreError('already_founded', `this store belongs to node ${node} of cluster ${configuration.cluster}: use an empty one`)
 }
 
 /**

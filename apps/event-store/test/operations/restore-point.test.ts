@@ -319,7 +319,7 @@ test('an interrupted restore is continued only with the same events', async () =
   expect(await all(restored.events)).toEqual(events)
 })
 
-test('a restore that cannot open its store leaves it unfounded, so that the node cannot vote with an empty log', async () => {
+test('a restore that cannot open its store leaves it unfounded', async () => {
   await using node = await openSoloNode(memory())
   const point = { manifest: await folder.manifest(await backUp(node)), ownPages: [] }
   const { disk, storage } = memory()
@@ -328,4 +328,24 @@ test('a restore that cannot open its store leaves it unfounded, so that the node
   const machine = createEventMachine({ readSide: memoryReadSide({ storage }) }).snapshots
   await expect(restoreBackup({ folder, point, genesis: soloGenesis, store, machine })).rejects.toThrow('read-only')
   expect(await store.genesis()).toBeUndefined()
+})
+
+test('a node does not serve an empty log if its restore stopped just after founding the store', async () => {
+  await using node = await openSoloNode(memory())
+  await append(node, 1)
+  const point = { manifest: await folder.manifest(await backUp(node)), ownPages: [] }
+  const to = memory()
+  const machine = createEventMachine({ readSide: memoryReadSide({ storage: to.storage }) }).snapshots
+  const run = (store = memoryLogStore(to.disk)) => restoreBackup({ folder, point, genesis: soloGenesis, store, machine })
+  const failing = memoryLogStore(to.disk)
+  vi.spyOn(failing, 'write').mockRejectedValue(new Error('power cut'))
+  await expect(run(failing)).rejects.toThrow('power cut')
+  expect(to.disk.genesis).toBeDefined()
+
+  // The node waits for a snapshot from a peer until it is stopped.
+  await expect(openSoloNode(to, AbortSignal.timeout(300)).then(() => 'serving')).rejects.toMatchObject({ name: 'TimeoutError' })
+  await run()
+  await using restored = await openSoloNode(to)
+  await restored.log.read()
+  expect(await all(restored.events)).toEqual(await all(node.events))
 })

@@ -62,8 +62,7 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
       'already_founded',
       `the store of ${node} has a part of another restore: continue that one with the same --backup and position, or use an empty store`,
     )
-  // Found the store as late as possible. Until the installation has marked it, a node could vote with its empty log.
-  await store.writeGenesis(genesis)
+  await store.writeGenesis({ ...genesis, isRestored: true })
   await installSnapshot({
     logIdentity: bytesToHex(logIdentity(configuration)),
     store,

@@ -32,6 +32,13 @@ export function openingCases({ newDisk, newStore, opened }: StoreFixture): void 
       expect((await opened(disk)).recovered).toEqual({ boot: 1, genesis, epochs: [] })
     })
 
+    it('remembers that a restore has founded it, even if it is founded again', async () => {
+      const disk = await newDisk()
+      await (await newStore(disk)).writeGenesis({ ...genesis, isRestored: true })
+      await (await newStore(disk)).writeGenesis(genesis)
+      expect((await opened(disk)).recovered.genesis).toEqual({ ...genesis, isRestored: true })
+    })
+
     it('can be founded while it is open, and the next opening finds the record', async () => {
       const { disk, store } = await opened()
       await store.writeGenesis(genesis)

@@ -46,6 +46,8 @@ export interface Genesis {
   readonly node: NodeId
   readonly incarnation: string
   readonly configuration: Configuration
+  /** Set if a restore has founded the store. The log then begins with a snapshot, and the node must not run without it. */
+  readonly isRestored?: true
 }
 
 /**

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util'
 import { type Bytes, bytesEqual, firstWhere, type NodeId } from '@synod/codec'
 import type { Genesis } from '../members/configuration.ts'
 import {
@@ -7,6 +6,7 @@ import {
   rangeOf,
   reclaimedError,
   requireOwner,
+  requireSameGenesis,
   StoreError,
   type KeptEntry,
   type KeptSlot,
@@ -132,13 +132,7 @@ export class MemoryDisk {
   }
 
   writeGenesis(genesis: Genesis): void {
-    if (this.#genesis !== undefined) {
-      if (isDeepStrictEqual(this.#genesis, genesis)) return
-      throw new StoreError(
-        'already_founded',
-        `this store belongs to node ${this.#genesis.node} of cluster ${this.#genesis.configuration.cluster}: use an empty one`,
-      )
-    }
+    if (this.#genesis !== undefined) return requireSameGenesis(this.#genesis, genesis)
     if (this.#epochs.size > 0)
       throw new StoreError('already_founded', 'this store contains records but no genesis record: use an empty one')
     this.#refuseFailing()

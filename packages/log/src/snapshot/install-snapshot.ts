@@ -72,7 +72,9 @@ export interface InstallSnapshotOptions {
  * neither the machine nor a loglet may be opened.
  */
 export function isInstalling(recovered: Recovered): boolean {
-  return logValue(recovered, installingKey) !== undefined
+  // A restore may stop after it has founded the store, but before it has marked it. Its last write saves the chain.
+  const isRestoring = recovered.genesis?.isRestored === true && logValue(recovered, chainKey) === undefined
+  return isRestoring || logValue(recovered, installingKey) !== undefined
 }
 
 /**
