@@ -30,7 +30,7 @@ async function openBusyStore() {
   }
   void Promise.allSettled(Array.from({ length: 16 }, () => store.readStream('old', options)))
   await turns()
-  return { store, disk, timers }
+  return { store, disk, timers, scheduler }
 }
 
 test('large reads wait for a permit, and small ones do not', async () => {
@@ -59,6 +59,24 @@ test.for(['fail', 'take too long'])('reads that %s give up their permits', async
   if (how === 'fail') disk.reject(new Error('a planted failure'))
   else for (const run of timers.splice(0)) run()
   expect(await Promise.race([read, turns()])).toHaveLength(300)
+})
+
+test('reads that have waited too long go last, because they would probably time out before they finish', async () => {
+  const { store, timers, scheduler } = await openBusyStore()
+  const leaving = new AbortController()
+  const answered: number[] = []
+  const reads: Promise<unknown>[] = []
+  for (const time of [0, 100, 200, 2000, 3000]) {
+    scheduler.now = () => time
+    const read = store.readStream('many', { ...options, ...(time === 100 && { signal: leaving.signal }) })
+    reads.push(read.then(() => answered.push(time), codeOf))
+    await turns()
+  }
+  timers[0]!()
+  leaving.abort()
+  expect(await reads[1]).toBe('aborted')
+  await Promise.all(reads)
+  expect(answered).toEqual([2000, 3000, 0, 200])
 })
 
 test('an aborted read stops waiting, and takes no permit', async () => {
@@ -117,6 +135,22 @@ test('large pages are not all decrypted at the same time, because then their rea
   await Promise.race(reads)
   expect(key.mock.calls.length).toBeLessThanOrEqual(4000)
   await Promise.all(reads)
+})
+
+test('a page that has waited too long is decrypted after newer ones', async () => {
+  const scheduler = { ...systemScheduler }
+  const { store, machine } = await openNode({ scheduler })
+  onTestFinished(() => store.close())
+  await appendEvents(store, { stream: 's', events: events(1, 'A', 1, { subject: 'ada' }) })
+  const page = Array.from({ length: 300 }, () => machine.index.tail.event(1))
+  const decrypted: number[] = []
+  const pages = [0, 0, 0, 0, 100, 3000].map(async (time) => {
+    scheduler.now = () => time
+    await (store.subjects as StoreSubjects).decryptPage(page)
+    decrypted.push(time)
+  })
+  await Promise.all(pages)
+  expect(decrypted.slice(4)).toEqual([3000, 100])
 })
 
 test('subscribers do not delay a read of personal data, and nothing is decrypted for those that have left', async () => {
