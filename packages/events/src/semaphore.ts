@@ -1,25 +1,31 @@
 import type { Scheduler } from '@synod/scheduler'
 import { abortedInQueue } from './event-store-error.ts'
 
-/** A job that begins within this time has at least a second left, because requests time out after 3.5 s by default. */
+/** One second less than the time after which a node's requests time out by default. */
 const lateMs = 2500
 
+interface WaitingJob {
+  readonly weight: number
+  readonly lateAt: number
+  readonly begin: () => void
+}
+
 /**
- * Limits the number of jobs that run at the same time. Further jobs wait, and begin in the order of their arrival.
+ * Limits the jobs that run at the same time. Each job has a weight, which is 1 by default. While the running jobs weigh
+ * `weightMax` or more, further jobs wait. They begin in the order of their arrival.
  *
- * A job that has waited for `lateMs` is late, and begins only if all waiting jobs are late. Otherwise, in a lasting
- * overload, every job would begin just before its deadline, and none would finish.
+ * The exception is a job that has waited for `lateMs`: it begins only if all waiting jobs are late. Otherwise, under
+ * sustained overload, every job would begin just before its deadline, and none would finish.
  */
 export class Semaphore {
   readonly #scheduler: Scheduler
-  /** The waiting jobs, each with the time at which it becomes late. `release` moves the late ones to `#late`. */
-  readonly #waiting = new Map<() => void, number>()
-  readonly #late = new Set<() => void>()
+  readonly #waiting = new Set<WaitingJob>()
+  readonly #late = new Set<WaitingJob>()
   #free: number
 
-  constructor(scheduler: Scheduler, jobsMax: number) {
+  constructor(scheduler: Scheduler, weightMax: number) {
     this.#scheduler = scheduler
-    this.#free = jobsMax
+    this.#free = weightMax
   }
 
   /** Runs the job between `acquire` and `release`. */
@@ -33,46 +39,48 @@ export class Semaphore {
   }
 
   /**
-   * Waits for a permit, which the caller must release. If no permit is free and the signal aborts, rejects with an
-   * EventStoreError `aborted`.
+   * Waits for a permit, which the caller must release with the same weight. If no permit is free and the signal aborts,
+   * rejects with an EventStoreError `aborted`.
    */
-  async acquire(signal: AbortSignal | undefined): Promise<void> {
-    if (this.tryAcquire()) return
+  async acquire(signal: AbortSignal | undefined, weight = 1): Promise<void> {
+    if (this.tryAcquire(weight)) return
     if (signal?.aborted === true) throw abortedInQueue()
     const { promise, resolve, reject } = Promise.withResolvers<void>()
+    const job = { weight, lateAt: this.#scheduler.now() + lateMs, begin: resolve }
     const leave = (): void => {
-      if (this.#remove(resolve)) reject(abortedInQueue())
+      if (this.#remove(job)) reject(abortedInQueue())
     }
-    this.#waiting.set(resolve, this.#scheduler.now() + lateMs)
+    this.#waiting.add(job)
     signal?.addEventListener('abort', leave)
     await promise.finally(() => signal?.removeEventListener('abort', leave))
   }
 
   /** Takes a permit and returns true, unless none is free. */
-  tryAcquire(): boolean {
-    if (this.#free === 0) return false
-    this.#free--
+  tryAcquire(weight = 1): boolean {
+    if (this.#free <= 0) return false
+    this.#free -= weight
     return true
   }
 
-  release(): void {
-    const next = this.#next()
-    if (next === undefined) return void this.#free++
-    this.#remove(next)
-    // The next job begins in a later turn of the event loop, because a job that needs no I/O may never yield.
-    this.#scheduler.defer(next)
+  release(weight = 1): void {
+    this.#free += weight
+    for (let job = this.#next(); job !== undefined && this.tryAcquire(job.weight); job = this.#next()) {
+      this.#remove(job)
+      // The job begins in a later turn of the event loop, because a job that needs no I/O may never yield.
+      this.#scheduler.defer(job.begin)
+    }
   }
 
-  #next(): (() => void) | undefined {
-    for (const [job, lateAt] of this.#waiting) {
-      if (this.#scheduler.now() < lateAt) return job
+  #next(): WaitingJob | undefined {
+    for (const job of this.#waiting) {
+      if (this.#scheduler.now() < job.lateAt) return job
       this.#waiting.delete(job)
       this.#late.add(job)
     }
     return this.#late.values().next().value
   }
 
-  #remove(job: () => void): boolean {
+  #remove(job: WaitingJob): boolean {
     return this.#waiting.delete(job) || this.#late.delete(job)
   }
 }

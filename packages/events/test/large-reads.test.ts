@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import type { EventStore, ReadOptions } from '@synod/events'
 import { systemScheduler } from '@synod/scheduler'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
 import type { StoreSubjects } from '../src/subjects/store-subjects.ts'
@@ -10,11 +11,15 @@ const options = { limit: 1000, consistency: 'local' } as const
 const events = (count: number, ...fields: Parameters<typeof event>) => Array.from({ length: count }, () => event(...fields))
 const codeOf = ({ code }: { readonly code: string }): string => code
 
-/** Opens a store in which 16 large reads are waiting for the disk. Later timers fire only when the test says so. */
-async function openBusyStore() {
+/**
+ * Opens a store in which 16 large reads are waiting for the disk. The first `coldCount` events have left memory. Later
+ * timers fire only when the test says so.
+ */
+async function openBusyStore(coldCount = 0) {
   const scheduler = { ...systemScheduler }
   const { store, machine, log } = await openNode({ scheduler, machine: { tailBytesMax: 800_000, flushDelayMs: 0 } })
   onTestFinished(() => store.close())
+  if (coldCount > 0) await appendEvents(store, { stream: 'cold', events: events(coldCount, 'Cold') })
   await appendEvents(store, { stream: 'old', events: events(1, 'Old', 'x'.repeat(900_000)) })
   await appendEvents(store, { stream: 'many', events: events(300, 'Many') })
   await appendEvents(store, { stream: 'large', events: events(3, 'Large', 'x'.repeat(100_000)) })
@@ -22,7 +27,7 @@ async function openBusyStore() {
   await machine.flush()
   const disk = Promise.withResolvers<void>()
   const slices = log.slices.bind(log)
-  vi.spyOn(log, 'slices').mockImplementation((...wanted) => disk.promise.then(() => slices(...wanted)))
+  const diskReads = vi.spyOn(log, 'slices').mockImplementation((...wanted) => disk.promise.then(() => slices(...wanted)))
   const timers: (() => void)[] = []
   scheduler.at = (_time, run) => {
     timers.push(run)
@@ -30,7 +35,8 @@ async function openBusyStore() {
   }
   void Promise.allSettled(Array.from({ length: 16 }, () => store.readStream('old', options)))
   await turns()
-  return { store, disk, timers, scheduler }
+  diskReads.mockClear()
+  return { store, disk, diskReads, timers, scheduler }
 }
 
 test('large reads wait for a permit, and small ones do not', async () => {
@@ -50,6 +56,36 @@ test('large reads wait for a permit, and small ones do not', async () => {
   expect(await Promise.race([...large, turns()])).toBeUndefined()
   disk.resolve()
   await Promise.all(large)
+})
+
+test.for<[string, (store: EventStore, page: ReadOptions) => Promise<readonly unknown[]>]>([
+  ['a stream', (store, page) => store.readStream('cold', page)],
+  ['all streams', (store, page) => store.readAll(page)],
+  ['a filter', async (store, page) => (await store.query({ ...page, filter: { items: [{ types: ['Cold'] }] } })).events],
+])('small reads of %s do not pile up in the database, and do not delay reads from memory', async ([, read]) => {
+  const { store, disk, diskReads } = await openBusyStore(120)
+  const leaving = new AbortController()
+  const reads = Array.from({ length: 100 }, () => read(store, { ...options, limit: 120, signal: leaving.signal }).catch(codeOf))
+  const patient = read(store, { ...options, limit: 120 })
+  await turns()
+  const begun = diskReads.mock.calls.length
+  expect(begun).toBeGreaterThan(4)
+  expect(begun).toBeLessThanOrEqual(32)
+  expect(await store.readStream('small', options)).toHaveLength(1)
+  leaving.abort()
+  disk.resolve()
+  await Promise.all(reads)
+  expect(await patient).toHaveLength(120)
+  expect(diskReads).toHaveBeenCalledTimes(begun + 1)
+})
+
+test('many tiny reads use the database at once, even while others have turned out to be large and are waiting', async () => {
+  const { store, disk, diskReads } = await openBusyStore(1)
+  const reads = ['old', 'cold'].flatMap((stream) => Array.from({ length: 400 }, () => store.readStream(stream, options)))
+  await turns()
+  expect(diskReads).toHaveBeenCalledTimes(400)
+  disk.resolve()
+  await Promise.all(reads)
 })
 
 test.for(['fail', 'take too long'])('reads that %s give up their permits', async (how) => {
@@ -72,7 +108,7 @@ test('reads that have waited too long go last, because they would probably time 
     reads.push(read.then(() => answered.push(time), codeOf))
     await turns()
   }
-  timers[0]!()
+  timers.at(-1)!()
   leaving.abort()
   expect(await reads[1]).toBe('aborted')
   await Promise.all(reads)

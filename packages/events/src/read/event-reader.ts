@@ -15,13 +15,14 @@ import type { EventIndex } from '../machine/event-machine.ts'
 import { withRecords, type LocatedEvent } from './event-payloads.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import { FilteredPositions } from './filtered-positions.ts'
+import type { ReadMeter } from './read-permits.ts'
 import { ReadSideError, slotsAtMax, type SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex, type SlotIndex } from '../read-side/slot-index.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { isVisible } from '../machine/visibility.ts'
 import { TurnBudget } from '../turn-budget.ts'
 
-interface Page {
+interface Page extends Partial<ReadMeter> {
   /** The range from `from` to `to` includes both ends, and is never empty. */
   readonly from: number
   readonly to: number
@@ -33,11 +34,6 @@ interface Page {
    * event loop.
    */
   readonly signal?: AbortSignal | undefined
-  /**
-   * Called with the cost of the read's work, and may throw to interrupt it (large-reads.ts). Locating an event costs 1,
-   * and so does loading a KiB of records.
-   */
-  readonly charge?: (cost: number) => void
   /** The value of `Visibility.version` when the read began. If it is given, events that are hidden later stay in the page. */
   readonly asOf?: number | undefined
 }
@@ -93,6 +89,7 @@ export class EventReader {
     const first = state.firstRecentRevision
     const upper = this.#fromTail(page, Math.max(from, first), (revision) => state.recentPosition(revision))
     const isEnough = from >= first || (backward && fills(upper, page))
+    if (!isEnough) page.beforeDatabase?.()
     const ascending = isEnough ? upper : (await this.#streamRows(state, from, Math.min(to, first - 1))).concat(upper)
     const next = backward ? (ascending[0]?.revision ?? from) - 1 : (ascending.at(-1)?.revision ?? to) + 1
     const found = this.#index.visibility.hidesNothing ? ascending : await this.#visible(ascending, page.asOf)
@@ -126,14 +123,14 @@ export class EventReader {
 
   /** Returns the visible events of a range, which must lie between 1 and the head. */
   async all(page: ScanPage): Promise<ScanResult> {
-    const { from, to, backward, limit, bytesMax, scanMax } = page
+    const { from, to, backward, limit, scanMax } = page
     let found: LocatedEvent[] = []
     let sinceYield = 0
     for (let [left, next, least] = [scanMax, backward ? to : from, 1]; ; least = Math.min(1024, least * 64)) {
       const count = Math.min(left, chunkEvents, Math.max(limit - found.length, least))
       const chunk = backward
-        ? { from: Math.max(from, next - count + 1), to: next, backward, bytesMax }
-        : { from: next, to: Math.min(to, next + count - 1), backward, bytesMax }
+        ? { ...page, from: Math.max(from, next - count + 1), to: next }
+        : { ...page, from: next, to: Math.min(to, next + count - 1) }
       page.charge?.(chunk.to - chunk.from + 1)
       const range = this.#range(chunk)
       const ascending = Array.isArray(range) ? range : await range
@@ -170,7 +167,7 @@ export class EventReader {
     for (let wanted = limit; ;) {
       const taken = await positions.take(wanted)
       charge?.(taken.length)
-      const places = await this.#places(taken, backward)
+      const places = await this.#places(taken, page)
       const shown = await this.#visible(passes === undefined ? places : places.filter(({ stream }) => passes(stream)), page.asOf)
       checkAborted(page)
       found = found.length === 0 ? shown : found.concat(shown)
@@ -252,6 +249,7 @@ export class EventReader {
     const { first } = this.#index.tail
     const upper = this.#fromTail(page, Math.max(from, first), (position) => position)
     if (from >= first || (backward && fills(upper, page))) return upper
+    page.beforeDatabase?.()
     return this.#positions(page, Math.min(to, /* @fault hand-over */ first - 1)).then((lower) =>
       !backward && fills(lower, page) ? lower : lower.concat(upper),
     )
@@ -261,12 +259,13 @@ export class EventReader {
    * Locates the events at these positions. The result is in the same order as `positions`: ascending, or descending for
    * a backward page.
    */
-  async #places(positions: readonly number[], backward: boolean): Promise<LocatedEvent[]> {
+  async #places(positions: readonly number[], { backward, beforeDatabase }: Page): Promise<LocatedEvent[]> {
     const { first: firstRecent } = this.#index.tail
     const upper: LocatedEvent[] = positions
       .filter((position) => position >= firstRecent)
       .map((position) => this.#index.tail.event(position))
     if (upper.length === positions.length) return upper
+    beforeDatabase?.()
     const below = positions.filter((position) => /* @fault filtered-hand-over */ position < firstRecent)
     const ascending = backward ? below.toReversed() : below
     const lower: LocatedEvent[] = []

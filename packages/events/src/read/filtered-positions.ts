@@ -77,7 +77,7 @@ interface FilteredPositionsOptions {
   readonly filter: EventFilter
   readonly range: ScanRange
   readonly stepsMax: number
-  /** Called with the cost of the steps, and may throw to interrupt the scan (large-reads.ts). */
+  /** Called with the cost of the steps, and may throw to interrupt the scan (read-permits.ts). */
   readonly charge: ((cost: number) => void) | undefined
 }
 

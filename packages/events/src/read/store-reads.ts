@@ -12,7 +12,7 @@ import { formatLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { parseChangeCursor, StreamList } from './stream-list.ts'
-import { LargeReads } from './large-reads.ts'
+import { ReadPermits } from './read-permits.ts'
 import { sizeCost, TurnBudget } from '../turn-budget.ts'
 
 /** The maximum number of streams in a page of the stream list. Each stream's last event has to be looked up. */
@@ -35,14 +35,14 @@ export class StoreReads {
   readonly #list: StreamList
   readonly #building: TurnBudget
   readonly #answering: TurnBudget
-  readonly #large: LargeReads
+  readonly #permits: ReadPermits
 
   constructor(parts: StoreParts) {
     this.#parts = parts
     this.#list = new StreamList(parts.machine.index, parts.log, parts.reader)
     this.#building = new TurnBudget(parts.machine.index.scheduler, requestedEventsPerTurn)
     this.#answering = new TurnBudget(parts.machine.index.scheduler, readEventsPerTurn)
-    this.#large = new LargeReads(parts.machine.index.scheduler)
+    this.#permits = new ReadPermits(parts.machine.index.scheduler)
   }
 
   async readStream(stream: string, options: ReadOptions): Promise<readonly StoredRecord[]> {
@@ -193,17 +193,17 @@ export class StoreReads {
   }
 
   /**
-   * Builds a page, waits for this read's turn to answer, and decrypts personal data. `build` is called a second time if
+   * Builds a page, waits for this read's turn to answer, and decrypts personal data. `build` is called again if
    * the read had to wait for a permit. Decryption holds no permit, so that it does not delay reads of other events.
    */
   async #readPage<R extends Pick<ScanResult, 'events'>>(options: ReadOptions, build: (page: PageOptions) => Promise<R>): Promise<R> {
     const { direction, limit, signal } = options
     const bytesMax = Math.min(options.bytesMax ?? Infinity, this.#parts.limits.pageBytesMax)
     try {
-      const result = await this.#large.run(async (charge) => {
+      const result = await this.#permits.run(async (meter) => {
         this.#parts.proposer.checkOpen()
         const asOf = this.#parts.machine.index.visibility.version
-        const built = await build({ backward: direction === 'backward', limit, bytesMax, signal, charge, asOf })
+        const built = await build({ backward: direction === 'backward', limit, bytesMax, signal, asOf, ...meter })
         await this.#answering.spend(built.events.length + sizeCost(built.events), signal)
         return built
       }, signal)
@@ -215,7 +215,7 @@ export class StoreReads {
 
   /** Listing streams always counts as a large read. */
   #listPage(list: () => Promise<StreamPage>, signal: AbortSignal | undefined): Promise<StreamPage> {
-    return this.#large.run((charge) => {
+    return this.#permits.run(({ charge }) => {
       this.#parts.proposer.checkOpen()
       charge(Infinity)
       return list().catch(failRead)
