@@ -16,6 +16,11 @@ export function isTableGone(error: unknown): boolean {
   return error instanceof pg.DatabaseError && error.code === '42P01'
 }
 
+/** Whether a statement has tried to write null into a column that forbids it. */
+export function isNullColumn(error: unknown): error is pg.DatabaseError & { readonly code: '23502' } {
+  return error instanceof pg.DatabaseError && error.code === '23502'
+}
+
 /**
  * Whether a statement on a table of slots or kept parts has found damage. Postgres reports an entry with a missing
  * TOAST chunk as XX000, and a missing file as 58P01. These codes can also have other meanings, but not when a slot is
@@ -25,7 +30,7 @@ export function isTableGone(error: unknown): boolean {
  */
 export function isSlotDamage(error: unknown): boolean {
   if (!(error instanceof pg.DatabaseError)) return false
-  return /^(XX00[012]|58030|58P01|23505)$/.test(error.code ?? '') || (error.code === '23502' && error.column === 'checksum')
+  return /^(XX00[012]|58030|58P01|23505)$/.test(error.code ?? '') || (isNullColumn(error) && error.column === 'checksum')
 }
 
 /** Converts any error into a StoreError, as the LogStore interface requires. */
@@ -35,7 +40,7 @@ export function storeErrorOf(error: unknown): StoreError {
   if (code === 'XX002')
     return new StoreError('damaged', `Postgres has found a damaged index: run REINDEX DATABASE, or replace this node: ${detail}`, { cause })
   // A write of only a header has found no row to take the entry from (write-statement.ts).
-  if (code === '23502' && (cause as pg.DatabaseError).column === 'entry')
+  if (isNullColumn(cause) && cause.column === 'entry')
     return new StoreError('damaged', `Postgres has lost a slot: check the disk, and restart this node: ${detail}`, { cause })
   if (isDamaged) return new StoreError('damaged', `Postgres has found damaged data: replace this node: ${detail}`, { cause })
   const message = `the log store's Postgres cannot be used: ${remedy}, then restart this node: ${detail}`

@@ -11,12 +11,20 @@ import type { ClientBase, QueryResultRow } from 'pg'
 import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { createSlotsTable, nextNumber, slotColumns } from './piece-tables.ts'
-import { isSlotDamage } from './postgres-failure.ts'
+import { isNullColumn, isSlotDamage } from './postgres-failure.ts'
 
 /** How many pages to copy at once: 8 MiB of rows, plus the entries that are stored outside their rows. */
 const pagesAtOnce = 1024
 /** A salvage must not wait long for a lock, because writes wait for its transaction. */
 const limitLockWait = "set local lock_timeout = '2s'"
+
+/** Damage can make a column null, although the table forbids it. */
+interface SlotRow {
+  readonly index: string
+  readonly checksum: number | null
+  readonly header: Buffer | null
+  readonly entry: Buffer | null
+}
 
 /**
  * Copies the readable rows of a piece into a new table, in the caller's transaction. Resolves with the numeric id of
@@ -32,6 +40,7 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   // unreadable, so the index is dropped.
   if (!(await canQuery(client, table))) await dropPrimaryKey(client, table, key)
   let reindexing: Promise<void> | undefined
+  const duplicates: Pick<SlotRow, 'index' | 'checksum'>[] = []
   const copy = (where: string): Promise<boolean> =>
     tryStatement(client, `insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`)
   const copyPages = async (from: number, to: number): Promise<void> => {
@@ -53,7 +62,9 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
         await (reindexing ??= unlessDamaged(client, () => rebuildToastIndex(client, table, key)))
       // A flipped bit may have given an earlier row the same index. That row fails its checksum, and must give way.
       await deleteDamagedRows(client, target, epoch, Number(index), Number(index))
-      await copy(thisRow)
+      if (await copy(thisRow)) continue
+      const [left] = (await tryQuery<SlotRow>(client, `select ${slotColumns} from ${table} where ${thisRow}`)) ?? []
+      if (left !== undefined && isIntact(epoch, left)) duplicates.push({ index, checksum: left.checksum })
     }
   }
   const { rows } = await client.query<{ pages: string }>(
@@ -61,6 +72,10 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   )
   const pages = Number(rows[0]?.pages)
   for (let from = 0; from < pages; from += pagesAtOnce) await copyPages(from, Math.min(from + pagesAtOnce, pages))
+  // A slot has two intact rows if the disk has lost the deletion of the older one. If the rows differ, neither is kept,
+  // because either could be an outdated vote.
+  for (const { index, checksum } of duplicates)
+    await client.query(`delete from ${target} where epoch = ${epoch} and index = ${index} and checksum <> ${checksum}`)
   await client.query(`update "${schema}".pieces set slots = $3::bigint where epoch = $1::bigint and from_index = $2::bigint`, [
     epoch,
     first,
@@ -89,12 +104,15 @@ async function dropPrimaryKey(client: ClientBase, table: string, key: string): P
  * The caller must deal with any votes that are missing afterwards.
  */
 export async function deleteDamagedRows(client: ClientBase, table: string, epoch: Epoch, from: Index, to?: Index): Promise<void> {
-  const { rows } = await client.query<{ index: string; checksum: number; header: Buffer; entry: Buffer }>(
+  const { rows } = await client.query<SlotRow>(
     `select index, checksum, header, entry from ${table} where epoch = ${epoch} and index >= ${from}${to === undefined ? '' : ` and index <= ${to}`}`,
   )
-  for (const { index, checksum, header, entry } of rows)
-    if (slotChecksum(epoch, Number(index), header, entry) !== checksum)
-      await client.query(`delete from ${table} where epoch = ${epoch} and index = ${index}`)
+  for (const row of rows)
+    if (!isIntact(epoch, row)) await client.query(`delete from ${table} where epoch = ${epoch} and index = ${row.index}`)
+}
+
+function isIntact(epoch: Epoch, { index, checksum, header, entry }: SlotRow): boolean {
+  return header !== null && entry !== null && slotChecksum(epoch, Number(index), header, entry) === checksum
 }
 
 /** Whether Postgres can open the table and plan a query on it. */
@@ -127,7 +145,7 @@ export async function unlessDamaged<T>(client: ClientBase, run: () => Promise<T>
     await client.query('release savepoint sound')
     return result
   } catch (error) {
-    if (!isSlotDamage(error) && !(error instanceof StoreError && error.code === 'damaged')) throw error
+    if (!isSlotDamage(error) && !isNullColumn(error) && !(error instanceof StoreError && error.code === 'damaged')) throw error
     await client.query('rollback to savepoint sound; release savepoint sound')
     return undefined
   }

@@ -312,7 +312,7 @@ export class SlotReader {
     const index = Number(indexBytes!.readBigInt64BE())
     const [header, entry] = parts.slice(0, 2).map((part) => new Uint8Array(part!)) as [Bytes, Bytes]
     // @fault checksum-ignored
-    if (slotChecksum(epoch, index, header, entry) !== checksum!.readInt32BE()) {
+    if (slotChecksum(epoch, index, header, entry) !== checksum?.readInt32BE()) {
       throw new StoreError('damaged', `slot ${index} of epoch ${epoch} fails its checksum: repair it from a peer`)
     }
     this.#counters.rows_read++

@@ -91,12 +91,15 @@ it('a vote is lost if its bytes have changed and Postgres has no checksums', asy
   expect(epochs[0]?.window.map(({ index }) => index)).toEqual([4, 6])
 })
 
-/** Flips a bit in the column `index` of a slot. */
-async function flipIndex(connectionString: string, bit: number, index = 2): Promise<void> {
-  // The primary key is switched off during the update, so that it still finds the row under the old value.
+/** Runs a statement that changes the table of slots, but not its primary key. */
+async function runWithoutKey(connectionString: string, text: string): Promise<void> {
   const setLive = (isLive: boolean): string => `update pg_index set indislive = ${isLive} where indrelid = 'synod_log.slots_1'::regclass`
-  const flip = `update synod_log.slots_1 set index = index # (1::bigint << ${bit}) where index = ${index}`
-  for (const statement of [setLive(false), flip, setLive(true)]) await run(connectionString, statement)
+  for (const statement of [setLive(false), text, setLive(true)]) await run(connectionString, statement)
+}
+
+/** Flips a bit in the column `index` of a slot. The primary key still finds the row under the old value. */
+function flipIndex(connectionString: string, bit: number, index = 2): Promise<void> {
+  return runWithoutKey(connectionString, `update synod_log.slots_1 set index = index # (1::bigint << ${bit}) where index = ${index}`)
 }
 
 /** Opens a store with three decided slots and a vote for slot 6, and calls `flipIndex`. */
@@ -127,6 +130,31 @@ it.each(['before', 'after'])('a repair keeps an intact vote that lies %s a damag
   if (place === 'after') await store.write([write(6)[0]!])
   await store.repair(1, [peers(2)])
   expect(await readable(store, 6)).toEqual([1, 2, 3, 6])
+})
+
+it('a repair drops a slot that has two intact versions, because it cannot tell which one was decided', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const store = await withFlippedIndex(connectionString, 20)
+  await store.write([{ op: 'slot', epoch: 1, ...peers(4), entry: Buffer.from('an outdated vote') }])
+  await run(connectionString, 'create table outdated as select * from synod_log.slots_1 where index in (3, 4)')
+  await store.write([4, 5, 6].flatMap(write))
+  // An old row comes back if the disk loses the write that deleted it. Slot 3 gets an identical row, which is harmless.
+  await runWithoutKey(connectionString, 'insert into synod_log.slots_1 table outdated')
+  await store.repair(1, [peers(2)])
+  expect(await readable(store, 6)).toEqual([1, 2, 3, 5, 6])
+})
+
+it.each(['entry', 'checksum'])('a slot is repaired if damage has made its column %s null', async (column) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const table = 'synod_log.slots_1'
+  const setNull = `alter table ${table} alter ${column} drop not null; update ${table} set ${column} = null where index = 2`
+  const store = await damaged(connectionString, async () => void (await run(connectionString, setNull)))
+  onTestFinished(() => store.close())
+  expect(await readable(store, 3)).toEqual([1, 3])
+  await store.repair(1, [peers(2)])
+  expect(await readable(store, 3)).toEqual([1, 2, 3])
 })
 
 it('a repair does not replace a vote with a damaged row that has the same index', async () => {
