@@ -5,8 +5,8 @@
  *      ▲────────────┴─ lost, silent, refused ─┘
  *
  * Each attempt begins with the next server in the list. Within an attempt, nats.js skips a server that is down, but
- * not one that answers and then fails, for example because it has too many connections. The same is true of the
- * addresses of one host, which cannot be rotated. So if a whole round of attempts fails, the order becomes random.
+ * not one that answers and then fails, for example because it has too many connections. It treats a host's addresses
+ * in the same way. So if the list has only one host, retries use its addresses in random order.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NatsConnection } from '@nats-io/transport-node'
@@ -75,7 +75,7 @@ export class PersistentConnection {
     const { name, dial, servers, onFailed } = this.#options
     for (let failures = 0, first = 0; !signal.aborted; first = (first + 1) % servers.length) {
       const rotated = [...servers.slice(first), ...servers.slice(0, first)]
-      const attempt = new Attempt(rotated, name, { ...dial, shuffle: failures >= servers.length })
+      const attempt = new Attempt(rotated, name, { ...dial, shuffle: servers.length === 1 && failures > 0 })
       this.#attempt = attempt
       const startedAt = performance.now()
       const connection = await attempt.connection.catch((error: unknown) => {

@@ -46,7 +46,7 @@ export interface Genesis {
   readonly node: NodeId
   readonly incarnation: string
   readonly configuration: Configuration
-  /** Set if a restore has founded the store. The log then begins with a snapshot, and the node must not run without it. */
+  /** Set if a restore has founded the store. The node must not vote until it has installed a snapshot. */
   readonly isRestored?: true
 }
 

@@ -72,7 +72,8 @@ export interface InstallSnapshotOptions {
  * neither the machine nor a loglet may be opened.
  */
 export function isInstalling(recovered: Recovered): boolean {
-  // A restore may stop after it has founded the store, but before it has marked it. Its last write saves the chain.
+  // A restore may stop before it marks the store as installing. The chain is saved last, so a missing chain means that
+  // the restore is unfinished.
   const isRestoring = recovered.genesis?.isRestored === true && logValue(recovered, chainKey) === undefined
   return isRestoring || logValue(recovered, installingKey) !== undefined
 }
