@@ -1,3 +1,4 @@
+import { groupDefinitionMax } from '@synod/event-record'
 import { invalid } from '../event-store-error.ts'
 
 /**
@@ -8,10 +9,10 @@ export const groupFormat = {
   groupsMax: 1000,
   /** The maximum number of consumers in one group. Any further consumer is refused. */
   consumersMax: 1024,
-  partitionsMax: 1024,
+  partitionsMax: groupDefinitionMax.partitions,
   /** The highest value that a group's `parkedMax` may have. */
-  parkedMax: 10_000,
-  attemptsMax: 1_000_000,
+  parkedMax: groupDefinitionMax.parkedMax,
+  attemptsMax: groupDefinitionMax.attemptsMax,
   ackDeadlineMsMax: 86_400_000,
   /**
    * The maximum number of events in a partition that may be settled ahead of an older, unsettled event. At this limit,

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { groupDefinitionMax } from '@synod/event-record'
 import { clusterOptions, countMax, examples, exitAfter } from '../command-parts.ts'
 import type { ConsumeCommandOptions } from './consume-group.ts'
 import { filterOptions } from '../read/filter-options.ts'
@@ -67,13 +68,17 @@ function addCreate(groups: Command): void {
     .argument('<group>', 'name of the group')
     .option('--from <position>', 'first position, inclusive, or end for new events only (default: the beginning)', placeOrEnd)
     .option('--partition-by-tag <prefix>', 'keep events in order by their first tag with this prefix (default: by stream)')
-    .option('--partitions <count>', 'number of partitions (default: 64)', integer(1, countMax))
+    .option('--partitions <count>', 'number of partitions (default: 64)', integer(1, groupDefinitionMax.partitions))
     .option('--ack-deadline <seconds>', 'how long a handler may take before the event is delivered again (default: 30)', seconds)
-    .option('--attempts <count>', 'failed attempts after which an event is parked (default: 10)', integer(1, countMax))
+    .option(
+      '--attempts <count>',
+      'failed attempts after which an event is parked (default: 10)',
+      integer(1, groupDefinitionMax.attemptsMax),
+    )
     .option(
       '--parked-max <count>',
       'maximum number of parked events; partitions that would exceed it stop (default: 1000)',
-      integer(1, countMax),
+      integer(1, groupDefinitionMax.parkedMax),
     )
     .addHelpText(
       'after',
