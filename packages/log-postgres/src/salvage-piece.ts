@@ -40,7 +40,7 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   // unreadable, so the index is dropped.
   if (!(await canQuery(client, table))) await dropPrimaryKey(client, table, key)
   let reindexing: Promise<void> | undefined
-  const duplicates: Pick<SlotRow, 'index' | 'checksum'>[] = []
+  const duplicates: string[] = []
   const copy = (where: string): Promise<boolean> =>
     tryStatement(client, `insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`)
   const copyPages = async (from: number, to: number): Promise<void> => {
@@ -64,7 +64,7 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
       await deleteDamagedRows(client, target, epoch, Number(index), Number(index))
       if (await copy(thisRow)) continue
       const [left] = (await tryQuery<SlotRow>(client, `select ${slotColumns} from ${table} where ${thisRow}`)) ?? []
-      if (left !== undefined && isIntact(epoch, left)) duplicates.push({ index, checksum: left.checksum })
+      if (left !== undefined && isIntact(epoch, left)) duplicates.push(row)
     }
   }
   const { rows } = await client.query<{ pages: string }>(
@@ -73,9 +73,12 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const pages = Number(rows[0]?.pages)
   for (let from = 0; from < pages; from += pagesAtOnce) await copyPages(from, Math.min(from + pagesAtOnce, pages))
   // A slot has two intact rows if the disk has lost the deletion of the older one. If the rows differ, neither is kept,
-  // because either could be an outdated vote.
-  for (const { index, checksum } of duplicates)
-    await client.query(`delete from ${target} where epoch = ${epoch} and index = ${index} and checksum <> ${checksum}`)
+  // because either could be an outdated vote. Headers are compared only in the slots that a node reads when it starts.
+  const lastDecided = `coalesce((select decided_through from "${schema}".epochs where epoch = ${epoch}), 0)`
+  for (const row of duplicates)
+    await client.query(`delete from ${target} kept using ${table} other
+      where other.ctid = '${row}' and kept.epoch = other.epoch and kept.index = other.index
+        and (kept.entry <> other.entry or (kept.header <> other.header and kept.index >= ${lastDecided}))`)
   await client.query(`update "${schema}".pieces set slots = $3::bigint where epoch = $1::bigint and from_index = $2::bigint`, [
     epoch,
     first,
