@@ -15,7 +15,8 @@ interface WaitingJob {
  * `weightMax` or more, further jobs wait. They begin in the order of their arrival.
  *
  * The exception is a job that has waited for `lateMs`: it begins only if all waiting jobs are late. Otherwise, under
- * sustained overload, every job would begin just before its deadline, and none would finish.
+ * sustained overload, every job would begin just before its deadline, and none would finish. A job without a
+ * signal has no deadline, so it is never late.
  */
 export class Semaphore {
   readonly #scheduler: Scheduler
@@ -46,7 +47,7 @@ export class Semaphore {
     if (this.tryAcquire(weight)) return
     if (signal?.aborted === true) throw abortedInQueue()
     const { promise, resolve, reject } = Promise.withResolvers<void>()
-    const job = { weight, lateAt: this.#scheduler.now() + lateMs, begin: resolve }
+    const job = { weight, lateAt: signal === undefined ? Infinity : this.#scheduler.now() + lateMs, begin: resolve }
     const leave = (): void => {
       if (this.#remove(job)) reject(abortedInQueue())
     }

@@ -88,6 +88,24 @@ test('many tiny reads use the database at once, even while others have turned ou
   await Promise.all(reads)
 })
 
+test.for(['damaged', 'lost'])('small reads that wait for the repair of a %s event do not block other reads', async (how) => {
+  const { store, disk, diskReads } = await openBusyStore(120)
+  let waiting = 0
+  diskReads.mockImplementation(async (wanted, { mustExist = false, onRepair } = {}) => {
+    if (how === 'damaged' || mustExist) {
+      waiting++
+      if (!mustExist) onRepair?.()
+      await disk.promise
+    }
+    return wanted.map(() => undefined)
+  })
+  const reads = Promise.allSettled(Array.from({ length: 100 }, () => store.readStream('cold', options)))
+  await turns()
+  expect(waiting).toBe(100)
+  disk.reject(new Error('the repair has failed'))
+  await reads
+})
+
 test.for(['fail', 'take too long'])('reads that %s give up their permits', async (how) => {
   const { store, disk, timers } = await openBusyStore()
   const read = store.readStream('many', options)
@@ -102,9 +120,11 @@ test('reads that have waited too long go last, because they would probably time 
   const leaving = new AbortController()
   const answered: number[] = []
   const reads: Promise<unknown>[] = []
-  for (const time of [0, 100, 200, 2000, 3000]) {
+  for (const time of [0, 100, 200, 300, 2000, 3000]) {
     scheduler.now = () => time
-    const read = store.readStream('many', { ...options, ...(time === 100 && { signal: leaving.signal }) })
+    const { signal } = time === 100 ? leaving : new AbortController()
+    // A read without a signal cannot time out, so it keeps its place.
+    const read = store.readStream('many', time === 300 ? options : { ...options, signal })
     reads.push(read.then(() => answered.push(time), codeOf))
     await turns()
   }
@@ -112,7 +132,7 @@ test('reads that have waited too long go last, because they would probably time 
   leaving.abort()
   expect(await reads[1]).toBe('aborted')
   await Promise.all(reads)
-  expect(answered).toEqual([2000, 3000, 0, 200])
+  expect(answered).toEqual([300, 2000, 3000, 0, 200])
 })
 
 test('an aborted read stops waiting, and takes no permit', async () => {
@@ -182,7 +202,7 @@ test('a page that has waited too long is decrypted after newer ones', async () =
   const decrypted: number[] = []
   const pages = [0, 0, 0, 0, 100, 3000].map(async (time) => {
     scheduler.now = () => time
-    await (store.subjects as StoreSubjects).decryptPage(page)
+    await (store.subjects as StoreSubjects).decryptPage(page, new AbortController().signal)
     decrypted.push(time)
   })
   await Promise.all(pages)

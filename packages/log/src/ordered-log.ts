@@ -10,6 +10,13 @@ import type { Change } from './members/change.ts'
 import type { Formats } from './formats.ts'
 import type { Epoch, Slot } from './slot.ts'
 
+export interface SlicesOptions {
+  /** See `OrderedLog.slices`. */
+  readonly mustExist?: boolean
+  /** Called if the read has found damage, and may have to wait for a repair. */
+  readonly onRepair?: (() => void) | undefined
+}
+
 export type Outcome<O> =
   /** The command is durable at a quorum, and this node has applied it in order. */
   | { readonly kind: 'answered'; readonly slot: Slot; readonly output: O }
@@ -114,7 +121,7 @@ export interface OrderedLog<O> {
    * A kept part that the disk has lost is also undefined. If you know that a part was not reclaimed, ask again with
    * `mustExist`. The log then checks the part's piece, which is slow, and repairs it if it has lost anything.
    */
-  slices(requests: readonly SlotSlice[], options?: { readonly mustExist?: boolean }): Promise<(Bytes | undefined)[]>
+  slices(requests: readonly SlotSlice[], options?: SlicesOptions): Promise<(Bytes | undefined)[]>
   readonly space: LogSpace
   /** The identity of the log in hexadecimal digits. Empty if the node's state is `wiped` or `foreign`. */
   readonly identity: string

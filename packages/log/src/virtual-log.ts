@@ -25,7 +25,16 @@ import { logSpace } from './store/log-space.ts'
 import type { LogState } from './entries/log-state.ts'
 import { StoreError } from './log-store.ts'
 import { installAtNextStart } from './store/log-values.ts'
-import { LogError, type AppliedEntry, type LogSpace, type LogStatus, type OrderedLog, type Outcome, type SlotSlice } from './ordered-log.ts'
+import {
+  LogError,
+  type AppliedEntry,
+  type LogSpace,
+  type LogStatus,
+  type OrderedLog,
+  type Outcome,
+  type SlicesOptions,
+  type SlotSlice,
+} from './ordered-log.ts'
 import { raiseFormats } from './epochs/raise-formats.ts'
 import { watchMissingSlots } from './snapshot/missing-slots.ts'
 import type { RepairingLogStore } from './repair/repairing-log-store.ts'
@@ -190,7 +199,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     return this.#applier.entries(Math.max(1, from), to)
   }
 
-  slices(requests: readonly SlotSlice[], options?: { readonly mustExist?: boolean }): Promise<(Bytes | undefined)[]> {
+  slices(requests: readonly SlotSlice[], options?: SlicesOptions): Promise<(Bytes | undefined)[]> {
     if (requests.some(({ slot }) => slot > this.#readableThrough))
       return Promise.reject(new StoreError('unavailable', `the slots after ${this.#readableThrough} are still being fetched or checked`))
     const { chain } = this.#epochs

@@ -86,6 +86,16 @@ test('a read of a damaged slice succeeds if another reader has repaired the slot
   await expect(repairing.slices([{ epoch: 1, index: 3, offset: 0, length: 2 }])).rejects.toMatchObject({ code: 'missing' })
 })
 
+test('a reader is told before it waits for a repair', async () => {
+  const { disk, source, repairing } = await withoutHelp()
+  const onRepair = vi.fn<() => void>()
+  await repairing.slices(firstByteOf(3), { onRepair })
+  disk.damage(1, 3)
+  await expect(repairing.slices(firstByteOf(3), { onRepair })).rejects.toMatchObject({ code: 'damaged' })
+  expect(onRepair).toHaveBeenCalledOnce()
+  expect(onRepair).toHaveBeenCalledBefore(source.fetch)
+})
+
 test('after a repair has failed, a local read repeats it, but a request from a peer does not', async () => {
   const { disk, source, repairing } = await withoutHelp()
   disk.damage(1, 3)

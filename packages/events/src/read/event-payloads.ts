@@ -24,16 +24,25 @@ type SlicedLog = Pick<OrderedLog<unknown>, 'slices'>
  * Returns the events with their records, in the order given. Events whose records were reclaimed are left out. The
  * result is synchronous if all events came from memory.
  */
-export function withRecords(log: SlicedLog, found: readonly LocatedEvent[]): StoredRecord[] | Promise<StoredRecord[]> {
+export function withRecords(
+  log: SlicedLog,
+  found: readonly LocatedEvent[],
+  onRepair?: () => void,
+): StoredRecord[] | Promise<StoredRecord[]> {
   const records = found.map(({ record }) => record)
   if (records.every((record) => record !== undefined)) return withPayloads(found, records)
-  return fetchRecords(log, found, records).then(() => withPayloads(found, records))
+  return fetchRecords(log, found, records, onRepair).then(() => withPayloads(found, records))
 }
 
 /** Adds the missing records. Those that were reclaimed stay undefined. */
-async function fetchRecords(log: SlicedLog, found: readonly LocatedEvent[], records: (Bytes | undefined)[]): Promise<void> {
+async function fetchRecords(
+  log: SlicedLog,
+  found: readonly LocatedEvent[],
+  records: (Bytes | undefined)[],
+  onRepair?: () => void,
+): Promise<void> {
   const { slices, sliceOf } = slicesOf(found)
-  const parts: readonly (Bytes | undefined)[] = await log.slices(slices)
+  const parts: readonly (Bytes | undefined)[] = await log.slices(slices, { onRepair })
   // A slice can span several records. If any bytes between them were reclaimed, the log returns nothing for the whole
   // slice. In that case, request each record separately.
   const again: number[] = []

@@ -306,18 +306,19 @@ export class EventReader {
     const kibibytes = recordBytes(kept) >> 10
     page.charge?.(kibibytes)
     const turn = this.#filling.spend(kibibytes, page.signal)
-    return turn?.then(() => this.#fill(kept, end)) ?? this.#fill(kept, end)
+    return turn?.then(() => this.#fill(kept, end, page.onRepair)) ?? this.#fill(kept, end, page.onRepair)
   }
 
-  #fill(found: LocatedEvent[], next: number): ScanResult | Promise<ScanResult> {
-    const events = withRecords(this.#log, found)
-    return Array.isArray(events) ? { events, next } : this.#fetched(found, events, next)
+  #fill(found: LocatedEvent[], next: number, onRepair?: () => void): ScanResult | Promise<ScanResult> {
+    const events = withRecords(this.#log, found, onRepair)
+    return Array.isArray(events) ? { events, next } : this.#fetched(found, events, next, onRepair)
   }
 
   /** Waits for the records to be fetched. A record may be missing only if its event is now hidden. */
-  async #fetched(found: LocatedEvent[], fetching: Promise<StoredRecord[]>, next: number): Promise<ScanResult> {
+  async #fetched(found: LocatedEvent[], fetching: Promise<StoredRecord[]>, next: number, onRepair?: () => void): Promise<ScanResult> {
     const events = await fetching
     if (events.length === found.length) return { events, next }
+    onRepair?.()
     const here = new Set(events.map(({ position }) => position))
     if (await this.repairMissing(found.filter(({ position }) => !here.has(position)))) return this.#fill(found, next)
     // Some events were hidden and reclaimed during the read. Remove all hidden events, so that no stream has a gap.

@@ -22,12 +22,14 @@ const permitMs = 500
 /** Interrupts a read that has to wait. The error is shared, because creating a stack trace is slow. */
 const noPermit = new Error('all permits for reads are in use')
 
-/** A read reports its work by calling these functions. They throw if the read has to wait. */
+/** A read reports its work by calling these functions. The first two throw if the read has to wait. */
 export interface ReadMeter {
   /** Adds to the read's cost. Locating an event costs 1, and so does loading a KiB of records. */
   readonly charge: (cost: number) => void
   /** Called before the read locates events that are no longer in memory. */
   readonly beforeDatabase: () => void
+  /** Called before the read waits for a repair. A small read then gives up its permit, because it holds little memory. */
+  readonly onRepair: () => void
 }
 
 interface Permit {
@@ -68,6 +70,9 @@ export class ReadPermits {
       },
       beforeDatabase: () => {
         if (needed === undefined) take({ semaphore: this.#database, weight: Math.ceil(total) + queryCost })
+      },
+      onRepair: () => {
+        if (needed !== this.#large) release?.()
       },
     }
     for (;;) {

@@ -20,6 +20,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '../log-store.ts'
+import type { SlicesOptions } from '../ordered-log.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { DamageRecord } from './damage-record.ts'
 import { readThrough, Repairer } from './repairer.ts'
@@ -156,14 +157,14 @@ export class RepairingLogStore implements LogStore {
     }
   }
 
-  /** See `OrderedLog.slices` for `mustExist`. */
-  async slices(requests: readonly Slice[], { mustExist = false } = {}): Promise<(Bytes | undefined)[]> {
+  async slices(requests: readonly Slice[], { mustExist = false, onRepair }: SlicesOptions = {}): Promise<(Bytes | undefined)[]> {
     if (mustExist) for (const { epoch, index } of requests) await this.#repairer.repairLostParts(epoch, index)
     try {
       return await this.#store.slices(requests)
     } catch (error) {
       if (!isDamage(error)) throw error
     }
+    onRepair?.()
     const found: (Bytes | undefined)[] = []
     for (const request of requests) found.push(await this.#slice(request))
     return found
