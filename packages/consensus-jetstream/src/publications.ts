@@ -180,7 +180,7 @@ export class Publications {
     offer.settle(as)
   }
 
-  /** The timeout grows with the bytes on their way: those of the open offers, and those of the marker, if any. */
+  /** Starts a timeout: `offerMsMax`, plus the time to send all open offers and `markerBytes` over a slow link. */
   #after(run: () => void, markerBytes = 0): () => void {
     const { scheduler, offerMsMax } = this.#options
     return scheduler.at(scheduler.now() + offerMsMax + (this.#bytes + markerBytes) / bytesPerMsMin, run)

@@ -69,9 +69,8 @@ export class GroupDispatcher {
   #isReconcileDue = false
   #isProgressDue = false
   /**
-   * While this is true, joins and leaves are proposed before the next settlement. The flag is set when a settlement
-   * begins. It is cleared when the next command is chosen, when a consumer begins to leave, and when the settlement has
-   * to be repeated.
+   * Lets one join or leave go next after a settlement, so that settlements cannot starve them. The flag is cleared early
+   * if another settlement must come first: when a consumer begins to leave, or when a settlement has to be repeated.
    */
   #isAfterSettlement = false
   #cancelProgress = (): void => {}

@@ -30,7 +30,7 @@ export function inOrder(failures: Iterable<Failure>): Failure[] {
 }
 
 export class Parking {
-  /** The failures whose events cannot be parked yet because the group has reached `parkedMax`, by position. */
+  /** The failures whose events cannot be parked yet because the group has reached `parkedMax`. Keyed by position. */
   readonly waiting = new Map<number, Failure>()
   /** The parked events of each key, with their positions. */
   #parked = new Map<string, (readonly [number, Parked])[]>()
