@@ -40,6 +40,7 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   // unreadable, so the index is dropped.
   if (!(await canQuery(client, table))) await dropPrimaryKey(client, table, key)
   let reindexing: Promise<void> | undefined
+  /** The `ctid` of each intact row that was not copied, because another row has its slot. */
   const duplicates: string[] = []
   const copy = (where: string): Promise<boolean> =>
     tryStatement(client, `insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`)

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { EventStore, ReadOptions } from '@synod/events'
+import type { OrderedLog } from '@synod/log'
 import { systemScheduler } from '@synod/scheduler'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
 import type { StoreSubjects } from '../src/subjects/store-subjects.ts'
@@ -27,7 +28,8 @@ async function openBusyStore(coldCount = 0) {
   await machine.flush()
   const disk = Promise.withResolvers<void>()
   const slices = log.slices.bind(log)
-  const diskReads = vi.spyOn(log, 'slices').mockImplementation((...wanted) => disk.promise.then(() => slices(...wanted)))
+  const diskReads = vi.spyOn(log as Pick<OrderedLog<unknown>, 'slices'>, 'slices')
+  diskReads.mockImplementation((wanted) => disk.promise.then(() => slices(wanted)))
   const timers: (() => void)[] = []
   scheduler.at = (_time, run) => {
     timers.push(run)
