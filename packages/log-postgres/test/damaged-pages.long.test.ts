@@ -137,14 +137,14 @@ it('a repair drops a slot that has two intact versions, because it cannot tell w
   const { connectionString } = database
   const store = await withFlippedIndex(connectionString, 20)
   await store.write([{ op: 'slot', epoch: 1, ...peers(4), entry: Buffer.from('an outdated vote') }])
-  // These two differ only in their headers, which matters only for the last decided slot.
+  // These two differ only in their headers. Even an old slot's header matters: a Raft peer takes the slot's term from it.
   await store.write([5, 6].map((index) => ({ op: 'slot', epoch: 1, ...peers(index), header: Uint8Array.of(1) })))
   await run(connectionString, 'create table outdated as select * from synod_log.slots_1 where index between 3 and 6')
   await store.write([4, 5, 6].flatMap(write))
   // An old row comes back if the disk loses the write that deleted it. Slot 3 gets an identical row, which is harmless.
   await runWithoutKey(connectionString, 'insert into synod_log.slots_1 table outdated')
   await store.repair(1, [peers(2)])
-  expect(await readable(store, 6)).toEqual([1, 2, 3, 5])
+  expect(await readable(store, 6)).toEqual([1, 2, 3])
 })
 
 it.each(['entry', 'checksum'])('a slot is repaired if damage has made its column %s null', async (column) => {
