@@ -20,10 +20,20 @@ export function nativeBytes(bytes: Bytes): Bytes {
   return bytes.length > 0 ? bytes : new Uint8Array(new ArrayBuffer(1), 0, 0)
 }
 
+/** Arrays of at least this length are compared four bytes at a time. For shorter ones, creating the views costs more. */
+const wordwiseBytesMin = 512
+
 export function bytesEqual(left: Bytes, right: Bytes): boolean {
   if (left === right) return true
-  if (left.length !== right.length) return false
-  for (let at = 0; at < left.length; at++) if (left[at] !== right[at]) return false
+  const { length } = left
+  if (length !== right.length) return false
+  let at = 0
+  if (length >= wordwiseBytesMin) {
+    const leftView = new DataView(left.buffer, left.byteOffset, length)
+    const rightView = new DataView(right.buffer, right.byteOffset, length)
+    for (; at + 4 <= length; at += 4) if (leftView.getInt32(at, true) !== rightView.getInt32(at, true)) return false
+  }
+  for (; at < length; at++) if (left[at] !== right[at]) return false
   return true
 }
 

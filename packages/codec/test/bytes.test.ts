@@ -26,6 +26,23 @@ test('bytes are equal if their contents are', () => {
   )
 })
 
+test.each([511, 512, 513, 514, 515])(
+  'a difference in any one of %i bytes is found, wherever the arrays begin in their buffers',
+  (length) => {
+    const contents = Uint8Array.from({ length }, (_, at) => at % 251)
+    const left = Uint8Array.of(1, ...contents, 1).subarray(1, -1)
+    const right = Uint8Array.of(2, 2, ...contents, 2).subarray(2, -1)
+    expect(bytesEqual(left, right)).toBe(true)
+    const missed = [...contents.keys()].filter((at) => {
+      right[at] = 255
+      const isEqual = bytesEqual(left, right)
+      right[at] = contents[at]!
+      return isEqual
+    })
+    expect(missed).toEqual([])
+  },
+)
+
 test('the error has a code that callers can rely on', () => {
   expect(new MalformedError('a test')).toMatchObject({ code: 'malformed', name: 'MalformedError' })
 })
