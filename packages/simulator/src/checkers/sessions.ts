@@ -35,9 +35,9 @@ export function checkSessions(history: readonly HistoryOperation[], witness: Wit
 }
 
 /**
- * Returns the states that an operation may have seen. For an append, the interval has no upper bound, because a retry
- * can get the answer to an earlier attempt, and that answer may be older than what the session has seen since. So
- * appends only raise the bound for later reads. linearizability.ts checks their order.
+ * Returns the interval of states that an operation may have seen. For an append, the interval has no upper bound: a
+ * retry can get the answer to an earlier attempt, and the session may have seen newer states since then. So an append
+ * only raises the session's lower bound for later reads. linearizability.ts checks the order of the appends.
  */
 function intervalIn(operation: HistoryOperation, witness: Witness): Interval | undefined {
   if (operation.kind !== 'append') return intervalOf(operation, witness)
