@@ -44,8 +44,8 @@ const environments = [
 ]
 
 /**
- * `--mode long` runs the files named `*.long.test.ts`: simulated seeds, random runs against models, planted faults,
- * and most tests that start a real cluster.
+ * `--mode long` runs the files named `*.long.test.ts`, and any other mode runs the remaining files. CONTRIBUTING.md
+ * says which tests count as long.
  */
 function projectsOf(mode: string): TestProjectInlineConfiguration[] {
   const isLong = mode === 'long'

@@ -1,7 +1,7 @@
 /**
  * Builds the console into `dist`, and the page that shows how consensus works into `dist/consensus`. A build is skipped
  * if its output is already up to date. This script runs at every install, and before `pnpm start`, `pnpm demo` and
- * `pnpm test`. So a clone always serves the pages of its own working tree.
+ * the tests. So a clone always serves the pages of its own working tree.
  */
 import { existsSync, globSync, statSync } from 'node:fs'
 import { join } from 'node:path'

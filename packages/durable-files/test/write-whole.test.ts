@@ -1,4 +1,4 @@
-/** `apps/event-store/test/operations/power-failure.test.ts` checks that the files are durable. */
+/** `apps/event-store/test/operations/power-failure.long.test.ts` checks that the files are durable. */
 import { chmodSync, chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'

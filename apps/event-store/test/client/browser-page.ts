@@ -1,6 +1,6 @@
 /**
- * The code that browser.test.ts runs in a page. It uses the client as a web application would. Its functions return
- * JSON values.
+ * The code that browser.long.test.ts runs in a page. It uses the client as a web application would. Its functions
+ * return JSON values.
  */
 import { connect, UnavailableError, WrongExpectedRevisionError, type RecordedEvent } from '@synod/client'
 

@@ -1,5 +1,5 @@
 /**
- * More tests for `commands.test.ts`, which run against its node: filters, appends to several streams, streams and
+ * More tests for `commands.long.test.ts`, which run against its node: filters, appends to several streams, streams and
  * groups.
  */
 import { join } from 'node:path'
