@@ -74,8 +74,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const pages = Number(rows[0]?.pages)
   for (let from = 0; from < pages; from += pagesAtOnce) await copyPages(from, Math.min(from + pagesAtOnce, pages))
   // A slot has two intact rows if the disk has lost the deletion of the older one. If the rows differ, neither is kept,
-  // because either could be an outdated vote. This includes the header: a Raft peer that got a decided slot with an
-  // outdated term would discard the later slots that it has acknowledged.
+  // because either could be an outdated vote. The headers are compared too: a Raft peer that got a decided slot with
+  // an outdated term would discard the later slots that it has acknowledged.
   for (const row of duplicates)
     await client.query(`delete from ${target} kept using ${table} other
       where other.ctid = '${row}' and kept.epoch = other.epoch and kept.index = other.index

@@ -10,8 +10,8 @@ const largeReadsAtOnceMax = 16
 /** A read is large if it costs more than this. The unit is the cost of one small event. */
 const smallReadCostMax = 256
 /**
- * Limits the total cost of the small reads that use the database at the same time. A read counts with the cost that it
- * has when it first calls `beforeDatabase`. The size of its records is not known then, so it is not included.
+ * Limits the total cost of the small reads that use the database at the same time. Each read adds the cost that it has
+ * reached when it first calls `beforeDatabase`. The size of its records is not known then, so it is not included.
  */
 const databaseCostMax = 4096
 /** Each of those reads costs this much extra for its queries. */
