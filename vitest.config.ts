@@ -72,7 +72,6 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
 
 export default defineConfig(({ mode }) => ({
   test: {
-    passWithNoTests: true,
     reporters: ['default', 'json'],
     outputFile: { json: `test-results/${mode}.json` },
     testTimeout: 120_000,
