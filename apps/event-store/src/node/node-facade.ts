@@ -121,6 +121,10 @@ export class NodeFacade implements NodeView {
     }
   }
 
+  isOverloaded(): boolean {
+    return this.#node?.isOverloaded() ?? false
+  }
+
   async ask(member: Member): Promise<NodeAnswer | undefined> {
     return askNode(member, this.cluster, { token: await this.passes?.issue(member.id) })
   }

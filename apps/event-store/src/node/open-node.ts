@@ -22,6 +22,8 @@ export interface OpenNode {
   >
   /** Absent if the store was wiped or belongs to another node: there is nothing to read from. */
   readonly events?: EventStore
+  /** See `NodeView.isOverloaded`. */
+  isOverloaded(): boolean
   counters(): NodeCounters
   /** For each peer that is reachable but not connected, gives the reason. */
   refusals(): ReadonlyMap<NodeId, string>
@@ -75,6 +77,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
     log,
     formats: knownFormats(machine),
     ...(events !== undefined && { events }),
+    isOverloaded: () => !machine.accepting(),
     counters: () => ({
       log: log.counters(),
       store: store.counters(),

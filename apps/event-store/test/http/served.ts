@@ -123,6 +123,7 @@ export interface Served extends AsyncDisposable {
   state: 'serving' | 'unavailable' | 'wiped' | 'foreign' | 'diverged'
   /** Set while the log is split. */
   split: string | undefined
+  isOverloaded: boolean
   leader: string | null
   appliedSlot: number
   /** All changes of the cluster that were requested. */
@@ -173,11 +174,14 @@ export async function serve(
   const store = new ScriptedStore()
   const changes: Change[] = []
   const served: {
-    -readonly [Key in 'store' | 'state' | 'split' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed']: Served[Key]
+    -readonly [
+      Key in 'store' | 'state' | 'split' | 'isOverloaded' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed'
+    ]: Served[Key]
   } = {
     store,
     state: 'serving',
     split: undefined,
+    isOverloaded: false,
     leader: 'n1',
     appliedSlot: 2,
     changes,
@@ -217,6 +221,7 @@ export async function serve(
         appliedSlot: served.appliedSlot,
         position: 42,
       }),
+      isOverloaded: () => served.isOverloaded,
       ask: (member) => askNode(member, '0'.repeat(32)),
       checkUp: async () => checkup,
       store: () => store,

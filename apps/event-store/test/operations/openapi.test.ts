@@ -410,7 +410,7 @@ function viewOf({ store }: Served): Parameters<typeof openHttpServer>[0]['node']
     onChange: () => () => {},
     reconfigure,
   }
-  return { ...common, status: () => ({ state: 'serving', ...status }) }
+  return { ...common, isOverloaded: () => false, status: () => ({ state: 'serving', ...status }) }
 }
 
 interface Answer {

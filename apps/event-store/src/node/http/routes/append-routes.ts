@@ -5,6 +5,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
+import type { AppendAdmission } from '../append-admission.ts'
 import type { BytesInFlight } from '../bytes-in-flight.ts'
 import { invalidArgument } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
@@ -31,11 +32,19 @@ const common = {
 }
 
 /** `POST /append` takes a whole append. `POST /streams/{stream}` is shorthand for an append with one write. */
-export function appendRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader, inFlight: BytesInFlight): void {
+export function appendRoutes(
+  app: App,
+  node: NodeView,
+  limits: HttpLimits,
+  bodies: BodyReader,
+  inFlight: BytesInFlight,
+  admission: AppendAdmission,
+): void {
   const append = async (request: FastifyRequest, reply: FastifyReply, parse: (body: Bytes) => AppendRequest): Promise<FastifyReply> => {
     const key = idempotencyKeyOf(request)
     const store = servingStore({ node, caller: request.caller })
     const appended = await bodies.withBody(request.raw, async (body) => {
+      await admission.waitForTurn(request.raw, body.length)
       const asked = { ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }
       const extendsDeadline = appendDeadlineExtender(node, inFlight, body.length)
       return reply.inTime((signal) => store.append(asked, { signal }), { extendsDeadline })
