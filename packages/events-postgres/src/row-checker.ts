@@ -19,8 +19,8 @@ import { tableNames, type TableName } from './tables.ts'
  */
 const smallTableBytesMax = 64 * 1024 * 1024
 /**
- * Tables above `smallTableBytesMax` are counted for the first time this long after `open`. By then, the node has
- * usually caught up.
+ * How long to wait after `open` before counting the rows of a table that is larger than `smallTableBytesMax`. By then,
+ * the node has usually caught up.
  */
 const largeTableDelayMs = 60_000
 /** If a background count cannot be completed, it is repeated after this delay. */

@@ -43,7 +43,7 @@ export class SegmentReleaser {
     return this.#bytes
   }
 
-  /** How often the checkpoint could not be read, or a segment could not be released. */
+  /** The number of failed attempts to read the inner store's checkpoint or to release a segment. */
   get failures(): number {
     return this.#failures
   }
