@@ -1,34 +1,13 @@
 /** Tests that a node keeps working if it gets more appends than it can carry out. */
-import { once } from 'node:events'
-import { connect, type Socket } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { memoryReadSide, readSide } from '@synod/events/memory'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { AppendAdmission } from '../../src/node/http/append-admission.ts'
+import type { HttpError } from '../../src/node/http/http-error.ts'
 import { FrameClient } from '../connection/frame-client.ts'
 import { append, record } from '../connection/records.ts'
 import { openSoloNode } from '../connection/solo-node.ts'
-import { appendedAt, post, serve, type Served } from './served.ts'
-
-/** A node parses two such bodies in one turn of the event loop. */
-const body = JSON.stringify([{ type: 'A', data: 'x'.repeat(40_000) }])
-const request = `POST /streams/s HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-length: ${body.length}\r\n\r\n${body}`
-
-async function answerOf(socket: Socket): Promise<string> {
-  return String(await once(socket, 'data'))
-}
-
-/** Opens connections that the node has already accepted, so that their next requests can arrive in the same turn. */
-async function open({ port }: Served, count: number): Promise<Socket[]> {
-  const sockets = Array.from({ length: count }, () => connect(port, '127.0.0.1'))
-  onTestFinished(() => sockets.forEach((socket) => socket.destroy()))
-  for (const socket of sockets) socket.write('GET /health/live HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n')
-  await Promise.all(sockets.map(answerOf))
-  return sockets
-}
-
-function appendAll(sockets: readonly Socket[]): Promise<string[]> {
-  for (const socket of sockets) socket.write(request)
-  return Promise.all(sockets.map(answerOf))
-}
+import { post, serve } from './served.ts'
 
 test('a node whose read side is behind refuses appends without checking their events, until it has caught up', async () => {
   const slow = memoryReadSide()
@@ -58,49 +37,48 @@ test('a node whose read side is behind refuses appends without checking their ev
 test('an append that is refused early counts towards the alert for refused appends', async () => {
   await using served = await serve()
   served.isOverloaded = true
-  expect(await post(`${served.url}/streams/s`, body)).toMatchObject({ status: 503 })
+  expect(await post(`${served.url}/streams/s`, '[{"type":"A","data":1}]')).toMatchObject({ status: 503 })
   const metrics = await (await fetch(`${served.operatingUrl}/metrics`)).text()
   expect(metrics).toContain('synod_append_seconds_count{outcome="busy"} 1\n')
 })
 
-test('bodies that arrive together are parsed over several turns of the event loop', async () => {
-  await using served = await serve({ answerMillisecondsMax: 3_600_000 })
-  const sockets = await open(served, 20)
-  const turns: number[] = []
-  let turn = 0
-  let next = setImmediate(function count() {
-    turn++
-    next = setImmediate(count)
-  })
-  onTestFinished(() => clearImmediate(next))
-  served.store.onAppend = async () => appendedAt(turns.push(turn))
-  for (const answer of await appendAll(sockets)) expect(answer).toMatch(/^HTTP\/1.1 201/)
-  expect(new Set(turns).size).toBeGreaterThanOrEqual(9)
-})
-
-test('a body that has waited too long is refused as busy and is not appended, and the node recovers', async () => {
-  await using served = await serve({ answerMillisecondsMax: 3000 })
-  const sockets = await open(served, 10)
-  vi.useFakeTimers({ toFake: ['performance'] })
-  onTestFinished(() => void vi.useRealTimers())
-  served.store.onAppend = async () => {
-    vi.advanceTimersByTime(1000)
-    return appendedAt(1)
+describe('an HTTP append that arrives while 16 large ones are in progress', () => {
+  /** Starts the 16 appends. `finish` ends them with an error, which has to free their room as a success would. */
+  function fill(answerMillisecondsMax = 3_600_000) {
+    const node = { isOverloaded: vi.fn(() => false) }
+    const admission = new AppendAdmission(node, { answerMillisecondsMax })
+    const ended = Promise.withResolvers<never>()
+    const large = vi.fn(() => ended.promise)
+    for (let count = 0; count < 16; count++) admission.run(8_000_000, new AbortController().signal, large).catch(() => {})
+    expect(large).toHaveBeenCalledTimes(16)
+    const client = new AbortController()
+    const append = vi.fn(async () => 'appended')
+    const outcome = admission.run(100, client.signal, append).catch((error: HttpError) => error.code)
+    return { node, client, append, outcome, finish: () => ended.reject(new Error('refused')) }
   }
-  const refused = (await appendAll(sockets)).filter((answer) => !answer.startsWith('HTTP/1.1 201'))
-  expect(refused.length).toBeGreaterThan(0)
-  for (const answer of refused) expect(answer).toMatch(/^HTTP\/1.1 503.*retry-after.*"busy"/is)
-  expect(served.store.appends).toHaveLength(sockets.length - refused.length)
-  expect(await post(`${served.url}/streams/s`, body)).toMatchObject({ status: 201 })
-})
 
-test('a body is not appended if its client leaves while the body is waiting', async () => {
-  await using served = await serve({ answerMillisecondsMax: 3_600_000 })
-  const sockets = await open(served, 40)
-  for (const socket of sockets) socket.write(request)
-  await Promise.race(sockets.map(answerOf))
-  for (const socket of sockets) socket.destroy()
-  // This body waits behind all the others.
-  expect(await post(`${served.url}/streams/s`, body)).toMatchObject({ status: 201 })
-  expect(served.store.appends.length).toBeLessThan(sockets.length / 2)
+  test('waits until one of them has ended', async () => {
+    const { append, outcome, finish } = fill()
+    await sleep(1)
+    expect(append).not.toHaveBeenCalled()
+    finish()
+    expect(await outcome).toBe('appended')
+  })
+
+  test('is refused if it has to wait too long', async () => {
+    expect(await fill(20).outcome).toBe('busy')
+  })
+
+  test('stops waiting if its client leaves', async () => {
+    const { client, outcome } = fill()
+    client.abort()
+    expect(await outcome).toBe('busy')
+  })
+
+  test('is refused if the node has become overloaded in the meantime', async () => {
+    const { node, outcome, finish } = fill()
+    node.isOverloaded.mockReturnValue(true)
+    finish()
+    expect(await outcome).toBe('busy')
+  })
 })

@@ -43,11 +43,11 @@ export function appendRoutes(
   const append = async (request: FastifyRequest, reply: FastifyReply, parse: (body: Bytes) => AppendRequest): Promise<FastifyReply> => {
     const key = idempotencyKeyOf(request)
     const store = servingStore({ node, caller: request.caller })
-    const appended = await bodies.withBody(request.raw, async (body) => {
-      await admission.waitForTurn(request.raw, body.length)
-      const asked = { ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }
+    const appended = await bodies.withBody(request.raw, (body) => {
+      const parseAndAppend = (signal: AbortSignal): Promise<Appended> =>
+        store.append({ ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }, { signal })
       const extendsDeadline = appendDeadlineExtender(node, inFlight, body.length)
-      return reply.inTime((signal) => store.append(asked, { signal }), { extendsDeadline })
+      return reply.inTime((signal) => admission.run(body.length, signal, () => parseAndAppend(signal)), { extendsDeadline })
     })
     return reply.code(201).send(appended)
   }
