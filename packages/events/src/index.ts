@@ -26,7 +26,6 @@ export { openEventStore, type OpenedEventStore } from './open-event-store.ts'
 export { startReclaiming, type Reclaiming } from './reclaim/start-reclaiming.ts'
 export { startTicking, type Ticking } from './retention/start-ticking.ts'
 export { keyFolder, memoryKeyStore, type KeyStore } from './subjects/key-store.ts'
-export { Semaphore } from './semaphore.ts'
 
 // Tools that read a log or a backup.
 export { requestedActions, requestedChanges, type RequestedChange } from './audit/requested-changes.ts'

@@ -32,12 +32,20 @@ interface OpenEventStoreOptions {
   readonly node?: string
 }
 
+/** A node is overloaded if this many of the events that it has proposed are waiting for their verdicts. */
+const pendingEventsMax = 65_536
+
 export interface OpenedEventStore extends EventStore {
   /**
    * The current numbers of subscriptions, pages, waiting reads and groups, with their limits. The names matter: the
    * node's metrics look up some counters by name, and export the rest with the name as a label.
    */
   counters(): Readonly<Record<string, number>>
+  /**
+   * Whether too many events are waiting for the log or for the read side. A node then refuses appends before it spends
+   * time on parsing them.
+   */
+  isOverloaded(): boolean
 }
 
 /** The objects that are shared by all operations of a store: appends, reads, subscriptions, groups and changes. */
@@ -92,6 +100,7 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
     subjects,
     position: () => machine.position(),
     counters: () => ({ ...subscriptions.counters(), ...barrier.counters(), ...groups.counters() }),
+    isOverloaded: () => proposer.pendingEvents >= pendingEventsMax || !machine.accepting(),
     close: () => (closing ??= close()),
   }
 }

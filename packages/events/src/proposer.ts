@@ -10,9 +10,15 @@ import type { ChangeOptions } from './event-store.ts'
 export class Proposer {
   readonly #log: OrderedLog<Verdict>
   #closed = false
+  #pendingEvents = 0
 
   constructor(log: OrderedLog<Verdict>) {
     this.#log = log
+  }
+
+  /** The number of events in the commands that are waiting for their verdicts. */
+  get pendingEvents(): number {
+    return this.#pendingEvents
   }
 
   close(): void {
@@ -32,9 +38,14 @@ export class Proposer {
   /** Proposes the command and returns the state machine's verdict. On failure, rejects with an EventStoreError. */
   async propose(command: Envelope, options: { readonly signal?: AbortSignal }): Promise<Verdict> {
     this.checkOpen()
-    const outcome = await this.#log.propose(command, options)
-    if (outcome.kind !== 'answered') throw outcomeError(outcome)
-    return outcome.output
+    this.#pendingEvents += command.blobs.length
+    try {
+      const outcome = await this.#log.propose(command, options)
+      if (outcome.kind !== 'answered') throw outcomeError(outcome)
+      return outcome.output
+    } finally {
+      this.#pendingEvents -= command.blobs.length
+    }
   }
 }
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { decodeRecord } from '@synod/event-record'
-import { EventStoreError, type ReadSide } from '@synod/events'
+import { EventStoreError, type OpenedEventStore, type ReadSide } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
-import { appendEvents, event, openNode, uuid, type TestAppend, type TestEvent } from './node.ts'
+import { appendEvents, event, openNode, toRequest, uuid, type TestAppend, type TestEvent } from './node.ts'
 
 const local = { consistency: 'local', limit: 100 } as const
 
@@ -289,4 +289,18 @@ test('without a quorum, a linearizable read fails, and a local one does not', as
   log.isolated = true
   await expect(store.readAll({ limit: 1, consistency: 'linearizable' })).rejects.toMatchObject({ code: 'unavailable' })
   expect(await store.readAll({ limit: 1, consistency: 'local' })).toHaveLength(1)
+})
+
+test('the store is overloaded while 65,536 events are waiting for the log', async () => {
+  const { log, ...node } = await openNode()
+  const store = node.store as OpenedEventStore
+  const outcome = Promise.withResolvers<{ kind: 'never'; why: 'notServing' }>()
+  log.propose = () => outcome.promise
+  const request = toRequest({ writes: [{ stream: 'a', expected: 'any', events: Array.from({ length: 4096 }, () => event('x')) }] })
+  const appends: Promise<unknown>[] = []
+  while (!store.isOverloaded() && appends.length < 20) appends.push(store.append(request))
+  expect(appends).toHaveLength(16)
+  outcome.resolve({ kind: 'never', why: 'notServing' })
+  await Promise.allSettled(appends)
+  expect(store.isOverloaded()).toBe(false)
 })

@@ -24,7 +24,7 @@ export interface NodeView {
   /** The name of the transport package. */
   readonly transport: string
   status(): NodeStatus
-  /** Whether the node refuses appends at the moment, because too many events are waiting for its read side. */
+  /** See `OpenedEventStore.isOverloaded`. False while the node has no event store. */
   isOverloaded(): boolean
   /**
    * Asks another member for its state. Resolves with undefined if there is no answer, or if the answer is not from that

@@ -22,7 +22,6 @@ export interface OpenNode {
   >
   /** Absent if the store was wiped or belongs to another node: there is nothing to read from. */
   readonly events?: EventStore
-  /** See `NodeView.isOverloaded`. */
   isOverloaded(): boolean
   counters(): NodeCounters
   /** For each peer that is reachable but not connected, gives the reason. */
@@ -77,7 +76,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
     log,
     formats: knownFormats(machine),
     ...(events !== undefined && { events }),
-    isOverloaded: () => !machine.accepting(),
+    isOverloaded: () => events?.isOverloaded() ?? false,
     counters: () => ({
       log: log.counters(),
       store: store.counters(),

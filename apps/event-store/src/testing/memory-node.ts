@@ -16,7 +16,7 @@ import { memoryNetwork } from '@synod/transport/memory'
 import { randomId } from '../config/random-id.ts'
 import { nodeConfigSchema } from '../config/node-config.ts'
 import { ConnectionServer } from '../node/connection/connection-server.ts'
-import { AppendAdmission } from '../node/http/append-admission.ts'
+import { appendAdmission } from '../node/http/append-admission.ts'
 import { BytesInFlight } from '../node/http/bytes-in-flight.ts'
 import { OpenSubscriptions } from '../node/http/open-subscriptions.ts'
 import { NodeFacade } from '../node/node-facade.ts'
@@ -54,7 +54,7 @@ export async function startMemoryNode(): Promise<MemoryNode> {
     node: facade,
     limits,
     bytes: new BytesInFlight(limits.bodyBytesInFlightMax),
-    admission: new AppendAdmission(facade, limits),
+    admitAppend: appendAdmission(facade),
     subscriptions: new OpenSubscriptions(limits.subscriptionsMax),
     logger: { warn: (details: object, message?: string) => console.warn(message, details) },
     onRefused: () => {},

@@ -1,9 +1,6 @@
-/** Tests that a node keeps working if it gets more appends than it can carry out. */
-import { setTimeout as sleep } from 'node:timers/promises'
+/** Tests that an overloaded node refuses appends before it spends time on them. */
 import { memoryReadSide, readSide } from '@synod/events/memory'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { AppendAdmission } from '../../src/node/http/append-admission.ts'
-import type { HttpError } from '../../src/node/http/http-error.ts'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { FrameClient } from '../connection/frame-client.ts'
 import { append, record } from '../connection/records.ts'
 import { openSoloNode } from '../connection/solo-node.ts'
@@ -40,45 +37,4 @@ test('an append that is refused early counts towards the alert for refused appen
   expect(await post(`${served.url}/streams/s`, '[{"type":"A","data":1}]')).toMatchObject({ status: 503 })
   const metrics = await (await fetch(`${served.operatingUrl}/metrics`)).text()
   expect(metrics).toContain('synod_append_seconds_count{outcome="busy"} 1\n')
-})
-
-describe('an HTTP append that arrives while 16 large ones are in progress', () => {
-  /** Starts the 16 appends. `finish` ends them with an error, which has to free their room as a success would. */
-  function fill(answerMillisecondsMax = 3_600_000) {
-    const node = { isOverloaded: vi.fn(() => false) }
-    const admission = new AppendAdmission(node, { answerMillisecondsMax })
-    const ended = Promise.withResolvers<never>()
-    const large = vi.fn(() => ended.promise)
-    for (let count = 0; count < 16; count++) admission.run(8_000_000, new AbortController().signal, large).catch(() => {})
-    expect(large).toHaveBeenCalledTimes(16)
-    const client = new AbortController()
-    const append = vi.fn(async () => 'appended')
-    const outcome = admission.run(100, client.signal, append).catch((error: HttpError) => error.code)
-    return { node, client, append, outcome, finish: () => ended.reject(new Error('refused')) }
-  }
-
-  test('waits until one of them has ended', async () => {
-    const { append, outcome, finish } = fill()
-    await sleep(1)
-    expect(append).not.toHaveBeenCalled()
-    finish()
-    expect(await outcome).toBe('appended')
-  })
-
-  test('is refused if it has to wait too long', async () => {
-    expect(await fill(20).outcome).toBe('busy')
-  })
-
-  test('stops waiting if its client leaves', async () => {
-    const { client, outcome } = fill()
-    client.abort()
-    expect(await outcome).toBe('busy')
-  })
-
-  test('is refused if the node has become overloaded in the meantime', async () => {
-    const { node, outcome, finish } = fill()
-    node.isOverloaded.mockReturnValue(true)
-    finish()
-    expect(await outcome).toBe('busy')
-  })
 })

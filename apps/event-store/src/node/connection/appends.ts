@@ -92,10 +92,10 @@ export class FrameAppends {
 
   /** Starts an append. Throws synchronously if the append is refused immediately. */
   #append(message: AppendMessage): Promise<Appended> {
-    const { limits, requests, bytes, admission } = this.#parts
+    const { limits, requests, bytes, admitAppend } = this.#parts
     requests.requireRoom()
     this.#store ??= servingStore(this.#parts)
-    admission.requireRoom()
+    admitAppend()
     this.#holdsBytes ||= bytes.take(this.#frameBytes)
     if (!this.#holdsBytes) throw busy(tooMuchInFlight)
     const { signal } = this.#controller

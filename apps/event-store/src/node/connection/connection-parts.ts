@@ -1,6 +1,6 @@
 import type { RequestNumber } from '@synod/client-protocol'
 import type { HttpLimits } from '../../config/node-config.ts'
-import type { AppendAdmission } from '../http/append-admission.ts'
+import type { AdmitAppend } from '../http/append-admission.ts'
 import type { BytesInFlight } from '../http/bytes-in-flight.ts'
 import type { OpenSubscriptions } from '../http/open-subscriptions.ts'
 import type { Caller } from '../access/caller.ts'
@@ -16,7 +16,7 @@ export interface SharedParts {
   readonly node: NodeView
   readonly limits: HttpLimits
   readonly bytes: BytesInFlight
-  readonly admission: AppendAdmission
+  readonly admitAppend: AdmitAppend
   readonly subscriptions: OpenSubscriptions
   readonly budget: SendBudget
   /** The number of frames that all connections have received and sent so far. */

@@ -12,7 +12,7 @@ import type { HttpLimits } from '../../config/node-config.ts'
 import { openAccess, type Access } from '../access/access.ts'
 import type { Audit } from '../access/audit.ts'
 import type { Caller } from '../access/caller.ts'
-import type { AppendAdmission } from '../http/append-admission.ts'
+import type { AdmitAppend } from '../http/append-admission.ts'
 import type { BytesInFlight } from '../http/bytes-in-flight.ts'
 import { HttpError, invalidArgument, unavailable } from '../http/http-error.ts'
 import type { App } from '../http/http-listener.ts'
@@ -31,7 +31,7 @@ export interface ConnectionServerOptions {
   readonly node: NodeView
   readonly limits: HttpLimits
   readonly bytes: BytesInFlight
-  readonly admission: AppendAdmission
+  readonly admitAppend: AdmitAppend
   readonly subscriptions: OpenSubscriptions
   readonly logger: Pick<FastifyBaseLogger, 'warn'>
   /** Access control. By default, every caller may do everything. */
@@ -75,13 +75,13 @@ export class ConnectionServer {
   #isStopping = false
 
   constructor(options: ConnectionServerOptions) {
-    const { node, limits, bytes, admission, subscriptions } = options
+    const { node, limits, bytes, admitAppend, subscriptions } = options
     this.#options = options
     this.#shared = {
       node,
       limits,
       bytes,
-      admission,
+      admitAppend,
       subscriptions,
       budget: new SendBudget(limits.sendBytesMax, () => this.#dropSlowest()),
       traffic: { framesIn: 0, framesOut: 0 },

@@ -9,7 +9,7 @@ import { ConnectionServer } from '../connection/connection-server.ts'
 import { groupSizes } from '../metrics/metrics-source.ts'
 import { NodeMetrics } from '../metrics/node-metrics.ts'
 import type { NodeView } from '../node-view.ts'
-import { AppendAdmission } from './append-admission.ts'
+import { appendAdmission } from './append-admission.ts'
 import { appendRoutes } from './routes/append-routes.ts'
 import { BytesInFlight } from './bytes-in-flight.ts'
 import { clusterRoutes } from './routes/cluster-routes.ts'
@@ -44,9 +44,9 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
   const { metrics = new NodeMetrics(options.node), node, access = openAccess, audit, limits, logger } = options
   const subscriptions = new OpenSubscriptions(limits.subscriptionsMax)
   const bytes = new BytesInFlight(limits.bodyBytesInFlightMax)
-  const admission = new AppendAdmission(node, limits, () => metrics.appended('busy', 0))
+  const admitAppend = appendAdmission(node, () => metrics.appended('busy', 0))
   const onRefused = (code: string): void => metrics.refused(code)
-  const connections = new ConnectionServer({ node, access, audit, limits, bytes, admission, subscriptions, logger, onRefused })
+  const connections = new ConnectionServer({ node, access, audit, limits, bytes, admitAppend, subscriptions, logger, onRefused })
   const listener = await openListener(options, {
     metrics,
     register,
@@ -75,7 +75,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
       groups: await groupSizes(() => node.store(anyone)),
     }))
     openapiRoute(app)
-    appendRoutes(app, node, limits, bodies, bytes, admission)
+    appendRoutes(app, node, limits, bodies, bytes, admitAppend)
     readRoutes(app, node)
     streamRoutes(app, node, bodies)
     subjectRoutes(app, node)

@@ -5,7 +5,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
-import type { AppendAdmission } from '../append-admission.ts'
+import type { AdmitAppend } from '../append-admission.ts'
 import type { BytesInFlight } from '../bytes-in-flight.ts'
 import { invalidArgument } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
@@ -38,16 +38,16 @@ export function appendRoutes(
   limits: HttpLimits,
   bodies: BodyReader,
   inFlight: BytesInFlight,
-  admission: AppendAdmission,
+  admitAppend: AdmitAppend,
 ): void {
   const append = async (request: FastifyRequest, reply: FastifyReply, parse: (body: Bytes) => AppendRequest): Promise<FastifyReply> => {
     const key = idempotencyKeyOf(request)
     const store = servingStore({ node, caller: request.caller })
-    const appended = await bodies.withBody(request.raw, (body) => {
-      const parseAndAppend = (signal: AbortSignal): Promise<Appended> =>
-        store.append({ ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }, { signal })
+    const appended = await bodies.withBody(request.raw, async (body) => {
+      admitAppend()
+      const asked = { ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }
       const extendsDeadline = appendDeadlineExtender(node, inFlight, body.length)
-      return reply.inTime((signal) => admission.run(body.length, signal, () => parseAndAppend(signal)), { extendsDeadline })
+      return reply.inTime((signal) => store.append(asked, { signal }), { extendsDeadline })
     })
     return reply.code(201).send(appended)
   }
