@@ -32,9 +32,6 @@ interface OpenEventStoreOptions {
   readonly node?: string
 }
 
-/** A node is overloaded if this many of the events that it has proposed are waiting for their verdicts. */
-const pendingEventsMax = 65_536
-
 export interface OpenedEventStore extends EventStore {
   /**
    * The current numbers of subscriptions, pages, waiting reads and groups, with their limits. The names matter: the
@@ -42,10 +39,10 @@ export interface OpenedEventStore extends EventStore {
    */
   counters(): Readonly<Record<string, number>>
   /**
-   * Whether too many events are waiting for the log or for the read side. A node then refuses appends before it spends
-   * time on parsing them.
+   * Whether the read side is too far behind to accept an append, or at least `pendingEventsMax` of this node's events
+   * are waiting for the log.
    */
-  isOverloaded(): boolean
+  isOverloaded(pendingEventsMax: number): boolean
 }
 
 /** The objects that are shared by all operations of a store: appends, reads, subscriptions, groups and changes. */
@@ -100,7 +97,7 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
     subjects,
     position: () => machine.position(),
     counters: () => ({ ...subscriptions.counters(), ...barrier.counters(), ...groups.counters() }),
-    isOverloaded: () => proposer.pendingEvents >= pendingEventsMax || !machine.accepting(),
+    isOverloaded: (pendingEventsMax) => proposer.pendingEvents >= pendingEventsMax || !machine.accepting(),
     close: () => (closing ??= close()),
   }
 }

@@ -291,16 +291,16 @@ test('without a quorum, a linearizable read fails, and a local one does not', as
   expect(await store.readAll({ limit: 1, consistency: 'local' })).toHaveLength(1)
 })
 
-test('the store is overloaded while 65,536 events are waiting for the log', async () => {
+test('the store is overloaded while too many events are waiting for the log', async () => {
   const { log, ...node } = await openNode()
   const store = node.store as OpenedEventStore
   const outcome = Promise.withResolvers<{ kind: 'never'; why: 'notServing' }>()
   log.propose = () => outcome.promise
-  const request = toRequest({ writes: [{ stream: 'a', expected: 'any', events: Array.from({ length: 4096 }, () => event('x')) }] })
+  const request = toRequest({ writes: [{ stream: 'a', expected: 'any', events: [event('x'), event('y')] }] })
   const appends: Promise<unknown>[] = []
-  while (!store.isOverloaded() && appends.length < 20) appends.push(store.append(request))
-  expect(appends).toHaveLength(16)
+  while (!store.isOverloaded(6) && appends.length < 20) appends.push(store.append(request))
+  expect(appends).toHaveLength(3)
   outcome.resolve({ kind: 'never', why: 'notServing' })
   await Promise.allSettled(appends)
-  expect(store.isOverloaded()).toBe(false)
+  expect(store.isOverloaded(1)).toBe(false)
 })

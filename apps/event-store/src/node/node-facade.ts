@@ -121,8 +121,8 @@ export class NodeFacade implements NodeView {
     }
   }
 
-  isOverloaded(): boolean {
-    return this.#node?.isOverloaded() ?? false
+  isOverloaded(pendingEventsMax: number): boolean {
+    return this.#node?.isOverloaded(pendingEventsMax) ?? false
   }
 
   async ask(member: Member): Promise<NodeAnswer | undefined> {

@@ -25,7 +25,7 @@ export interface NodeView {
   readonly transport: string
   status(): NodeStatus
   /** See `OpenedEventStore.isOverloaded`. False while the node has no event store. */
-  isOverloaded(): boolean
+  isOverloaded(pendingEventsMax: number): boolean
   /**
    * Asks another member for its state. Resolves with undefined if there is no answer, or if the answer is not from that
    * member.

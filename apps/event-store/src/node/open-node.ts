@@ -22,7 +22,7 @@ export interface OpenNode {
   >
   /** Absent if the store was wiped or belongs to another node: there is nothing to read from. */
   readonly events?: EventStore
-  isOverloaded(): boolean
+  isOverloaded(pendingEventsMax: number): boolean
   counters(): NodeCounters
   /** For each peer that is reachable but not connected, gives the reason. */
   refusals(): ReadonlyMap<NodeId, string>
@@ -76,7 +76,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
     log,
     formats: knownFormats(machine),
     ...(events !== undefined && { events }),
-    isOverloaded: () => events?.isOverloaded() ?? false,
+    isOverloaded: (pendingEventsMax) => events?.isOverloaded(pendingEventsMax) ?? false,
     counters: () => ({
       log: log.counters(),
       store: store.counters(),

@@ -23,17 +23,20 @@ test('a node whose read side is behind refuses appends without checking their ev
   }
 
   const large = JSON.stringify([{ type: 'A', data: 'x'.repeat(1_000_000) }])
-  for (let sent = 0; sent < 50 && !node.life.isOverloaded(); sent++) await post(`${node.url}/streams/s`, large)
+  for (let sent = 0; sent < 50 && !node.life.isOverloaded(Infinity); sent++) await post(`${node.url}/streams/s`, large)
   expect(await sendMalformed(1)).toEqual(['busy', 'busy'])
 
   stall.resolve()
-  await expect.poll(() => node.life.isOverloaded()).toBe(false)
+  await expect.poll(() => node.life.isOverloaded(Infinity)).toBe(false)
   expect(await sendMalformed(2)).toEqual(['invalid_argument', 'invalid_argument'])
 })
 
-test('an append that is refused early counts towards the alert for refused appends', async () => {
+test('if many events are waiting for the log, a node refuses only HTTP appends, and counts them for the alert', async () => {
   await using served = await serve()
-  served.isOverloaded = true
+  served.pendingEvents = 65_536
+  await using client = await FrameClient.connect(served.port)
+  client.send(append(1))
+  expect(await client.next('appended')).toMatchObject({ request: 1 })
   expect(await post(`${served.url}/streams/s`, '[{"type":"A","data":1}]')).toMatchObject({ status: 503 })
   const metrics = await (await fetch(`${served.operatingUrl}/metrics`)).text()
   expect(metrics).toContain('synod_append_seconds_count{outcome="busy"} 1\n')

@@ -123,7 +123,8 @@ export interface Served extends AsyncDisposable {
   state: 'serving' | 'unavailable' | 'wiped' | 'foreign' | 'diverged'
   /** Set while the log is split. */
   split: string | undefined
-  isOverloaded: boolean
+  /** The number of events that are waiting for the log. */
+  pendingEvents: number
   leader: string | null
   appliedSlot: number
   /** All changes of the cluster that were requested. */
@@ -175,13 +176,13 @@ export async function serve(
   const changes: Change[] = []
   const served: {
     -readonly [
-      Key in 'store' | 'state' | 'split' | 'isOverloaded' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed'
+      Key in 'store' | 'state' | 'split' | 'pendingEvents' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed'
     ]: Served[Key]
   } = {
     store,
     state: 'serving',
     split: undefined,
-    isOverloaded: false,
+    pendingEvents: 0,
     leader: 'n1',
     appliedSlot: 2,
     changes,
@@ -221,7 +222,7 @@ export async function serve(
         appliedSlot: served.appliedSlot,
         position: 42,
       }),
-      isOverloaded: () => served.isOverloaded,
+      isOverloaded: (pendingEventsMax) => served.pendingEvents >= pendingEventsMax,
       ask: (member) => askNode(member, '0'.repeat(32)),
       checkUp: async () => checkup,
       store: () => store,

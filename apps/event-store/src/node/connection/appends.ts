@@ -95,7 +95,7 @@ export class FrameAppends {
     const { limits, requests, bytes, admitAppend } = this.#parts
     requests.requireRoom()
     this.#store ??= servingStore(this.#parts)
-    admitAppend()
+    admitAppend('connection')
     this.#holdsBytes ||= bytes.take(this.#frameBytes)
     if (!this.#holdsBytes) throw busy(tooMuchInFlight)
     const { signal } = this.#controller

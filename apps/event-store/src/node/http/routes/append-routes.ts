@@ -44,7 +44,7 @@ export function appendRoutes(
     const key = idempotencyKeyOf(request)
     const store = servingStore({ node, caller: request.caller })
     const appended = await bodies.withBody(request.raw, async (body) => {
-      admitAppend()
+      admitAppend('http')
       const asked = { ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }
       const extendsDeadline = appendDeadlineExtender(node, inFlight, body.length)
       return reply.inTime((signal) => store.append(asked, { signal }), { extendsDeadline })
