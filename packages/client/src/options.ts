@@ -30,14 +30,20 @@ export interface ConnectOptions {
    * `streamInfo` or `deleteStream`, in milliseconds. Defaults to 30,000.
    */
   readonly readTimeout?: number
-  /** The maximum number of appends that are sent but not yet answered. Further appends wait. Defaults to 1,024. */
+  /**
+   * The maximum number of appends that are sent but not yet answered, including those that a busy node has refused.
+   * Further appends wait. Defaults to 1,024.
+   */
   readonly appendsInFlightMax?: number
   /**
    * Like `appendsInFlightMax`, but limits the total size of the events, in bytes. An append larger than this is sent
    * alone. Defaults to 16 MiB.
    */
   readonly appendBytesInFlightMax?: number
-  /** The maximum number of appends that wait to be sent. Further appends fail with a BusyError. Defaults to 16,384. */
+  /**
+   * The maximum number of appends that are waiting to be sent or retried. Further appends fail with a BusyError. Defaults
+   * to 16,384.
+   */
   readonly appendsWaitingMax?: number
   /** Like `appendsWaitingMax`, but limits the total size of the events, in bytes. Defaults to 64 MiB. */
   readonly appendBytesWaitingMax?: number

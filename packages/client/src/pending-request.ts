@@ -21,13 +21,15 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   readonly bytes: number
   readonly signal: AbortSignal | undefined
   graceTicks = 0
-  /** Whether the last answer was a refusal from a node that was too busy. */
-  protected wasBusy = false
+  /** Whether the last answer was `busy`, or the request timed out in the queue because the node was busy. */
+  wasBusy = false
   /** Whether an earlier attempt may have been carried out. See `onInDoubt`. */
   protected isInDoubt = false
 
   // The lane manages the fields below.
   lane: RequestLane | undefined
+  /** The lane numbers its requests in the order in which they were submitted. */
+  sequence = 0
   dueTick = 0
   /** The connection on which the request is in flight. `number` identifies the request on that connection. */
   connection: NodeConnection | undefined
@@ -83,7 +85,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
     const problem = isRefused ? `${answer.code}: ${answer.message}` : `it answered with a message of kind ${answer.kind}`
     // A busy node has certainly not carried out the request, so there is no doubt.
     if (!this.wasBusy) this.onInDoubt(problem)
-    if (!this.#isSettled) this.lane?.onRefused(this, problem, this.wasBusy)
+    if (!this.#isSettled) this.lane?.onRefused(this, problem)
   }
 
   /** The abort signal's listener. */

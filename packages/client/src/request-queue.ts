@@ -1,9 +1,6 @@
 import type { PendingRequest } from './pending-request.ts'
 
-/**
- * A first-in, first-out queue from which any request can be removed in constant time. A request is in at most one
- * queue.
- */
+/** A queue from which any request can be removed in constant time. A request is in at most one queue. */
 export class RequestQueue {
   first: PendingRequest<unknown> | undefined
   size = 0
@@ -11,14 +8,14 @@ export class RequestQueue {
   #last: PendingRequest<unknown> | undefined
 
   push(request: PendingRequest<unknown>): void {
-    request.queue = this
-    request.previous = this.#last
-    request.next = undefined
-    if (this.#last === undefined) this.first = request
-    else this.#last.next = request
-    this.#last = request
-    this.size++
-    this.bytes += request.bytes
+    this.#insertAfter(this.#last, request)
+  }
+
+  /** Adds a request to a queue that is sorted by age, oldest first. */
+  insertByAge(request: PendingRequest<unknown>): void {
+    let previous = this.#last
+    while (previous !== undefined && previous.sequence > request.sequence) previous = previous.previous
+    this.#insertAfter(previous, request)
   }
 
   remove(request: PendingRequest<unknown>): void {
@@ -32,11 +29,24 @@ export class RequestQueue {
     this.bytes -= request.bytes
   }
 
-  /** Moves all requests to the end of another queue. */
-  moveTo(other: RequestQueue): void {
-    for (let request = this.first; request !== undefined; request = this.first) {
+  /** Moves up to `count` requests from the front of this queue to the end of another queue. */
+  moveTo(other: RequestQueue, count = Infinity): void {
+    for (let request = this.first; request !== undefined && count-- > 0; request = this.first) {
       this.remove(request)
       other.push(request)
     }
+  }
+
+  #insertAfter(previous: PendingRequest<unknown> | undefined, request: PendingRequest<unknown>): void {
+    const next = previous === undefined ? this.first : previous.next
+    request.queue = this
+    request.previous = previous
+    request.next = next
+    if (previous === undefined) this.first = request
+    else previous.next = request
+    if (next === undefined) this.#last = request
+    else next.previous = request
+    this.size++
+    this.bytes += request.bytes
   }
 }
