@@ -28,5 +28,6 @@ export {
   type Codec,
   type Shape,
 } from './shapes.ts'
+export { splitIntoBatches } from './split-into-batches.ts'
 export { VarintReader, varintBytesMax, writeVarint } from './varint.ts'
 export { asError, messageOf, recogniseByName } from './thrown-values.ts'

@@ -2,8 +2,8 @@
  * Stores each cell as a row. A flush replaces and removes a few of these rows in its transaction. Keys are stored as
  * bytes, so Postgres sorts them as bytes.
  */
+import { splitIntoBatches } from '@synod/codec'
 import type { Cell } from '@synod/events'
-import { splitIntoBatches } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { requireNamed, wrongRow } from './row.ts'
 

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto'
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { rotateLog } from './rotate-log.ts'
 import { startInBackground } from './background-server.ts'
 import { findNats } from './find-program.ts'
 import { freePort } from './free-port.ts'
@@ -54,8 +55,6 @@ export interface NatsServer extends AsyncDisposable {
   kill(): Promise<void>
 }
 
-const logBytesMax = 16 * 1024 * 1024
-
 /**
  * Starts a real nats-server on loopback. The server exits soon after this process does, even if this process is killed.
  * Resolves when the server accepts clients. In a cluster, JetStream becomes ready later, when a majority of the servers
@@ -74,7 +73,7 @@ export async function startNats(options: NatsOptions = {}): Promise<NatsServer> 
   const logFile = join(dataDir, 'nats.log')
   const pidFile = join(dataDir, 'nats.pid')
   const configFile = join(dataDir, 'nats.conf')
-  if ((statSync(logFile, { throwIfNoEntry: false })?.size ?? 0) > logBytesMax) renameSync(logFile, `${logFile}.1`)
+  rotateLog(logFile)
   writeFileSync(configFile, natsConfig(options), { mode: 0o600 })
   const { jetstream, cluster } = options
   const parameters = ['--addr', host, '--port', String(port), '--http_port', String(monitorPort), '--name', name]

@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
-import { closeSync, existsSync, fstatSync, mkdirSync, openSync, readFileSync, renameSync, statSync } from 'node:fs'
+import { closeSync, fstatSync, mkdirSync, openSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { rotateLog } from './rotate-log.ts'
 import { lockFolder } from './folder-lock.ts'
 import { findPostgres, type PostgresPrograms } from './find-postgres.ts'
 import { freePort } from './free-port.ts'
@@ -47,8 +48,6 @@ export interface PostgresServer {
   /** Kills the postmaster and its children with SIGKILL, to test recovery from a crash. */
   kill(): Promise<void>
 }
-
-const logBytesMax = 16 * 1024 * 1024
 
 /**
  * Starts Postgres on loopback. It runs in its own session, so that Ctrl-C at the terminal does not stop it before this
@@ -114,7 +113,7 @@ async function spawnPostgres(
   options: PostgresOptions,
 ): Promise<Started> {
   const logFile = `${folder}.log`
-  if (existsSync(logFile) && statSync(logFile).size > logBytesMax) renameSync(logFile, `${logFile}.1`)
+  rotateLog(logFile)
   const log = openSync(logFile, 'a', 0o600)
   const logFrom = fstatSync(log).size
   const seen = openForServer(folder)

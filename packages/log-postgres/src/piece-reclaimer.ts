@@ -12,8 +12,8 @@
  */
 import { StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import { checkKept, reclaimedError } from '@synod/log/store-parts'
-import type { Bytes } from '@synod/codec'
-import { dropUnlessLocked, splitIntoBatches } from '@synod/postgres-schema'
+import { splitIntoBatches, type Bytes } from '@synod/codec'
+import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { JobQueue } from '@synod/scheduler'
 import type { KnownPiece, PieceRow } from './piece-directory.ts'

@@ -8,16 +8,8 @@
  * The key of each row is compared with what the query asked for. If a disk has filled a page with zeros, Postgres reuses
  * the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not notice.
  */
-import {
-  applySessionSettings,
-  connectionOptions,
-  openPool,
-  readRows,
-  retry,
-  splitIntoBatches,
-  type CopiedRow,
-} from '@synod/postgres-schema'
-import { plainBytes, type Bytes } from '@synod/codec'
+import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
+import { plainBytes, splitIntoBatches, type Bytes } from '@synod/codec'
 import { StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
 import { KeptSizeChecker, missingSlice, missingSlot, reclaimedError } from '@synod/log/store-parts'
 import type pg from 'pg'

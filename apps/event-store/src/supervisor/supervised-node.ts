@@ -6,10 +6,10 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, existsSync, openSync, renameSync, statSync } from 'node:fs'
+import { closeSync, openSync } from 'node:fs'
 import { constants, getPriority, setPriority } from 'node:os'
 import { extname, join } from 'node:path'
-import { startPostgres, type PostgresServer } from '@synod/local-servers'
+import { startPostgres, rotateLog, type PostgresServer } from '@synod/local-servers'
 import { configVariables } from '../config/read-node-config.ts'
 import { exitCodes } from '../exit-codes.ts'
 import type { OptionsAnswer, OptionsQuestion } from '../node/complete-change.ts'
@@ -45,7 +45,6 @@ const damagedRunsMax = 3
 /** If a process has run for this long, the failures before it no longer count. */
 const steadyMilliseconds = 60_000
 const stopMillisecondsMax = 12_000
-const logBytesMax = 16 * 1024 * 1024
 /**
  * Limits the size of V8's young generation, the part of the heap that holds new objects. A larger one would use more
  * memory, and would only save a few percent of processor time.
@@ -201,7 +200,7 @@ export class SupervisedNode {
 
   #spawn(config: string): ChildProcess {
     const logFile = this.#logFile
-    if (existsSync(logFile) && statSync(logFile).size > logBytesMax) renameSync(logFile, `${logFile}.1`)
+    rotateLog(logFile)
     const log = openSync(logFile, 'a', 0o600)
     // Environment variables that configure a single node must not be passed on to all nodes.
     const isForAll = (name: string): boolean => sharedVariables.has(name) || configVariables[name] === undefined

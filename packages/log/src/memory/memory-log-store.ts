@@ -3,7 +3,7 @@
  * later turn of the event loop, together with all other waiting writes. If the disk crashes before that, the waiting
  * writes are lost.
  */
-import type { Bytes, NodeId } from '@synod/codec'
+import { splitIntoBatches, type Bytes, type NodeId } from '@synod/codec'
 import type { Genesis } from '../members/configuration.ts'
 import {
   missingSlice,
@@ -131,7 +131,9 @@ class MemoryLogStore implements LogStore {
 
   async *readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
     this.#usable()
-    yield* batchesOf(this.#disk.kept(epoch, from, to), this.#readBatchBytesMax)
+    yield* splitIntoBatches(this.#disk.kept(epoch, from, to), Infinity, this.#readBatchBytesMax, ({ parts }) =>
+      parts.reduce((sum, part) => sum + part.bytes.length, 0),
+    )
   }
 
   async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
@@ -197,26 +199,6 @@ class MemoryLogStore implements LogStore {
     this.#refuseCrashed(this.#opened.crashes)
     return this.#opened
   }
-}
-
-/**
- * Splits the entries into batches of at most `bytesMax` bytes. An entry that is larger than that gets a batch of its
- * own.
- */
-function* batchesOf(entries: readonly KeptEntry[], bytesMax: number): Iterable<readonly KeptEntry[]> {
-  let batch: KeptEntry[] = []
-  let bytes = 0
-  for (const entry of entries) {
-    const own = entry.parts.reduce((sum, part) => sum + part.bytes.length, 0)
-    if (batch.length > 0 && bytes + own > bytesMax) {
-      yield batch
-      batch = []
-      bytes = 0
-    }
-    batch.push(entry)
-    bytes += own
-  }
-  if (batch.length > 0) yield batch
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Splits items into batches, one for each SQL statement. A batch has at most `countMax` items, and at most `bytesMax`
- * bytes unless a single item is larger. No batch is empty.
+ * Splits items into batches. A batch has at most `countMax` items, and at most `bytesMax` bytes unless a single
+ * item is larger. No batch is empty.
  */
 export function* splitIntoBatches<T>(items: Iterable<T>, countMax: number, bytesMax: number, bytesOf: (item: T) => number): Iterable<T[]> {
   let batch: T[] = []
