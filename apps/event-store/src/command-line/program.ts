@@ -271,7 +271,7 @@ function addDoctor(program: Command): void {
   clusterOptions(program.command('doctor'), { timeout: 0 })
     .description('Says what is wrong with a cluster, what that means, and which commands fix it')
     .addHelpText('after', examples('synod doctor', 'synod doctor --nodes http://10.0.0.1:2113', 'synod doctor --json'))
-    .action(exitAfter(async (options: ClusterOptions) => (await import('./cluster/doctor.ts')).doctor(options)))
+    .action(exitAfter(async (options: ClusterOptions) => (await import('./doctor/doctor.ts')).doctor(options)))
 }
 
 function addAudit(program: Command): void {

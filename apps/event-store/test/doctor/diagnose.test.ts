@@ -4,10 +4,15 @@ import { join } from 'node:path'
 import { nodeEventLevels } from 'synod'
 import { describe, expect, test } from 'vitest'
 import type { NodeConfig } from '../../src/config/node-config.ts'
-import { diagnose } from '../../src/doctor/diagnose.ts'
-import { findingSeverities, type Finding } from '../../src/doctor/finding.ts'
-import { uncheckedGroupsNote } from '../../src/doctor/group-findings.ts'
-import { observeCluster, type ObservedCluster, type ObservedGroup, type ObservedNode } from '../../src/doctor/observe-cluster.ts'
+import { diagnose } from '../../src/command-line/doctor/diagnose.ts'
+import { findingSeverities, type Finding } from '../../src/command-line/doctor/finding.ts'
+import { uncheckedGroupsNote } from '../../src/command-line/doctor/group-findings.ts'
+import {
+  observeCluster,
+  type ObservedCluster,
+  type ObservedGroup,
+  type ObservedNode,
+} from '../../src/command-line/doctor/observe-cluster.ts'
 import { everything } from '../../src/node/access/rights.ts'
 import { checkUp } from '../../src/node/check-up.ts'
 import type { ComposedNode } from '../../src/node/compose-node.ts'

@@ -8,9 +8,9 @@ import { Client } from 'pg'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { runSynod } from '../command-line/run-synod.ts'
 import { describeCluster } from '../../src/command-line/describe-cluster.ts'
-import { diagnose } from '../../src/doctor/diagnose.ts'
-import type { Finding } from '../../src/doctor/finding.ts'
-import { observeCluster } from '../../src/doctor/observe-cluster.ts'
+import { diagnose } from '../../src/command-line/doctor/diagnose.ts'
+import type { Finding } from '../../src/command-line/doctor/finding.ts'
+import { observeCluster } from '../../src/command-line/doctor/observe-cluster.ts'
 import { main, root, ThreeMachines } from './three-machines.ts'
 
 /** A node that loads this has a clock that is 90 s behind. */

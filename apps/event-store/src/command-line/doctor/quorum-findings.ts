@@ -1,5 +1,5 @@
 /** Finds out why no node accepts appends. If the cluster still accepts appends, reports the nodes that are missing. */
-import { quoteForShell } from '../quote-for-shell.ts'
+import { quoteForShell } from '../../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
 import { hasBrokenEpoch, isSilent, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'

@@ -1,12 +1,12 @@
 /** Asks all nodes for everything that `synod doctor` looks at. */
 import type { z } from 'zod'
-import { CommandError } from '../command-line/command-errors.ts'
-import type { Ask } from '../command-line/credentials.ts'
-import { isServing } from '../command-line/describe-cluster.ts'
-import { tlsProblem } from '../command-line/tls-problem.ts'
-import { checkupShape, type Checkup } from '../node/http/json/checkup-json.ts'
-import { clusterShape, nodeShape, type ClusterAnswer, type ClusterNode } from '../node/http/json/cluster-json.ts'
-import { groupsShape } from '../node/http/json/group-json.ts'
+import { CommandError } from '../command-errors.ts'
+import type { Ask } from '../credentials.ts'
+import { isServing } from '../describe-cluster.ts'
+import { tlsProblem } from '../tls-problem.ts'
+import { checkupShape, type Checkup } from '../../node/http/json/checkup-json.ts'
+import { clusterShape, nodeShape, type ClusterAnswer, type ClusterNode } from '../../node/http/json/cluster-json.ts'
+import { groupsShape } from '../../node/http/json/group-json.ts'
 
 /** A node as the other nodes see it, plus what the node reports about itself. */
 export interface ObservedNode extends ClusterNode {

@@ -1,5 +1,5 @@
-import { counted } from '../counted.ts'
-import { quoteForShell } from '../quote-for-shell.ts'
+import { counted } from '../../counted.ts'
+import { quoteForShell } from '../../quote-for-shell.ts'
 import type { Finding } from './finding.ts'
 import type { ObservedCluster } from './observe-cluster.ts'
 import type { Site } from './site.ts'

@@ -2,8 +2,8 @@
  * Looks for signs of trouble on nodes that still work. Checks their stores, disks, clocks, versions, backups,
  * certificates, keys and progress.
  */
-import { counted } from '../counted.ts'
-import { quoteForShell } from '../quote-for-shell.ts'
+import { counted } from '../../counted.ts'
+import { quoteForShell } from '../../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { asServiceUser, journalOf, listed, type Site } from './site.ts'

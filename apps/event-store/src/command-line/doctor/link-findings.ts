@@ -1,6 +1,6 @@
 /** Finds members that are running but not connected, and other processes that answer at a member's address. */
-import type { Checkup } from '../node/http/json/checkup-json.ts'
-import { quoteForShell } from '../quote-for-shell.ts'
+import type { Checkup } from '../../node/http/json/checkup-json.ts'
+import { quoteForShell } from '../../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'

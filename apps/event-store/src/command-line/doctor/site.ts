@@ -3,7 +3,7 @@
  * this machine, or on their own machines as the service described in docs/operating.md.
  */
 import { dirname } from 'node:path'
-import { quoteForShell } from '../quote-for-shell.ts'
+import { quoteForShell } from '../../quote-for-shell.ts'
 import type { Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 
