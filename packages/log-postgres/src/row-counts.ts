@@ -14,18 +14,18 @@ export interface RowCounts {
   /** The number of rows in `meta`, not including the store's own values. */
   readonly meta: number
   readonly epochs: number
-  /** The XOR of the checksums of all rows in `epochs`. Absent if the last write came from a build without this field. */
-  readonly epochsChecksum?: number
+  /** The XOR of the checksums of all rows in `epochs`. */
+  readonly epochsChecksum: number
   /** The number of undecided slots in each epoch that has any. */
   readonly undecided: Readonly<Record<Epoch, number>>
 }
 
 /** Parses `fence.row_counts`, which is null until the first write. Throws a StoreError `damaged` if it is garbled. */
 export function parseRowCounts(text: string | null): RowCounts {
-  if (text === null) return { meta: 0, epochs: 0, undecided: {} }
+  if (text === null) return { meta: 0, epochs: 0, epochsChecksum: 0, undecided: {} }
   try {
     const counts = JSON.parse(text) as RowCounts
-    if ([counts.meta, counts.epochs, ...Object.values(counts.undecided)].every(Number.isInteger)) return counts
+    if ([counts.meta, counts.epochs, counts.epochsChecksum, ...Object.values(counts.undecided)].every(Number.isInteger)) return counts
   } catch {
     // The error below covers this case too.
   }
@@ -39,8 +39,7 @@ export function parseRowCounts(text: string | null): RowCounts {
 export function checkDecided(schema: string, decided: ReadonlyMap<Epoch, Index>, { epochs, epochsChecksum }: RowCounts): void {
   if (decided.size < epochs) throw lostRowsError(schema, 'epochs')
   const found = decided.entries().reduce((checksum, [epoch, through]) => checksum ^ decidedChecksum(epoch, through), 0)
-  if (epochsChecksum !== undefined && found !== epochsChecksum)
-    throw new StoreError('damaged', `the table ${schema}.epochs has a wrong checksum: ${replaceAdvice}`)
+  if (found !== epochsChecksum) throw new StoreError('damaged', `the table ${schema}.epochs has a wrong checksum: ${replaceAdvice}`)
 }
 
 export function lostRowsError(schema: string, table: string): StoreError {

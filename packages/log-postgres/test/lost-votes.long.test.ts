@@ -60,15 +60,17 @@ it('a missing fence row is reported as damage, and not as another owner', async 
   })
 })
 
-it.each(['{"meta":0,"epochs":0,"undecided":{}|', '{"meta":0,"epochs":0,"undecidee":{}}', '{"metc":0,"epochs":0,"undecided":{}}'])(
-  'the garbled row counts %s are reported as damage',
-  async (text) => {
-    await using database = await testDatabase()
-    await boot(database.connectionString)
-    await run(database.connectionString, `update synod_log.fence set row_counts = '${text}'`)
-    await expect(boot(database.connectionString)).rejects.toMatchObject({ code: 'damaged' })
-  },
-)
+it.each([
+  '{"meta":0,"epochs":0,"epochsChecksum":0,"undecided":{}|',
+  '{"meta":0,"epochs":0,"epochsChecksum":0,"undecidee":{}}',
+  '{"meta":0,"epochs":0,"epochsChecksul":0,"undecided":{}}',
+  '{"metc":0,"epochs":0,"epochsChecksum":0,"undecided":{}}',
+])('the garbled row counts %s are reported as damage', async (text) => {
+  await using database = await testDatabase()
+  await boot(database.connectionString)
+  await run(database.connectionString, `update synod_log.fence set row_counts = '${text}'`)
+  await expect(boot(database.connectionString)).rejects.toMatchObject({ code: 'damaged' })
+})
 
 it('a new header for a lost vote is reported as damage, and the next start recovers', async () => {
   await using database = await testDatabase()
@@ -102,11 +104,4 @@ it.each([
   // The refused start has changed nothing, so flipping the bit back makes the store usable again.
   await run(connectionString, damage)
   expect(await boot(connectionString)).toEqual({ boot: 2, epochs: [expect.objectContaining({ decidedThrough: 2 })] })
-})
-
-it('a store opens if its last write came from a build that saves no checksum of the decided indexes', async () => {
-  await using database = await testDatabase()
-  await boot(database.connectionString, (store) => store.write([slot(1), decided(1)]))
-  await run(database.connectionString, `update synod_log.fence set row_counts = '{"meta":0,"epochs":1,"undecided":{}}'`)
-  expect((await boot(database.connectionString)).epochs).toMatchObject([{ decidedThrough: 1 }])
 })
