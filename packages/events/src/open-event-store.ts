@@ -34,15 +34,15 @@ interface OpenEventStoreOptions {
 
 export interface OpenedEventStore extends EventStore {
   /**
-   * The current numbers of subscriptions, pages, waiting reads and groups, with their limits. The names matter: the
-   * node's metrics look up some counters by name, and export the rest with the name as a label.
+   * The current numbers of subscriptions, pages, waiting reads, groups and pending events, with their limits. The names
+   * matter: the node's metrics look up some counters by name, and export the rest with the name as a label.
    */
   counters(): Readonly<Record<string, number>>
   /**
-   * Whether the read side is too far behind to accept an append, or at least `pendingEventsMax` of this node's events
-   * are waiting for the log.
+   * Returns `readSide` if the read side is too far behind to accept an append. Otherwise, returns `log` if
+   * `pendingEventsMax` of this node's events are waiting for the log. The store still accepts appends in that case.
    */
-  isOverloaded(pendingEventsMax: number): boolean
+  bottleneck(): 'readSide' | 'log' | undefined
 }
 
 /** The objects that are shared by all operations of a store: appends, reads, subscriptions, groups and changes. */
@@ -96,8 +96,11 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
     limits: new StoreLimits(parts),
     subjects,
     position: () => machine.position(),
-    counters: () => ({ ...subscriptions.counters(), ...barrier.counters(), ...groups.counters() }),
-    isOverloaded: (pendingEventsMax) => proposer.pendingEvents >= pendingEventsMax || !machine.accepting(),
+    counters: () => ({ ...subscriptions.counters(), ...barrier.counters(), ...groups.counters(), ...proposer.counters() }),
+    bottleneck() {
+      if (!machine.accepting()) return 'readSide'
+      return proposer.isBacklogged ? 'log' : undefined
+    },
     close: () => (closing ??= close()),
   }
 }

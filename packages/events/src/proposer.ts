@@ -7,6 +7,9 @@ import { commandVersion } from './machine/command-kinds.ts'
 import type { Verdict } from './machine/verdict.ts'
 import type { ChangeOptions } from './event-store.ts'
 
+/** The proposer is backlogged while this many events are in commands that are waiting for their verdicts. */
+const pendingEventsMax = 65_536
+
 export class Proposer {
   readonly #log: OrderedLog<Verdict>
   #closed = false
@@ -16,9 +19,12 @@ export class Proposer {
     this.#log = log
   }
 
-  /** The number of events in the commands that are waiting for their verdicts. */
-  get pendingEvents(): number {
-    return this.#pendingEvents
+  get isBacklogged(): boolean {
+    return this.#pendingEvents >= pendingEventsMax
+  }
+
+  counters(): Readonly<Record<string, number>> {
+    return { pendingEvents: this.#pendingEvents, pendingEventsMax }
   }
 
   close(): void {

@@ -296,11 +296,13 @@ test('the store is overloaded while too many events are waiting for the log', as
   const store = node.store as OpenedEventStore
   const outcome = Promise.withResolvers<{ kind: 'never'; why: 'notServing' }>()
   log.propose = () => outcome.promise
-  const request = toRequest({ writes: [{ stream: 'a', expected: 'any', events: [event('x'), event('y')] }] })
+  const request = toRequest({ writes: [{ stream: 'a', expected: 'any', events: Array.from({ length: 512 }, () => event('x')) }] })
   const appends: Promise<unknown>[] = []
-  while (!store.isOverloaded(6) && appends.length < 20) appends.push(store.append(request))
-  expect(appends).toHaveLength(3)
+  while (store.bottleneck() !== 'log' && appends.length < 200) appends.push(store.append(request))
+  expect(appends).toHaveLength(128)
+  expect(store.counters()).toMatchObject({ pendingEvents: 65_536, pendingEventsMax: 65_536 })
   outcome.resolve({ kind: 'never', why: 'notServing' })
   await Promise.allSettled(appends)
-  expect(store.isOverloaded(1)).toBe(false)
+  expect(store.bottleneck()).toBeUndefined()
+  expect(store.counters()).toMatchObject({ pendingEvents: 0 })
 })

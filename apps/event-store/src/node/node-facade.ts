@@ -121,8 +121,8 @@ export class NodeFacade implements NodeView {
     }
   }
 
-  isOverloaded(pendingEventsMax: number): boolean {
-    return this.#node?.isOverloaded(pendingEventsMax) ?? false
+  bottleneck(): ReturnType<NodeView['bottleneck']> {
+    return this.#node?.bottleneck()
   }
 
   async ask(member: Member): Promise<NodeAnswer | undefined> {

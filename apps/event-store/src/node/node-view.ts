@@ -1,6 +1,6 @@
 import type { Member } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
-import type { EventStore } from '@synod/events'
+import type { EventStore, OpenedEventStore } from '@synod/events'
 import type { Change, Formats } from '@synod/log'
 import type { Caller } from './access/caller.ts'
 import type { Checkup } from './http/json/checkup-json.ts'
@@ -24,8 +24,8 @@ export interface NodeView {
   /** The name of the transport package. */
   readonly transport: string
   status(): NodeStatus
-  /** See `OpenedEventStore.isOverloaded`. False while the node has no event store. */
-  isOverloaded(pendingEventsMax: number): boolean
+  /** Returns undefined while the node has no event store. */
+  readonly bottleneck: OpenedEventStore['bottleneck']
   /**
    * Asks another member for its state. Resolves with undefined if there is no answer, or if the answer is not from that
    * member.

@@ -7,6 +7,7 @@ import {
   startTicking,
   type EventLimits,
   type EventStore,
+  type OpenedEventStore,
   type KeyStore,
   type ReadSide,
   type Verdict,
@@ -22,7 +23,7 @@ export interface OpenNode {
   >
   /** Absent if the store was wiped or belongs to another node: there is nothing to read from. */
   readonly events?: EventStore
-  isOverloaded(pendingEventsMax: number): boolean
+  readonly bottleneck: OpenedEventStore['bottleneck']
   counters(): NodeCounters
   /** For each peer that is reachable but not connected, gives the reason. */
   refusals(): ReadonlyMap<NodeId, string>
@@ -76,7 +77,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
     log,
     formats: knownFormats(machine),
     ...(events !== undefined && { events }),
-    isOverloaded: (pendingEventsMax) => events?.isOverloaded(pendingEventsMax) ?? false,
+    bottleneck: () => events?.bottleneck(),
     counters: () => ({
       log: log.counters(),
       store: store.counters(),

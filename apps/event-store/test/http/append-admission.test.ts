@@ -23,17 +23,17 @@ test('a node whose read side is behind refuses appends without checking their ev
   }
 
   const large = JSON.stringify([{ type: 'A', data: 'x'.repeat(1_000_000) }])
-  for (let sent = 0; sent < 50 && !node.life.isOverloaded(Infinity); sent++) await post(`${node.url}/streams/s`, large)
+  for (let sent = 0; sent < 50 && node.life.bottleneck() === undefined; sent++) await post(`${node.url}/streams/s`, large)
   expect(await sendMalformed(1)).toEqual(['busy', 'busy'])
 
   stall.resolve()
-  await expect.poll(() => node.life.isOverloaded(Infinity)).toBe(false)
+  await expect.poll(() => node.life.bottleneck()).toBeUndefined()
   expect(await sendMalformed(2)).toEqual(['invalid_argument', 'invalid_argument'])
 })
 
 test('if many events are waiting for the log, a node refuses only HTTP appends, and counts them for the alert', async () => {
   await using served = await serve()
-  served.pendingEvents = 65_536
+  served.bottleneck = 'log'
   await using client = await FrameClient.connect(served.port)
   client.send(append(1))
   expect(await client.next('appended')).toMatchObject({ request: 1 })

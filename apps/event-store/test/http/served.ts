@@ -123,8 +123,7 @@ export interface Served extends AsyncDisposable {
   state: 'serving' | 'unavailable' | 'wiped' | 'foreign' | 'diverged'
   /** Set while the log is split. */
   split: string | undefined
-  /** The number of events that are waiting for the log. */
-  pendingEvents: number
+  bottleneck: 'log' | undefined
   leader: string | null
   appliedSlot: number
   /** All changes of the cluster that were requested. */
@@ -176,13 +175,13 @@ export async function serve(
   const changes: Change[] = []
   const served: {
     -readonly [
-      Key in 'store' | 'state' | 'split' | 'pendingEvents' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed'
+      Key in 'store' | 'state' | 'split' | 'bottleneck' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed'
     ]: Served[Key]
   } = {
     store,
     state: 'serving',
     split: undefined,
-    pendingEvents: 0,
+    bottleneck: undefined,
     leader: 'n1',
     appliedSlot: 2,
     changes,
@@ -222,7 +221,7 @@ export async function serve(
         appliedSlot: served.appliedSlot,
         position: 42,
       }),
-      isOverloaded: (pendingEventsMax) => served.pendingEvents >= pendingEventsMax,
+      bottleneck: () => served.bottleneck,
       ask: (member) => askNode(member, '0'.repeat(32)),
       checkUp: async () => checkup,
       store: () => store,

@@ -173,7 +173,7 @@ describe('GET /metrics', () => {
         [...(families.get(`synod_held_${unit}_max`)?.samples ?? [])].map(([sample, value]) => [sample.replace(/^\w+/, ''), value]),
       )
       expect(now.map(([what]) => what)).toEqual([...max.keys()])
-      expect(now).toHaveLength(unit === 'items' ? 8 : 6)
+      expect(now).toHaveLength(unit === 'items' ? 9 : 6)
       for (const [what, value] of now) expect({ what, fits: value >= 0 && value < (max.get(what) ?? 0) }).toEqual({ what, fits: true })
     }
   })

@@ -410,7 +410,7 @@ function viewOf({ store }: Served): Parameters<typeof openHttpServer>[0]['node']
     onChange: () => () => {},
     reconfigure,
   }
-  return { ...common, isOverloaded: () => false, status: () => ({ state: 'serving', ...status }) }
+  return { ...common, bottleneck: () => undefined, status: () => ({ state: 'serving', ...status }) }
 }
 
 interface Answer {

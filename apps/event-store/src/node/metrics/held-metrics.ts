@@ -18,6 +18,7 @@ interface BoundedResource {
 const boundedResources: readonly BoundedResource[] = [
   { what: 'pending_commands', unit: 'items', from: 'log', now: 'open', max: 'pendingCommandsMax' },
   { what: 'pending_commands', unit: 'bytes', from: 'log', now: 'openBytes', max: 'pendingBytesMax' },
+  { what: 'pending_events', unit: 'items', from: 'events', now: 'pendingEvents', max: 'pendingEventsMax' },
   { what: 'waiting_reads', unit: 'items', from: 'log', now: 'readsWaiting', max: 'readsMax' },
   { what: 'unflushed_events', unit: 'items', from: 'machine', now: 'unflushedEvents', max: 'unflushedEventsMax' },
   { what: 'unflushed_events', unit: 'bytes', from: 'machine', now: 'unflushedBytes', max: 'unflushedBytesMax' },
