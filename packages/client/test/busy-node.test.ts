@@ -31,7 +31,7 @@ async function setUp(world: World, options: Partial<ConnectOptions> = {}) {
     unanswered,
     /** Starts one append for each stream. Each promise resolves to the result or the error. */
     append: (...streams: string[]) => streams.map((stream) => client.append(stream, event).catch((error: unknown) => error)),
-    async answer(streams: string[], refusal?: string): Promise<void> {
+    answer: async (streams: string[], refusal?: string): Promise<void> => {
       await unanswered()
       for (const stream of streams) {
         held.get(stream)!(refusal)

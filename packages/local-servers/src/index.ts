@@ -8,6 +8,7 @@ export { freePort, reservePort, reservePortBlock, tryListen } from './free-port.
 export type { PortReservation } from './free-port.ts'
 export { natsNameAt } from './nats-greeting.ts'
 export { replaceTypeParsers } from './replace-type-parsers.ts'
+export { processGroup } from './process-group.ts'
 export { isAlive } from './process-table.ts'
 export { rotateLog } from './rotate-log.ts'
 export { runStatement } from './run-statement.ts'

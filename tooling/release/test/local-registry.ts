@@ -7,9 +7,8 @@ import { existsSync, globSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { freePort } from '@synod/local-servers'
+import { freePort, processGroup } from '@synod/local-servers'
 import { clone, publishedPackages } from './published-packages.ts'
-import { signalGroup } from './signal-group.ts'
 
 const run = promisify(execFile)
 /**
@@ -50,11 +49,13 @@ export class LocalRegistry implements AsyncDisposable {
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: true,
     })
+    // npx does not pass signals on to its command, so they are sent to the whole group.
+    const group = processGroup(child)
     let printed = ''
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: Buffer) => (printed += text.toString()))
     const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()))
     const end = async (): Promise<void> => {
-      signalGroup(child, 'SIGTERM')
+      group.signal('SIGTERM')
       await ended
     }
     for (const deadline = performance.now() + startMillisecondsMax; !(await answers(url)); await sleep(100)) {

@@ -7,8 +7,7 @@ import { chmodSync, mkdirSync } from 'node:fs'
 import { arch, platform } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
-import { reservePortBlock } from '@synod/local-servers'
-import { signalGroup } from './signal-group.ts'
+import { processGroup, reservePortBlock } from '@synod/local-servers'
 
 const run = promisify(execFile)
 const runMillisecondsMax = 120_000
@@ -81,12 +80,13 @@ export class UserMachine {
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: true, // a process group of its own, as for a command at a terminal
     })
+    const group = processGroup(child)
     let printed = ''
     child.stderr.on('data', (text: Buffer) => (printed += text.toString()))
     const closed = new Promise<void>((resolve) => child.once('close', () => resolve()))
     const interrupt = async (): Promise<void> => {
-      const timer = setTimeout(() => signalGroup(child, 'SIGKILL'), stopMillisecondsMax)
-      signalGroup(child, 'SIGINT')
+      const timer = setTimeout(() => group.signal('SIGKILL'), stopMillisecondsMax)
+      group.signal('SIGINT')
       await closed
       clearTimeout(timer)
       ports.release()

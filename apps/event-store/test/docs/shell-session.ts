@@ -7,6 +7,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { tmpdir } from 'node:os'
 import { dirname } from 'node:path'
+import { processGroup } from '@synod/local-servers'
 import { expect } from 'vitest'
 import { operatingPort } from '../../src/config/operating-address.ts'
 import { main } from '../command-line/run-synod.ts'
@@ -60,11 +61,13 @@ export async function expectSessionToPass(
     stdio: ['ignore', 'pipe', 'inherit'],
     detached: true, // the leader of a process group
   })
+  const group = processGroup(shell)
   const closed = once(shell, 'close')
   let printed = ''
   shell.stdout.setEncoding('utf8').on('data', (text: string) => (printed += text))
   await once(shell, 'exit')
-  if (shell.pid !== undefined) endGroup(shell.pid)
+  // The commands may have left processes running in the background.
+  group.signal('SIGKILL')
   await closed
   const mentioned = [...code.matchAll(/^.*#.*\b([45]\d\d)\b/gm)].map(([, status]) => status)
   const failed = printed.split('\n').filter((line) => {
@@ -74,15 +77,6 @@ export async function expectSessionToPass(
   const problems = [...new Set(failed), ...missingFrom(printed, code).map((line) => `not printed: ${line}`)]
   // The problems come first in the message, because the summary of `.ci/run` shows only its start, and no diff.
   expect(problems, `${problems.join('\n')}\n\nThe commands printed:\n${printed}`).toEqual([])
-}
-
-/** Kills any processes that the commands have left running in the background. */
-function endGroup(leader: number): void {
-  try {
-    process.kill(-leader, 'SIGKILL')
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error // there is nothing left
-  }
 }
 
 /**
