@@ -63,7 +63,10 @@ export function EventDetail({ event, onClose }: { readonly event: StoredEvent; r
   )
 }
 
-/** Returns a link to the form for a similar event. Personal data is left out, because the browser stores the link. */
+/**
+ * Returns a link to the append form, prefilled from this event. Personal data is left out, because the link ends up in
+ * the browser's history.
+ */
 function linkToCopy({ stream, type, tags, subject, data }: StoredEvent): string {
   const isDataCopied = subject === undefined && typeof data === 'string' && data.length < 2000
   return linkTo(['append'], {

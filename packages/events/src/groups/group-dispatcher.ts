@@ -191,7 +191,8 @@ export class GroupDispatcher {
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupRecord[] {
     // @fault deadline-runs-while-it-waits
     const events = this.#local?.takeEvents(consumer, bytesMax, this.#options.scheduler.now(), this.#options.pages) ?? []
-    // If all waiting events were hidden, they are now settled, and no acknowledgement will come to report that.
+    // If all waiting events were hidden, they are now settled. Report that to the log here, because no
+    // acknowledgement will arrive to trigger a report.
     if (events.length === 0) this.#pump()
     return events
   }

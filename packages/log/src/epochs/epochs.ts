@@ -154,7 +154,7 @@ export class Epochs {
     // so that it can still report that it has diverged.
     if (!this.running.isFollowed || (diverged !== undefined && holdsThrough(recovered, configuration.epoch, flushed - base))) return flushed
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
-    // The store may contain a seal that is missing from its chain, and void entries after that seal.
+    // The store may contain a seal that is not in the chain of epochs yet. Any entries after that seal are void.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
     // Normally, fetch up to `flushed`. The seal that gives this node its vote should come later, because it was
     // decided after the state machine's last flush. If that seal comes before `flushed`, stop there: the flushed state

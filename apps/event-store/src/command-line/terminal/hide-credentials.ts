@@ -1,5 +1,5 @@
 /**
- * Removes credentials from a usage error. Commander repeats the wrong argument in its message, and that message may end
+ * Removes credentials from a usage error. Commander quotes an invalid argument in its message, and that message may end
  * up in the log of a script or a service.
  */
 export function hideCredentials(message: string): string {
