@@ -23,6 +23,8 @@ export interface Call {
 }
 
 export class CallRequest extends PendingRequest<string> {
+  /** A call can get `busy` indefinitely, for example if there are too many groups. It must not block reads. */
+  override readonly keepsPlace = false
   readonly #call: Call
   readonly #argument: string
 

@@ -31,8 +31,8 @@ export interface ConnectOptions {
    */
   readonly readTimeout?: number
   /**
-   * The maximum number of appends that are sent but not yet answered, including those that a busy node has refused.
-   * Further appends wait. Defaults to 1,024.
+   * The maximum number of appends that are sent but not yet answered. Further appends wait. An append that is pausing
+   * after `busy` also counts towards this limit. Defaults to 1,024.
    */
   readonly appendsInFlightMax?: number
   /**

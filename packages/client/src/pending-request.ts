@@ -20,6 +20,8 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   readonly promise: Promise<T>
   readonly bytes: number
   readonly signal: AbortSignal | undefined
+  /** Whether the request still counts towards the limits on requests in flight while it pauses after `busy`. */
+  readonly keepsPlace: boolean = true
   graceTicks = 0
   /** Whether the last answer was `busy`, or the request timed out in the queue because the node was busy. */
   wasBusy = false

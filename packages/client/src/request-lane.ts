@@ -4,12 +4,14 @@
  * Requests whose connection was lost are sent again in their original order, before those that have not been sent yet.
  * Request timeouts are measured by the client's `Ticker`.
  *
- * Two more rules apply to requests that were refused as `busy` (docs/decisions/0094):
+ * Three more rules apply to requests that were refused as `busy` (docs/decisions/0094):
  *
  * - They still count towards the limits on requests in flight. Otherwise, the lane would send its whole queue to the
  *   busy node after every pause.
  * - Whenever a request is answered, the oldest refused request is sent again at once. Otherwise, a new request would
  *   take the room that has just become free at the node.
+ * - They fail shortly before their deadline, as do the requests that wait behind them. Otherwise, under sustained
+ *   overload, the node would work only on requests that time out before it can answer.
  */
 import { backOff } from './back-off.ts'
 import { BusyError } from './client-error.ts'
@@ -18,6 +20,7 @@ import { isRenewalDue } from './is-renewal-due.ts'
 import type { NodeConnection } from './node-connection.ts'
 import type { PendingRequest } from './pending-request.ts'
 import { RequestQueue } from './request-queue.ts'
+import { tickMilliseconds } from './ticker.ts'
 
 interface LaneLimits {
   readonly timeoutMs: number
@@ -39,6 +42,10 @@ const busyMillisecondsPerRequest = 0.1
  * two seconds.
  */
 const busyBackoffsMax = 6
+/** A node counts as busy for this long after its last `busy`. */
+const busyMilliseconds = 1.5 * backoffMillisecondsMax
+/** While the node is busy, a waiting request fails when only this share of its timeout is left. */
+const busyTimeoutShare = 0.1
 
 export class RequestLane {
   /**
@@ -55,16 +62,17 @@ export class RequestLane {
   #submitted = 0
   /** Requests that have never been sent. */
   readonly #waiting = new RequestQueue()
-  /** Requests that are pausing after `busy`, oldest first. */
+  /** Requests that are pausing after `busy` and keep their place, oldest first. */
   readonly #busy = new RequestQueue()
-  /** Requests that are pausing after any other refusal. */
+  /** All other requests that are pausing after a refusal. */
   readonly #backingOff = new RequestQueue()
   /** Requests to be sent again as soon as there is room. */
   readonly #returned = new RequestQueue()
   #backoffTimer: ReturnType<typeof setTimeout> | undefined
   #backoffs = 0
-  /** The value of `#submitted` at the last `busy`, or 0 if a request has had another kind of problem since then. */
-  #submittedAtBusy = 0
+  #busyUntilTick = 0
+  /** The `sequence` of the last request that was resent early during the current pause. */
+  #resentThrough = 0
   #onEmpty: (() => void) | undefined
 
   constructor(dispatcher: Dispatcher, limits: LaneLimits, target: () => NodeConnection | undefined) {
@@ -117,10 +125,15 @@ export class RequestLane {
   }
 
   tick(): void {
+    const { ticker, connections } = this.#dispatcher
+    const { timeoutMs } = this.#limits
+    const isBusy = ticker.now < this.#busyUntilTick && this.#target() !== undefined
+    const earlyTicks = isBusy ? Math.floor((timeoutMs * busyTimeoutShare) / tickMilliseconds) : 0
     for (const request of this.open) {
-      if (request.dueTick > this.#dispatcher.ticker.now) return
-      if (request.queue === this.#waiting) request.wasBusy = request.sequence <= this.#submittedAtBusy
-      request.fail(request.timeoutError(`within ${this.#limits.timeoutMs} ms${this.#dispatcher.connections.why}`))
+      if (request.dueTick > ticker.now + earlyTicks) return
+      if (request.queue === this.#waiting) request.wasBusy = isBusy
+      if (request.dueTick <= ticker.now || (request.wasBusy && request.connection === undefined))
+        request.fail(request.timeoutError(`within ${timeoutMs} ms${connections.why}`))
     }
   }
 
@@ -141,7 +154,7 @@ export class RequestLane {
     // Send more requests only if this request was answered. After an abort or a timeout, the queued requests may be
     // about to fail for the same reason, so leave them until the next answer or tick.
     if (request.isAnswered) {
-      this.#busy.moveTo(this.#returned, 1)
+      this.#resendOldest()
       this.pump()
     }
     if (this.open.size > 0) return
@@ -158,7 +171,6 @@ export class RequestLane {
   onLost(request: PendingRequest<unknown>): void {
     if (request.connection !== undefined) this.#leave(request, request.connection)
     this.#returned.push(request)
-    this.#submittedAtBusy = 0
     this.#dispatcher.counters.retries++
   }
 
@@ -169,10 +181,11 @@ export class RequestLane {
   onRefused(request: PendingRequest<unknown>, problem: string): void {
     const { connection, wasBusy } = request
     request.isAnswered = false
-    if (wasBusy) this.#busy.insertByAge(request)
+    if (wasBusy && request.keepsPlace) this.#busy.insertByAge(request)
     else this.#backingOff.push(request)
-    this.#submittedAtBusy = wasBusy ? this.#submitted : 0
+    if (wasBusy) this.#busyUntilTick = this.#dispatcher.ticker.after(busyMilliseconds)
     if (this.#backoffTimer === undefined) {
+      this.#resentThrough = 0
       // The pauses grow until some request is answered.
       const pause = backOff(++this.#backoffs, backoffMillisecondsMin, backoffMillisecondsMax)
       this.#backoffTimer = setTimeout(() => this.wake(), pause + (wasBusy ? this.inFlight * busyMillisecondsPerRequest : 0))
@@ -181,6 +194,16 @@ export class RequestLane {
     if (connection === undefined) return
     this.#leave(request, connection)
     if (!wasBusy || this.#backoffs > busyBackoffsMax) this.#dispatcher.connections.suspect(connection, problem)
+  }
+
+  /** Ends the pause of the oldest refused request. Each request gets this chance only once per pause. */
+  #resendOldest(): void {
+    let request = this.#busy.first
+    while (request !== undefined && request.sequence <= this.#resentThrough) request = request.next
+    if (request === undefined) return
+    this.#resentThrough = request.sequence
+    this.#busy.remove(request)
+    this.#returned.push(request)
   }
 
   #hasRoom(bytes: number): boolean {

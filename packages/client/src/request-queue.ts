@@ -29,9 +29,9 @@ export class RequestQueue {
     this.bytes -= request.bytes
   }
 
-  /** Moves up to `count` requests from the front of this queue to the end of another queue. */
-  moveTo(other: RequestQueue, count = Infinity): void {
-    for (let request = this.first; request !== undefined && count-- > 0; request = this.first) {
+  /** Moves all requests to the end of another queue. */
+  moveTo(other: RequestQueue): void {
+    for (let request = this.first; request !== undefined; request = this.first) {
       this.remove(request)
       other.push(request)
     }

@@ -1,8 +1,8 @@
 /** Tests how the client shares a busy node among its requests. */
 import { setImmediate } from 'node:timers/promises'
 import { afterEach, expect, vi } from 'vitest'
-import { BusyError, type ConnectOptions } from '@synod/client'
-import { it, type World } from './with-client.ts'
+import { BusyError, UnavailableError, type ConnectOptions } from '@synod/client'
+import { all, it, rejection, type World } from './with-client.ts'
 
 afterEach(() => void vi.useRealTimers())
 
@@ -27,6 +27,7 @@ async function setUp(world: World, options: Partial<ConnectOptions> = {}) {
     return [...held.keys()]
   }
   return {
+    node,
     client,
     unanswered,
     /** Starts one append for each stream. Each promise resolves to the result or the error. */
@@ -56,15 +57,31 @@ it('sends the oldest refused append as soon as another append has made room', as
   expect(await unanswered()).toEqual(['old', 'young', 'new'])
 })
 
-it('does not hold up other appends because one keeps being refused', async ({ world }) => {
-  const { append, answer } = await setUp(world)
-  void append('refused')
-  for (let round = 0; round < 3; round++) {
-    await answer(['refused'], 'busy')
-    const [other] = append('other')
-    await answer(['other'])
-    expect(await other).toMatchObject({ revision: BigInt(round) })
+it('resends a refused append early only once per pause, and lets other appends pass it', async ({ world }) => {
+  const { append, answer, unanswered } = await setUp(world)
+  void append('refused', 'a', 'b')
+  await answer(['refused'], 'busy')
+  await answer(['a'])
+  await answer(['refused'], 'busy')
+  await answer(['b'])
+  void append('c')
+  expect(await unanswered()).toEqual(['c'])
+
+  vi.advanceTimersByTime(26)
+  await answer(['refused'], 'busy')
+  await answer(['c'])
+  expect(await unanswered()).toEqual(['refused'])
+})
+
+it('keeps reading while many calls are refused', async ({ world }) => {
+  const { node, client } = await setUp(world)
+  node.intercept = (message, connection) => {
+    if (message.kind === 'call') connection.refuse(message.request, 'busy')
+    return message.kind === 'call'
   }
+  for (let group = 0; group < 64; group++) void rejection(client.groups.put(`g${group}`, {}))
+  while (client.status().counters.retries < 64) await setImmediate()
+  expect(await all(client.readStream('warm'))).toHaveLength(1)
 })
 
 it.for([{ appendsInFlightMax: 2 }, { appendBytesInFlightMax: 2500 }])(
@@ -112,3 +129,29 @@ it('fails as busy if an append has waited behind refused ones until the time was
   vi.advanceTimersByTime(750)
   expect(await waiting).toBeInstanceOf(BusyError)
 })
+
+it('fails as unavailable if the busy node has died in the meantime', async ({ world }) => {
+  const { node, client, append, answer } = await setUp(world, { appendsInFlightMax: 1, appendTimeout: 500 })
+  const [, waiting] = append('refused', 'waiting')
+  await answer(['refused'], 'busy')
+  node.kill()
+  while (client.status().lastProblem === undefined) await setImmediate()
+  vi.advanceTimersByTime(750)
+  expect(await waiting).toBeInstanceOf(UnavailableError)
+})
+
+it.for([true, false])(
+  'gives up on a waiting append shortly before its deadline only if the node is busy (%s)',
+  async (isBusy, { world }) => {
+    const { client, append, answer } = await setUp(world, { appendsInFlightMax: 1, appendTimeout: 2500 })
+    const [sent, waiting] = append('sent', 'waiting')
+    await answer(['sent'], 'busy')
+    vi.advanceTimersByTime(2250)
+    if (isBusy) await answer(['sent'], 'busy')
+    vi.advanceTimersByTime(250)
+    expect(client.status()).toMatchObject({ appendsInFlight: 1, appendsWaiting: isBusy ? 0 : 1 })
+    await answer(['sent'])
+    expect(await sent).toMatchObject({ revision: 0n })
+    if (isBusy) expect(await waiting).toBeInstanceOf(BusyError)
+  },
+)
