@@ -42,7 +42,7 @@ export class AddressBook {
   }
 
   connections(): NodeConnection[] {
-    return this.all().flatMap(({ connection }) => (connection === undefined ? [] : [connection]))
+    return this.all().flatMap(({ connection }) => connection ?? [])
   }
 
   /** Returns the open connections to this node. There are none if the node is undefined. */

@@ -30,18 +30,18 @@ export function toStream(stream: unknown): string {
 export function toExpected(expected: unknown): ExpectedMessage {
   if (expected === undefined) return 'any'
   if (isPlace(expected)) return Number(expected)
-  const word = expectedWords.find((candidate) => candidate === expected)
-  if (word === undefined) {
-    throw wrongArgument('expected', `${expectedWords.join(', ')} or a revision as a bigint from 0n to 2n**53n-1n`, expected)
-  }
-  return word
+  if (expectedWords.includes(expected as never)) return expected as ExpectedMessage
+  throw wrongArgument('expected', `${expectedWords.join(', ')} or a revision as a bigint from 0n to 2n**53n-1n`, expected)
 }
 
 /** Converts a revision or position to a number. Neither can exceed 2^53 - 1. */
-export function toPlace(from: unknown, name: string): number | undefined {
-  if (from === undefined) return undefined
-  if (isPlace(from)) return Number(from)
-  throw wrongArgument(name, 'a bigint from 0n to 2n**53n-1n', from)
+export function toPlace(value: unknown, name: string): number | undefined {
+  return value === undefined ? undefined : toRequiredPlace(value, name)
+}
+
+function toRequiredPlace(value: unknown, name: string): number {
+  if (isPlace(value)) return Number(value)
+  throw wrongArgument(name, 'a bigint from 0n to 2n**53n-1n', value)
 }
 
 /**
@@ -57,7 +57,7 @@ export function toStart(from: unknown, after: unknown): SubscriptionStart {
   const place = toPlace(from, 'from')
   if (after === undefined) return { start: place === undefined ? { kind: 'beginning' } : { kind: 'from', from: place }, partsTaken: 0 }
   if (place !== undefined) throw new InvalidArgumentError('from and after cannot be combined: give only one of them')
-  if (typeof after !== 'string') return { start: { kind: 'afterPosition', position: toPlace(after, 'after')! }, partsTaken: 0 }
+  if (typeof after !== 'string') return { start: { kind: 'afterPosition', position: toRequiredPlace(after, 'after') }, partsTaken: 0 }
   const [, text = after, parts = '0'] = /^(.*)\+(\d{1,9})$/.exec(after) ?? []
   const checkpoint = parseCheckpoint(text)
   if (checkpoint === undefined) throw wrongArgument('after', 'the checkpoint of a message, or a position as a bigint', after)
@@ -79,9 +79,8 @@ export function toCount(given: unknown, name: string, max = Number.MAX_SAFE_INTE
 /** Checks that the value is one of `allowed`. If no value is given, returns the first of them. */
 export function toChoice<W extends string | boolean>(value: unknown, name: string, allowed: readonly [W, ...W[]]): W {
   if (value === undefined) return allowed[0]
-  const word = allowed.find((candidate) => candidate === value)
-  if (word === undefined) throw wrongArgument(name, allowed.join(' or '), value)
-  return word
+  if (allowed.includes(value as W)) return value as W
+  throw wrongArgument(name, allowed.join(' or '), value)
 }
 
 /** Checks a query. Its only key must be `items`, with at least one entry. */
@@ -119,12 +118,8 @@ export function toChecks(checks: unknown): readonly StreamCheck[] {
 
 export function toVisible(visible: unknown): readonly EventPlace[] {
   return toArray(visible, 'visible').map((event) => {
-    const place = toObject(event, 'an event in visible', '{ stream, revision, position }')
-    const revision = toPlace(place['revision'], 'revision')
-    const position = toPlace(place['position'], 'position')
-    if (revision === undefined || position === undefined)
-      throw new InvalidArgumentError('each event in visible needs a revision and a position')
-    return { stream: toStream(place['stream']), revision, position }
+    const { stream, revision, position } = toObject(event, 'an event in visible', '{ stream, revision, position }')
+    return { stream: toStream(stream), revision: toRequiredPlace(revision, 'revision'), position: toRequiredPlace(position, 'position') }
   })
 }
 

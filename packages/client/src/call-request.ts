@@ -23,8 +23,6 @@ export interface Call {
 }
 
 export class CallRequest extends PendingRequest<string> {
-  /** A call can get `busy` indefinitely, for example if there are too many groups. It must not block reads. */
-  override readonly keepsPlace = false
   readonly #call: Call
   readonly #argument: string
 
@@ -39,6 +37,8 @@ export class CallRequest extends PendingRequest<string> {
     super({ subject: call.argument, signal })
     this.#call = call
     this.#argument = argument
+    // If there are too many groups, a new one gets `busy` indefinitely. Such calls must not block reads.
+    this.keepsPlace = call.method !== 'putGroup'
   }
 
   message(request: number): ClientMessage {

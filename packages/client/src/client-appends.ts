@@ -1,6 +1,6 @@
 /** Checks each append, encodes its events once, and submits it. */
 import type { Bytes } from '@synod/codec'
-import { stampRecord, type StoredRecord } from '@synod/event-record'
+import type { StoredRecord } from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import {
   checkByteSize,
@@ -161,14 +161,10 @@ function withRecords(writes: readonly UnencodedWrite[], records: readonly Bytes[
  * clock, and they have no principal.
  */
 function storedRecords({ writes }: AppendMessage, { position, revisions }: Appended): readonly StoredRecord[] {
-  const now = Date.now()
   let next = Number(position) + 1
   for (const { records } of writes) next -= records.length
   return writes.flatMap(({ stream, records }, write) =>
-    records.map((record, at) => {
-      stampRecord(record, now)
-      return { stream, revision: Number(revisions[write]) - records.length + 1 + at, position: next++, record }
-    }),
+    records.map((record, at) => ({ stream, revision: Number(revisions[write]) - records.length + 1 + at, position: next++, record })),
   )
 }
 

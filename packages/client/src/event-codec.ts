@@ -225,7 +225,8 @@ function toRecord(event: UncheckedEvent, index: number, added: AddedMetadata | u
     subject: subject === undefined ? undefined : toNonEmptyText(subject, `event ${index}: subject`),
   }
   try {
-    return encodeRecord(record, idBytes, 0)
+    // The node replaces this time with its own. Only the events that `decide` returns show the client's time.
+    return encodeRecord(record, idBytes, Math.max(0, Date.now()))
   } catch (cause) {
     // Data that was made with `JSON.rawJSON` may contain a lone surrogate.
     throw new InvalidArgumentError(`event ${index}: ${(cause as Error).message}`, { cause })

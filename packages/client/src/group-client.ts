@@ -90,7 +90,7 @@ export class GroupClient implements ConsumerGroups {
     const { positions: given, signal } = toOptions(options, 'positions')
     const positions = given === undefined ? undefined : toArray(given, 'positions').map((position) => toPlace(position, 'a position'))
     const json = await this.#askGroup('replayParked', group, { positions }, 'once', signal)
-    return { replayed: (JSON.parse(json) as { readonly replayed: number }).replayed }
+    return JSON.parse(json) as { readonly replayed: number }
   }
 
   consume(group: string, options: ConsumeOptions = {}): GroupConsumption {
@@ -108,19 +108,14 @@ export class GroupClient implements ConsumerGroups {
     return new GroupMembership({ group, consumer, filter: this.#filters.get(group), signal }, this.#codec, this.#dispatcher)
   }
 
-  async *#parked(
-    group: string,
-    after: number | undefined,
-    limit: number,
-    signal: AbortSignal | undefined,
-  ): AsyncGenerator<ParkedEvent, undefined, undefined> {
+  async *#parked(group: string, after: number | undefined, limit: number, signal: AbortSignal | undefined): AsyncGenerator<ParkedEvent> {
     let behind = after
     for (let left = limit; left > 0;) {
       const argument = { after: behind, limit: Math.min(left, parkedPageEvents) }
       const page = parseJsonExactly(
         await this.#askGroup('parkedEvents', group, argument, 'none', signal),
       ) as readonly shared.ParkedEvent<EventJson>[]
-      if (page.length === 0) return undefined
+      if (page.length === 0) return
       for (const { event: json, ...rest } of page) {
         if (json.position <= (behind ?? 0)) {
           throw new ProtocolViolationError(`a node listed the parked event at position ${json.position} after position ${behind}`)
@@ -130,7 +125,6 @@ export class GroupClient implements ConsumerGroups {
       }
       left -= page.length
     }
-    return undefined
   }
 
   #askGroup(

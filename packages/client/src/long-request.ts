@@ -9,7 +9,7 @@ import { abortable } from './abortable.ts'
 import { ProtocolViolationError, UnavailableError } from './client-error.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import type { AnswerMessage, ConnectionRequest, NodeConnection } from './node-connection.ts'
-import { isRetryable, toClientError, type RequestSubject, type RefusedMessage } from './refusals.ts'
+import { toClientError, type RequestSubject, type RefusedMessage } from './refusals.ts'
 import { backoffTicks, tickMilliseconds } from './ticker.ts'
 
 export interface LongRequestOptions {
@@ -279,7 +279,8 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
 
   #onRefused(refused: RefusedMessage): void {
     const connection = this.connection
-    if (!isRetryable(refused.code)) return this.fail(toClientError(refused, this.#options.subject))
+    const error = toClientError(refused, this.#options.subject)
+    if (error) return this.fail(error)
     connection?.release(this.number)
     this.onLost()
     // After the first refusal, try another node at once. After each further refusal, wait longer.

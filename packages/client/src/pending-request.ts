@@ -5,7 +5,7 @@
 import type { ClientMessage } from '@synod/client-protocol'
 import type { ClientError } from './client-error.ts'
 import type { AnswerMessage, ConnectionRequest, NodeConnection } from './node-connection.ts'
-import { isRetryable, toClientError, type RequestSubject } from './refusals.ts'
+import { toClientError, type RequestSubject } from './refusals.ts'
 import type { RequestLane } from './request-lane.ts'
 import type { RequestQueue } from './request-queue.ts'
 
@@ -21,7 +21,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   readonly bytes: number
   readonly signal: AbortSignal | undefined
   /** Whether the request still counts towards the limits on requests in flight while it pauses after `busy`. */
-  readonly keepsPlace: boolean = true
+  keepsPlace = true
   graceTicks = 0
   /** Whether the last answer was `busy`, or the request timed out in the queue because the node was busy. */
   wasBusy = false
@@ -82,7 +82,8 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
     this.isAnswered = true
     const isRefused = answer.kind === 'refused'
     this.wasBusy = isRefused && answer.code === 'busy'
-    if (isRefused && !isRetryable(answer.code)) return this.deny(toClientError(answer, this.#subject))
+    const error = isRefused && toClientError(answer, this.#subject)
+    if (error) return this.deny(error)
     if (this.accept(answer)) return
     const problem = isRefused ? `${answer.code}: ${answer.message}` : `it answered with a message of kind ${answer.kind}`
     // A busy node has certainly not carried out the request, so there is no doubt.

@@ -33,7 +33,7 @@ export interface RequestSubject {
 }
 
 /** The refusals whose errors need more than the node's message. */
-const detailedCodes = ['condition_failed', 'group_not_found', 'stream_not_found', 'wrong_expected_revision'] as const
+type DetailedCode = 'condition_failed' | 'group_not_found' | 'stream_not_found' | 'wrong_expected_revision'
 /**
  * The refusal codes that have no error class here. The client retries after `busy` and `unavailable`. It never gets
  * `idempotency_key_reused`, because it sends no idempotency keys.
@@ -52,24 +52,20 @@ const errors = {
   too_large: TooLargeError,
   unauthenticated: UnauthenticatedError,
   unknown_position: UnknownPositionError,
-} satisfies Record<Exclude<RefusalCode, CodeWithoutError | (typeof detailedCodes)[number]>, unknown>
-const final = [...Object.keys(errors), ...detailedCodes]
+} satisfies Record<Exclude<RefusalCode, CodeWithoutError | DetailedCode>, unknown>
 
 /**
- * Whether another attempt, elsewhere or later, may succeed. Also true for an unknown code. The client treats an unknown
- * code as a fault of that node, so another node may do better.
+ * Converts a refusal to an error. Returns undefined if another attempt, elsewhere or later, may succeed. That includes
+ * an unknown code: the client treats it as a fault of that node, so another node may do better.
  */
-export function isRetryable(code: string): boolean {
-  return !final.includes(code)
-}
-
-/** Converts a refusal to an error. Call this only if `isRetryable(code)` is false. */
-export function toClientError({ code, message, details }: RefusedMessage, { stream, group }: RequestSubject): ClientError {
+export function toClientError({ code, message, details }: RefusedMessage, { stream, group }: RequestSubject): ClientError | undefined {
   if (Object.hasOwn(errors, code)) return new errors[code as keyof typeof errors](message)
-  if (code === 'stream_not_found' && stream !== undefined) return new StreamNotFoundError(stream)
-  if (code === 'group_not_found' && group !== undefined) return new GroupNotFoundError(group)
-  const conflict = code === 'wrong_expected_revision' || code === 'condition_failed' ? toConflict(details) : undefined
-  return conflict ?? new ProtocolViolationError(`a node refused a request with ${code}, which does not match the request: ${message}`)
+  let error: ClientError | undefined
+  if (code === 'stream_not_found') error = stream === undefined ? undefined : new StreamNotFoundError(stream)
+  else if (code === 'group_not_found') error = group === undefined ? undefined : new GroupNotFoundError(group)
+  else if (code === 'wrong_expected_revision' || code === 'condition_failed') error = toConflict(details)
+  else return undefined
+  return error ?? new ProtocolViolationError(`a node answered with ${code}, which does not match the request: ${message}`)
 }
 
 /**

@@ -128,7 +128,8 @@ export class RequestLane {
     const { ticker, connections } = this.#dispatcher
     const { timeoutMs } = this.#limits
     const isBusy = ticker.now < this.#busyUntilTick && this.#target() !== undefined
-    const earlyTicks = isBusy ? Math.floor((timeoutMs * busyTimeoutShare) / tickMilliseconds) : 0
+    // A timeout of a single tick is not shortened.
+    const earlyTicks = isBusy ? Math.ceil((timeoutMs / tickMilliseconds - 1) * busyTimeoutShare) : 0
     for (const request of this.open) {
       if (request.dueTick > ticker.now + earlyTicks) return
       if (request.queue === this.#waiting) request.wasBusy = isBusy
@@ -145,15 +146,12 @@ export class RequestLane {
   onSettled(request: PendingRequest<unknown>): void {
     this.open.delete(request)
     request.queue?.remove(request)
-    const { connection } = request
-    if (connection !== undefined) {
-      this.#leave(request, connection)
-      if (request.isAnswered) this.#backoffs = 0
-      else connection.send({ kind: 'cancel', request: request.number })
-    }
+    if (!request.isAnswered) request.connection?.send({ kind: 'cancel', request: request.number })
+    this.#leave(request)
     // Send more requests only if this request was answered. After an abort or a timeout, the queued requests may be
     // about to fail for the same reason, so leave them until the next answer or tick.
     if (request.isAnswered) {
+      this.#backoffs = 0
       this.#resendOldest()
       this.pump()
     }
@@ -169,7 +167,7 @@ export class RequestLane {
    * notifying all the requests on that connection.
    */
   onLost(request: PendingRequest<unknown>): void {
-    if (request.connection !== undefined) this.#leave(request, request.connection)
+    this.#leave(request)
     this.#returned.push(request)
     this.#dispatcher.counters.retries++
   }
@@ -191,9 +189,9 @@ export class RequestLane {
       this.#backoffTimer = setTimeout(() => this.wake(), pause + (wasBusy ? this.inFlight * busyMillisecondsPerRequest : 0))
     }
     this.#dispatcher.counters.retries++
-    if (connection === undefined) return
-    this.#leave(request, connection)
-    if (!wasBusy || this.#backoffs > busyBackoffsMax) this.#dispatcher.connections.suspect(connection, problem)
+    this.#leave(request)
+    if (connection !== undefined && (!wasBusy || this.#backoffs > busyBackoffsMax))
+      this.#dispatcher.connections.suspect(connection, problem)
   }
 
   /** Ends the pause of the oldest refused request. Each request gets this chance only once per pause. */
@@ -202,7 +200,6 @@ export class RequestLane {
     while (request !== undefined && request.sequence <= this.#resentThrough) request = request.next
     if (request === undefined) return
     this.#resentThrough = request.sequence
-    this.#busy.remove(request)
     this.#returned.push(request)
   }
 
@@ -220,8 +217,9 @@ export class RequestLane {
     connection.send(request.message(request.number))
   }
 
-  #leave(request: PendingRequest<unknown>, connection: NodeConnection): void {
-    connection.release(request.number)
+  #leave(request: PendingRequest<unknown>): void {
+    if (request.connection === undefined) return
+    request.connection.release(request.number)
     request.connection = undefined
     this.inFlight--
     this.bytesInFlight -= request.bytes

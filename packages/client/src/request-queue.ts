@@ -1,6 +1,8 @@
 import type { PendingRequest } from './pending-request.ts'
 
-/** A queue from which any request can be removed in constant time. A request is in at most one queue. */
+/**
+ * A queue from which any request can be removed in constant time. Adding a request removes it from any other queue.
+ */
 export class RequestQueue {
   first: PendingRequest<unknown> | undefined
   size = 0
@@ -31,13 +33,11 @@ export class RequestQueue {
 
   /** Moves all requests to the end of another queue. */
   moveTo(other: RequestQueue): void {
-    for (let request = this.first; request !== undefined; request = this.first) {
-      this.remove(request)
-      other.push(request)
-    }
+    while (this.first !== undefined) other.push(this.first)
   }
 
   #insertAfter(previous: PendingRequest<unknown> | undefined, request: PendingRequest<unknown>): void {
+    request.queue?.remove(request)
     const next = previous === undefined ? this.first : previous.next
     request.queue = this
     request.previous = previous

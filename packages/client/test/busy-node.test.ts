@@ -73,7 +73,24 @@ it('resends a refused append early only once per pause, and lets other appends p
   expect(await unanswered()).toEqual(['refused'])
 })
 
-it('keeps reading while many calls are refused', async ({ world }) => {
+it('retries a refused call before a younger refused read', async ({ world }) => {
+  const { node, client } = await setUp(world)
+  const kinds: string[] = []
+  node.intercept = (message, connection) => {
+    if (message.kind !== 'call' && message.kind !== 'read') return false
+    kinds.push(message.kind)
+    connection.refuse(message.request, 'busy')
+    return true
+  }
+  void rejection(client.streamInfo('warm'))
+  void rejection(all(client.readStream('warm')))
+  while (client.status().counters.retries < 2) await setImmediate()
+  vi.advanceTimersByTime(26)
+  while (kinds.length < 4) await setImmediate()
+  expect(kinds).toEqual(['call', 'read', 'call', 'read'])
+})
+
+it('keeps reading while many new groups are refused', async ({ world }) => {
   const { node, client } = await setUp(world)
   node.intercept = (message, connection) => {
     if (message.kind === 'call') connection.refuse(message.request, 'busy')
@@ -143,10 +160,10 @@ it('fails as unavailable if the busy node has died in the meantime', async ({ wo
 it.for([true, false])(
   'gives up on a waiting append shortly before its deadline only if the node is busy (%s)',
   async (isBusy, { world }) => {
-    const { client, append, answer } = await setUp(world, { appendsInFlightMax: 1, appendTimeout: 2500 })
+    const { client, append, answer } = await setUp(world, { appendsInFlightMax: 1, appendTimeout: 2000 })
     const [sent, waiting] = append('sent', 'waiting')
     await answer(['sent'], 'busy')
-    vi.advanceTimersByTime(2250)
+    vi.advanceTimersByTime(1750)
     if (isBusy) await answer(['sent'], 'busy')
     vi.advanceTimersByTime(250)
     expect(client.status()).toMatchObject({ appendsInFlight: 1, appendsWaiting: isBusy ? 0 : 1 })
