@@ -30,7 +30,7 @@ export function toStream(stream: unknown): string {
 export function toExpected(expected: unknown): ExpectedMessage {
   if (expected === undefined) return 'any'
   if (isPlace(expected)) return Number(expected)
-  if (expectedWords.includes(expected as never)) return expected as ExpectedMessage
+  for (const word of expectedWords) if (word === expected) return word
   throw wrongArgument('expected', `${expectedWords.join(', ')} or a revision as a bigint from 0n to 2n**53n-1n`, expected)
 }
 
@@ -79,7 +79,7 @@ export function toCount(given: unknown, name: string, max = Number.MAX_SAFE_INTE
 /** Checks that the value is one of `allowed`. If no value is given, returns the first of them. */
 export function toChoice<W extends string | boolean>(value: unknown, name: string, allowed: readonly [W, ...W[]]): W {
   if (value === undefined) return allowed[0]
-  if (allowed.includes(value as W)) return value as W
+  for (const word of allowed) if (word === value) return word
   throw wrongArgument(name, allowed.join(' or '), value)
 }
 
