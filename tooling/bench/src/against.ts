@@ -1,21 +1,46 @@
 /** Compares this build with another commit. */
 import { checkOutBuild } from '@synod/other-build'
 import { BenchError } from './bench-error.ts'
-import { compareClusters, comparedReport, ratioOf, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
+import {
+  compareClusters,
+  comparedReport,
+  ratioOf,
+  type CompareClustersOptions,
+  type ComparedCluster,
+  type ComparedFigures,
+} from './compare-clusters.ts'
 import { buildShareMin } from './goals.ts'
+import type { StoreKey } from './target.ts'
 
 const thisBuild = 'this build'
 
+/** The stores that can be compared between two builds, and how each is set up. */
+const clusters: Partial<Record<StoreKey, Omit<ComparedCluster, 'name'>>> = {
+  synod: {},
+  // The processes of the nodes are only known to the client's target.
+  'synod-http': { prepare: ([client, http]) => ({ ...client!, ...http }) },
+  'synod-nats': { store: { transport: 'nats' } },
+}
+
+export interface AgainstOptions extends CompareClustersOptions {
+  /** The store to measure. The list must have exactly one entry. Default: `synod`. */
+  readonly stores?: readonly StoreKey[] | undefined
+}
+
 /** Measures appends on both builds, and cleans up afterwards. @throws BenchError, or the signal's reason */
-export async function benchAgainst(commit: string, options: CompareClustersOptions): Promise<ComparedFigures[]> {
-  const { report, signal } = options
+export async function benchAgainst(commit: string, options: AgainstOptions): Promise<ComparedFigures[]> {
+  const { stores = ['synod'], report, signal } = options
+  const cluster = stores.length === 1 ? clusters[stores[0]!] : undefined
+  if (cluster === undefined)
+    throw new BenchError(`--against compares one store at a time: give --only one of ${Object.keys(clusters).join(', ')}`)
   report(`checking out ${commit}`)
   const build = await checkOutBuild(commit, signal).catch((error: unknown) => {
     signal.throwIfAborted()
     throw new BenchError((error as Error).message)
   })
   try {
-    return await compareClusters([{ name: commit, store: { root: build.root } }, { name: thisBuild }], options)
+    const other = { ...cluster, name: commit, store: { ...cluster.store, root: build.root } }
+    return await compareClusters([other, { ...cluster, name: thisBuild }], options)
   } finally {
     await build.remove()
   }

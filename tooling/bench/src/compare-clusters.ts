@@ -17,8 +17,8 @@ import type { RunningStore, Target } from './target.ts'
 export interface ComparedCluster {
   readonly name: string
   readonly store?: SynodStoreOptions
-  /** Runs before the first round. Returns the target to measure. */
-  readonly prepare?: (target: Target) => Promise<Target>
+  /** Runs before the first round. Returns the target to measure. Default: the cluster's first target, Synod's client. */
+  readonly prepare?: (targets: readonly Target[]) => Promise<Target> | Target
 }
 
 export interface CompareClustersOptions {
@@ -57,8 +57,8 @@ export async function compareClusters(
     for (const { name, store, prepare } of clusters) {
       report(`starting three nodes: ${name}`)
       running.push(await startSynodStore(signal, store))
-      const target = running.at(-1)!.targets[0]!
-      targets.push((await prepare?.(target)) ?? target)
+      const offered = running.at(-1)!.targets
+      targets.push((await prepare?.(offered)) ?? offered[0]!)
     }
     const [base, other] = targets
     for (const target of [base!, other!])

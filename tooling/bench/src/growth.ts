@@ -21,7 +21,7 @@ const reportStreams = 100_000
 
 /** Measures appends to a large store and to one that started empty. @throws BenchError, or the signal's reason */
 export function benchGrowth(options: GrowthOptions): Promise<ComparedFigures[]> {
-  const large = { name: names[1], prepare: (target: Target) => fill(target, options) }
+  const large = { name: names[1], prepare: ([client]: readonly Target[]) => fill(client!, options) }
   return compareClusters([{ name: names[0] }, large], { ...options, loads: [growthGoal.inFlight] })
 }
 

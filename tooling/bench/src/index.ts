@@ -1,4 +1,4 @@
-export { againstReport } from './against.ts'
+export { againstReport, benchAgainst } from './against.ts'
 export { bench } from './bench.ts'
 export type { BenchResult } from './bench.ts'
 export type { BenchPlan } from './bench-plan.ts'

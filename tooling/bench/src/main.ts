@@ -55,7 +55,11 @@ interface Options {
 const options = new Command('bench')
   .description('Compares Synod with JetStream R3, etcd and Emmett on this machine. They do the same work in turn (docs/bench.md).')
   .option('--quick', 'short rounds for a first look, and a tenth of the events with --growth and --catch-up')
-  .option('--only <stores>', `measure only these stores, separated by commas: ${storeKeys.join(', ')}`, listOf(storeKeys))
+  .addOption(
+    new Option('--only <stores>', `measure only these stores, separated by commas: ${storeKeys.join(', ')}`)
+      .argParser(listOf(storeKeys))
+      .conflicts(['security', 'growth', 'catchUp']),
+  )
   .option('--work <works>', `run only these workloads: ${works.join(', ')}`, listOf(works))
   .option('--minutes <n>', 'how long to observe the memory of a node', positive)
   .addOption(mode('--against <commit>', 'compare appends on this build with those on another commit, in alternating rounds'))
@@ -81,6 +85,7 @@ Examples:
   pnpm bench --only synod,jetstream --work append
   pnpm bench --only synod --work memory --minutes 10
   pnpm bench --against main~20                this build and an earlier commit
+  pnpm bench --against HEAD --only synod-http the same for appends over HTTP
   pnpm bench --security                       what TLS and tokens cost
   pnpm bench --growth                         what a large store costs; needs 25 GB of disk
   pnpm bench --catch-up                       a node that was down
@@ -111,7 +116,7 @@ async function measure(): Promise<{ readonly figures: unknown; readonly text: st
   const { against: commit, security, growth, catchUp, rounds } = options
   const compared = { rounds, roundMilliseconds: options.quick ? 750 : 2_500, warmUpMilliseconds: 5_000, loads: plan.loads, report, signal }
   if (commit !== undefined) {
-    const figures = await benchAgainst(commit, compared)
+    const figures = await benchAgainst(commit, { ...compared, stores: options.only })
     return { figures, text: againstReport(commit, figures) }
   }
   if (security) {
@@ -150,7 +155,7 @@ clearTimeout(deadline)
  */
 function mode(flags: string, description: string): Option {
   const option = new Option(flags, description)
-  const others = ['against', 'security', 'growth', 'catchUp', 'only', 'work', 'minutes', 'markdown']
+  const others = ['against', 'security', 'growth', 'catchUp', 'work', 'minutes', 'markdown']
   return option.conflicts(others.filter((name) => name !== option.attributeName()))
 }
 

@@ -1,4 +1,14 @@
-import { bench, benchCatchUp, benchGrowth, benchSecurity, benchReport, catchUpReport, growthReport, securityReport } from '@synod/bench'
+import {
+  bench,
+  benchAgainst,
+  benchCatchUp,
+  benchGrowth,
+  benchSecurity,
+  benchReport,
+  catchUpReport,
+  growthReport,
+  securityReport,
+} from '@synod/bench'
 import { beforeEach, expect, it } from 'vitest'
 
 /** The progress of the running test. It is printed if the test fails, because a time-out does not say what hung. */
@@ -112,6 +122,12 @@ it('compares a cluster with TLS and tokens with an open one', { timeout: 240_000
   const text = securityReport(figures)
   expect(text).toMatch(/^goal .*appends\/s with 256 in flight, secured ÷ open: × \d+\.\d\d \(≥ 0\.85/m)
   expect(text).toMatch(/^goal .*p50 with 1 in flight, secured ÷ open: × \d+\.\d\d \(≤ 1\.15/m)
+})
+
+it('refuses to compare two builds on more than one store, or on a store that is not Synod', async ({ signal }) => {
+  const options = { rounds: 1, roundMilliseconds: 1, warmUpMilliseconds: 1, loads: [1], report, signal }
+  for (const stores of [['synod', 'synod-http'], ['etcd']] as const)
+    await expect(benchAgainst('HEAD', { ...options, stores })).rejects.toThrow('give --only one of synod, synod-http, synod-nats')
 })
 
 it('compares a large store with an empty one', { timeout: 240_000 }, async ({ signal }) => {
