@@ -1,6 +1,6 @@
 export { ByteReader, u32At } from './byte-reader.ts'
 export { ByteWriter, putU32 } from './byte-writer.ts'
-export { decodeText } from './decode-text.ts'
+export { decodeName, decodeText } from './decode-text.ts'
 export { firstWhere } from './first-where.ts'
 export { isNodeId, nodeIdBytesMax, type NodeId } from './node-id.ts'
 export { MalformedError, unlessMalformed } from './malformed-error.ts'

@@ -104,14 +104,15 @@ export class NodeFacade implements NodeView {
 
   status(): NodeStatus {
     const log = this.#node?.log.status()
-    const common = { decidedSlot: log?.decided ?? 0, appliedSlot: log?.applied ?? 0, position: this.#node?.events?.position() ?? 0 }
     const { state, why = log?.split ?? log?.damage } = this.#state(log)
     return {
       state,
       ...(why !== undefined && { why }),
       ...(log?.isEpochBroken && { isEpochBroken: true }),
       ...(log?.split !== undefined && { split: log.split }),
-      ...common,
+      decidedSlot: log?.decided ?? 0,
+      appliedSlot: log?.applied ?? 0,
+      position: this.#node?.events?.position() ?? 0,
       role: log?.role === 'leader' || log?.role === 'replica' ? log.role : 'follower',
       leader: log?.leader ?? null,
       protocol: log?.protocol || this.#config.consensus.package,
@@ -154,7 +155,7 @@ export class NodeFacade implements NodeView {
 
   store(caller: Caller): EventStore {
     const events = this.#node?.events
-    if (events === undefined || this.#state().state === 'stopping') throw this.#cannotAnswer()
+    if (events === undefined || this.#stopping) throw this.#cannotAnswer()
     return permittedStore(events, caller)
   }
 
@@ -267,6 +268,7 @@ export class NodeFacade implements NodeView {
     if (this.#stopping) return { state: 'stopping', why: 'ask another node' }
     if (log === undefined) return { state: 'starting', why: this.#installing ?? 'try again in a moment' }
     const { state, why, role } = log
+    if (state === 'serving') return { state }
     const isLearning = role === 'learner' && (state === 'unavailable' || state === 'catchingUp')
     // Also report why peers refuse to connect. If the message only said "no quorum", operators would look for a network
     // problem.

@@ -147,6 +147,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     access === openAccess || !clientCertificates ? [{}, 0] : [{ requestCert: true, rejectUnauthorized: false }, constants.SSL_OP_NO_TICKET]
   const app = fastify({
     loggerInstance: logger,
+    // Requests are not logged, so they do not need a logger of their own that adds a request id.
+    childLoggerFactory: () => logger,
     logController: new LogController({ disableRequestLogging: true }),
     exposeHeadRoutes: true,
     forceCloseConnections: 'idle',
@@ -197,16 +199,16 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     return withDeadline(this.raw, limits.answerMillisecondsMax, run, deadline)
   })
   app.addHook('onRequest', async (request, reply) => {
+    const { url = 'none', schema: { isOpen = false, right } = {} } = request.routeOptions
     // Fastify's `onResponse` hook would miss an answer whose client leaves, which is how most subscriptions end.
     reply.raw.once('close', () => {
-      if (reply.raw.headersSent) metrics.answered(request.method, request.routeOptions.url ?? 'none', reply.raw.statusCode)
+      if (reply.raw.headersSent) metrics.answered(request.method, url, reply.raw.statusCode)
     })
     // Close the connection after a GET or HEAD request that has a body. No route reads that body. If the connection
     // stayed open, Node.js would read all of it after the answer, however long it is.
     if (/^(GET|HEAD)$/.test(request.method) && hasBody(request.raw)) reply.raw.setHeader('connection', 'close')
     const refusal = refusalOf(request.raw)
     if (refusal !== undefined) throw refusal
-    const { isOpen = false, right } = request.routeOptions.schema ?? {}
     request.caller = isOpen ? anyone : await access.identify(request.raw)
     if (right !== undefined) request.caller.require(right)
     // Refuse a DELETE that has a body. If the body were ignored, a stream would be deleted without the check that the

@@ -19,7 +19,7 @@ export function limitPipelinedRequests(server: Server): void {
     const responses = unanswered.get(socket) ?? watch(socket)
     if (responses.size >= pipelinedRequestsMax) return void socket.destroy()
     responses.add(response)
-    response.once('close', () => responses.delete(response))
+    response.on('close', () => responses.delete(response))
     answer!(request, response)
   })
 

@@ -6,6 +6,7 @@
 import { z } from 'zod'
 import { hintOf } from '../../config/nearest-name.ts'
 import { invalidArgument, type HttpError } from './http-error.ts'
+import { parseShape } from './json/json-shapes.ts'
 
 /** Parses `a=1&b=2`. @throws HttpError 400 */
 export function parseQuery<T>(text: string, shape: z.ZodObject & z.ZodType<T>): T {
@@ -22,7 +23,7 @@ export function parseQuery<T>(text: string, shape: z.ZodObject & z.ZodType<T>): 
       throw invalidArgument(`query parameter ${name} appears twice`, { parameter: name })
     given[name] = before === undefined ? value : `${before},${value}`
   }
-  const parsed = shape.safeParse(given)
+  const parsed = parseShape<T>(shape, given)
   if (parsed.success) return parsed.data
   const [issue] = parsed.error.issues
   const parameter = String(issue?.path[0])

@@ -47,10 +47,13 @@ export class BodyReader {
       this.#inFlight.take(bytes)
       return undefined
     }
-    const earlyRefusal = refusalOf(Number(request.headers['content-length'] ?? 0))
+    const announced = Number(request.headers['content-length'] ?? 0)
+    // A small body usually arrives with the headers. It can then be read at once, without a timer or any listeners.
+    const hasArrived = announced > 0 && request.readableLength === announced
+    const earlyRefusal = hasArrived ? take(announced) : refusalOf(announced)
     if (earlyRefusal !== undefined) throw earlyRefusal
     try {
-      return await use(await collect(request, take, bodyStallMillisecondsMax))
+      return await use(hasArrived ? (request.read(announced) as Buffer) : await collect(request, take, bodyStallMillisecondsMax))
     } finally {
       this.#inFlight.release(held)
     }

@@ -34,7 +34,7 @@ export class UnreadAnswers {
     }
     this.#sizes.set(response, bytes)
     this.#bytes += bytes
-    response.once('close', () => this.#remove(response))
+    response.on('close', () => this.#remove(response))
   }
 
   #remove(response: ServerResponse): void {

@@ -6,7 +6,7 @@
  * nesting is harmless.
  */
 import { isUtf8 } from 'node:buffer'
-import { decodeText, type Bytes } from '@synod/codec'
+import { decodeName, decodeText, type Bytes } from '@synod/codec'
 
 const quote = 0x22
 const backslash = 0x5c
@@ -175,8 +175,8 @@ function opens(byte: number | undefined): boolean {
 
 /** Decodes a key from its JSON text, which includes the quotes. */
 export function nameOf(key: Bytes): string {
-  const text = decodeText(key)
-  return text.includes('\\') ? String(JSON.parse(text)) : text.slice(1, -1)
+  const text = decodeName(key, 1, key.length - 1)
+  return text.includes('\\') ? String(JSON.parse(`"${text}"`)) : text
 }
 
 export interface JsonMember {

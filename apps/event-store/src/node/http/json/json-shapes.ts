@@ -16,12 +16,17 @@ export function optionalFields<F extends Readonly<Record<string, z.ZodType>>>(fi
 /** Zod does not document `abortEarly`, so many-entries.test.ts checks that it still works. */
 const stopEarly: z.core.ParseContextInternal<z.core.$ZodIssue> = { async: false, abortEarly: true }
 
+/** A compiled shape checks valid input faster. Each shape is compiled on its first use, to keep a node's start short. */
+const compiledShapes = new WeakMap<z.ZodType, z.ZodType>()
+
 /**
  * Like `safeParse`, but each `listOf` stops at its first invalid entry. Only the first error is reported, and creating
  * one for each entry of a long list would take seconds.
  */
 export function parseShape<T>(shape: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> {
-  return shape.safeParse(value, stopEarly)
+  let compiled = compiledShapes.get(shape) as z.ZodType<T> | undefined
+  if (compiled === undefined) compiledShapes.set(shape, (compiled = z.compile(shape)))
+  return compiled.safeParse(value, stopEarly)
 }
 
 /**

@@ -31,22 +31,23 @@ export async function withDeadline<T>(
 ): Promise<T> {
   const controller = new AbortController()
   const onClose = (): void => controller.abort(unavailable('the client has gone'))
-  const tooLate = Promise.withResolvers<never>()
-  const timers: NodeJS.Timeout[] = []
+  const answer = Promise.withResolvers<T>()
+  let timer = setTimeout(() => (extendsDeadline?.() === true ? timer.refresh() : onDeadline()), milliseconds)
   const onDeadline = (): void => {
     const late = unavailable(message ?? (response.req.method === 'GET' ? lateRead : unknownOutcome))
+    ending?.removeEventListener('abort', onDeadline)
+    clearTimeout(timer)
+    timer = setTimeout(answer.reject, grace, late)
     controller.abort(late)
-    timers.push(setTimeout(() => tooLate.reject(late), grace))
   }
-  const wait = (): void => void timers.push(setTimeout(() => (extendsDeadline?.() === true ? wait() : onDeadline()), milliseconds))
-  wait()
   ending?.addEventListener('abort', onDeadline)
   if (ending?.aborted === true) onDeadline()
-  response.once('close', onClose)
+  response.on('close', onClose)
   try {
-    return await Promise.race([run(controller.signal), tooLate.promise])
+    run(controller.signal).then(answer.resolve, answer.reject)
+    return await answer.promise
   } finally {
-    timers.forEach(clearTimeout)
+    clearTimeout(timer)
     ending?.removeEventListener('abort', onDeadline)
     response.off('close', onClose)
   }
