@@ -5,6 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { decodeRecord, type Appended } from '@synod/event-record'
 import { EventStoreError, WrongExpectedRevisionError } from '@synod/events'
+import type { Access } from '../../src/node/access/access.ts'
+import { anyone, type Caller } from '../../src/node/access/caller.ts'
 import { appendedAt, ask, post, ScriptedStore, serve, type Served } from './served.ts'
 
 let served: Served
@@ -22,6 +24,8 @@ async function raw(request: string | Buffer, port = served.port): Promise<string
   socket.destroy()
   return answer.toString()
 }
+const wholeRequest = (body: string): string =>
+  `POST /streams/s HTTP/1.1\r\nhost: localhost\r\ncontent-length: ${body.length}\r\n\r\n${body}`
 const append = (body: string | Uint8Array<ArrayBuffer>, query = '', headers: Record<string, string> = {}) =>
   post(`${served.url}/streams/s${query}`, body, headers)
 
@@ -409,6 +413,34 @@ describe('an append', () => {
     expect(answer).toMatch(/retry-after: 1\r\n/)
     expect(answer).toMatch(/connection: close\r\n/i)
     expect(answer).toMatch(/"code":"unavailable","message":"this node is stopping/)
+  })
+
+  test('a body that arrives with its headers counts as in flight until it is answered', async () => {
+    await using bounded = await serve({ bodyBytesMax: 1024, bodyBytesInFlightMax: 1024 })
+    const { promise: go, resolve: release } = Promise.withResolvers<void>()
+    bounded.store.onAppend = () => go.then(() => appendedAt(1, 0))
+    const request = wholeRequest(`[{"type":"A","data":"${'x'.repeat(600)}"}]`)
+    const first = raw(request, bounded.port)
+    await expect.poll(() => bounded.store.appends).toHaveLength(1)
+    expect(await raw(request, bounded.port)).toMatch(/^HTTP\/1\.1 503 /)
+    release()
+    expect(await first).toMatch(/^HTTP\/1\.1 201 /)
+    expect(await raw(request, bounded.port)).toMatch(/^HTTP\/1\.1 201 /)
+  })
+
+  test('nothing is appended for a client that disconnects while its credential is checked', async () => {
+    const { promise: identified, resolve } = Promise.withResolvers<Caller>()
+    const identify: Access['identify'] = ({ socket }) => {
+      socket.once('close', () => setImmediate(resolve, anyone)).destroy()
+      return identified
+    }
+    await using slow = await serve({}, { access: { identify, close: () => {} } })
+    connect(slow.port, '127.0.0.1')
+      .on('error', () => {}) // the server resets the connection
+      .write(wholeRequest('[{"type":"A","data":1}]'))
+    await identified
+    await sleep(50)
+    expect(slow.store.appends).toEqual([])
   })
 
   test('limits the bytes of bodies in flight', async () => {

@@ -30,7 +30,7 @@ export class BodyReader {
    */
   async withBody<T>(request: IncomingMessage, use: (body: Bytes) => Promise<T>): Promise<T> {
     const { bodyBytesMax, bodyStallMillisecondsMax } = this.#limits
-    // This marks the body as wanted, even if it is refused below (`isBodyWanted`).
+    // Resume first, so that `isBodyWanted` returns true even if the body is refused below.
     request.resume()
     const encoding = request.headers['content-encoding'] ?? 'identity'
     if (encoding.trim().toLowerCase() !== 'identity') throw encodedAs(encoding)
@@ -49,7 +49,7 @@ export class BodyReader {
     }
     const announced = Number(request.headers['content-length'] ?? 0)
     // A small body usually arrives with the headers. It can then be read at once, without a timer or any listeners.
-    const hasArrived = announced > 0 && request.readableLength === announced
+    const hasArrived = announced > 0 && request.readable && request.readableLength === announced
     const earlyRefusal = hasArrived ? take(announced) : refusalOf(announced)
     if (earlyRefusal !== undefined) throw earlyRefusal
     try {
