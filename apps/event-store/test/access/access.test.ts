@@ -190,6 +190,16 @@ test('a consumer does not learn the names of other streams if its group is repla
   expect(await consumed).toMatchObject({ code: 'forbidden', message: expect.not.stringContaining('invoice') })
 })
 
+test('a request that is refused because of bytesPerSecond does not count towards requestsPerSecond', () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const caller = new Caller({ name: 'mailer', rights: everything, requestsPerSecond: 3, bytesPerSecond: 1000 })
+  caller.spend(1001)
+  for (let retry = 0; retry < 5; retry++) expect(() => caller.spend(1)).toThrow('has reached its limit')
+  vi.advanceTimersByTime(10)
+  expect(() => [caller.spend(1), caller.spend(1)]).not.toThrow()
+})
+
 test('a long replay locks a name out for at most ten seconds after it has ended', () => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())

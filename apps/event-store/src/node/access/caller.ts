@@ -89,8 +89,10 @@ export class Caller {
 
   /** Counts a request against the caller's rate limits. @throws HttpError 503 `busy` if the caller has sent too much */
   spend(bytes: number): void {
-    if (this.#requests.take(1) && this.#bytes.take(bytes)) return
-    throw busy(`${this.name} has reached its limit of requests or bytes per second at this node: send less, or raise the limit`)
+    if (this.#requests.isEmpty() || this.#bytes.isEmpty())
+      throw busy(`${this.name} has reached its limit of requests or bytes per second at this node: send less, or raise the limit`)
+    this.#requests.take(1)
+    this.#bytes.take(bytes)
   }
 
   /**

@@ -19,17 +19,18 @@ export class TokenBucket {
     return this.perSecond !== Infinity
   }
 
-  /**
-   * Takes `amount` from the bucket, or returns false if nothing is left. If some tokens are left but not enough,
-   * the full amount is still taken. The balance is then negative, and later calls return false until it is positive
-   * again.
-   */
-  take(amount: number): boolean {
-    if (!this.isLimited) return true
+  isEmpty(): boolean {
+    if (!this.isLimited) return false
     this.#refill()
-    if (this.#left <= 0) return false
+    return this.#left <= 0
+  }
+
+  /**
+   * Takes `amount` from the bucket, after `isEmpty` has returned false. The full amount is taken even if fewer tokens
+   * are left. The balance is then negative, and the bucket counts as empty until it is positive again.
+   */
+  take(amount: number): void {
     this.#left -= amount
-    return true
   }
 
   /** Takes `amount` from the bucket even if it is empty. The debt is limited by `owedSecondsMax`. */
