@@ -16,8 +16,9 @@ export const exitCodes = {
   /** No node answered before the timeout, or all were too busy (EX_UNAVAILABLE). Try again. */
   unavailable: 69,
   /**
-   * An invariant was broken, or the store failed, at the start or later (EX_SOFTWARE). Start the node again. This
-   * includes damage, because a restart repairs some of it, and a refused login, because Postgres may accept it later.
+   * An invariant was broken, or the store failed, at the start or later (EX_SOFTWARE). Start the node again. Damaged
+   * data also gives this code, because a restart repairs some damage. So does a refused Postgres login, because a later
+   * one may succeed.
    */
   nodeFailed: 70,
   /** The nodes do not know who you are, or you lack a right (EX_NOPERM). */

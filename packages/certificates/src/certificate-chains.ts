@@ -32,8 +32,9 @@ export function isTrusted(chain: readonly X509Certificate[], authorities: readon
 }
 
 /**
- * Leaves out the authorities that lead to no root, such as a copy of the root that an unknown authority has signed.
- * They must not be given to TLS, because it takes the first issuer that it finds, and does not try a second one.
+ * Returns the authorities whose chain of issuers ends at a root. This excludes, for example, a copy of the root that
+ * was cross-signed by an unknown authority. TLS tries only the first issuer that it finds, so such a dead end could
+ * make it refuse a valid certificate.
  */
 export function usableAuthorities(authorities: readonly X509Certificate[]): readonly X509Certificate[] {
   return authorities.filter((authority) => pathToAuthority(authority, [], authorities) !== undefined)

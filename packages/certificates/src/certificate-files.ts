@@ -87,17 +87,18 @@ export class CertificateFiles implements Credentials {
       const { ca, cert, key } = this.#current.files
       if (found.ca === ca && found.cert === cert && found.key === key) return
       const renewed = this.#check(found)
-      // Peers would refuse a certificate that is not valid yet. This is not checked at the start, when there is no other
-      // certificate to use, and the clock may not have been set yet.
+      // Reject a renewed certificate that is not valid yet, because peers would refuse it. A starting node skips this
+      // check: it has no other certificate to use, and its clock may not have been set yet.
       if (renewed.startsAt.getTime() > Date.now())
         throw new CertificateError(
           `${this.#with.certificate}, or its authority, is not valid before ${renewed.startsAt.toISOString()}: wait, or correct the clocks`,
         )
-      // Require the host only if the previous certificate names it, because the host may belong to a proxy.
+      // The host in the node's URL may be a proxy with its own certificate. So the renewed certificate has to name the
+      // host only if the previous certificate did.
       const host = URL.parse(this.#with.url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
       const losesHost = host !== undefined && namesHost(cert, host) && !namesHost(renewed.cert, host)
-      // If the new certificate lacks the host, keep the previous one, but only as long as peers accept it. Keeping it
-      // any longer would cut the node off from its peers.
+      // If the new certificate lacks the host, keep the previous certificate, unless the peers no longer trust it. An
+      // untrusted certificate would cut the node off from its peers.
       if (losesHost && isTrusted(parseCertificates(cert), parseCertificates(renewed.ca)))
         throw new CertificateError(
           `${this.#with.certificate} does not name the host ${host}, so clients would refuse it: get a certificate for this host, or restart the node if its URL has changed`,

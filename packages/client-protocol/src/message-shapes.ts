@@ -58,7 +58,7 @@ export const condition = record<AppendCondition>({
   after: optional(u53),
 })
 
-/** The size of an event's stream, revision, position and length fields in a message. */
+/** The combined size of the fields that precede each record in a message: stream, revision, position and length. */
 export const storedRecordHeadBytes = 24
 
 /** A list of stored events. Each stream name is written once, because many events belong to the same stream. */

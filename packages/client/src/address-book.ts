@@ -62,8 +62,8 @@ export class AddressBook {
   /**
    * Updates the addresses from the member list that a node reported. If an address in the list is unusable, returns a
    * description of the problem. A node that is not serving may have an outdated list, for example because it is
-   * starting or was removed. So a report from such a node can add addresses, but removes none unless the client has
-   * more than `membersMax` addresses.
+   * starting or was removed. So its report normally only adds addresses. It removes addresses only if the client has
+   * more than `membersMax`.
    */
   learn(members: readonly Member[], isServing: boolean): string | undefined {
     const urls = new Map<string, string>()

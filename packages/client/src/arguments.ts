@@ -156,7 +156,7 @@ export function toObject(given: unknown, name: string, like: string): Readonly<R
  * let every event pass. A key whose value is undefined counts as absent.
  */
 export function toStrictObject<K extends string>(given: unknown, name: string, allowed: readonly K[]): Readonly<Record<K, unknown>> {
-  // A promise or a signal has no keys of its own, so it has to be recognised by its tag.
+  // Check `Symbol.toStringTag`. A promise or a signal has no keys of its own, so it would pass the key check below.
   if (Object.prototype.toString.call(given) !== '[object Object]')
     throw wrongArgument(name, `an object such as { ${allowed.join(', ')} }`, given)
   const object = given as Readonly<Record<string, unknown>>

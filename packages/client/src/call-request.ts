@@ -37,7 +37,8 @@ export class CallRequest extends PendingRequest<string> {
     super({ subject: call.argument, signal })
     this.#call = call
     this.#argument = argument
-    // If there are too many groups, a new one gets `busy` indefinitely. Such calls must not block reads.
+    // If there are too many groups, `putGroup` can get `busy` indefinitely. While it pauses, it must not count as in
+    // flight, or it could block the reads that share its lane.
     this.keepsPlace = call.method !== 'putGroup'
   }
 

@@ -199,8 +199,9 @@ export class ClusterConnections {
 
   /**
    * Called when a node has refused the token. Fails all requests if every address has been tried and no node accepts
-   * the token. A client with a token first keeps retrying for `denialTicks`. A connection attempt in progress extends
-   * the wait, but only up to a limit: if a firewall keeps several addresses silent, there is always such an attempt.
+   * the token. A client with a token first keeps retrying for `denialTicks`. The client waits longer while a connection
+   * attempt is in progress. That wait is limited too, because some attempt is always in progress if a firewall drops
+   * the packets to several addresses.
    */
   #checkDenied(denial: string): void {
     if (this.#isConnected) return

@@ -155,8 +155,8 @@ export async function runDecision<S>(
 
 /**
  * Refuses a decider that contains a key of `DecideOptions`. An `id` would have no effect in the decider, so a repeated
- * call would append its events again. Other keys are allowed, because a decider is often spread from a module that
- * exports more.
+ * call would append its events again. Other keys are allowed, because a decider is often built by spreading a module
+ * that has other exports too.
  */
 export function checkDecider(decider: object): void {
   for (const key of ['id', 'attemptsMax', 'signal'] as const) {

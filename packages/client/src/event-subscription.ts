@@ -63,8 +63,8 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
       case 'checkpoint':
       case 'fellBehind': {
         const reached = { position: answer.position, log: this.#log, fingerprint: answer.fingerprint }
-        // A notice may have the position after which the subscription started. If the reader had already taken parts of
-        // the next event, the notice's checkpoint must count those parts.
+        // A notice may arrive while the subscription is still at its starting position. If the reader had already taken
+        // parts of the next event, the notice's checkpoint must count those parts.
         const place = toResumePoint(reached, this.#partsTakenAfter(answer.position))
         const notice: Notice =
           answer.kind === 'fellBehind' ? { kind: answer.kind, ...place, lag: BigInt(answer.lag) } : { kind: answer.kind, ...place }
@@ -110,7 +110,10 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
       .slice(this.#partsTakenAfter(before.position))
   }
 
-  /** How many parts of the stored event after this position the reader had taken before the subscription started. */
+  /**
+   * A subscription may start partway through a stored event. If that event is the one after `position`, returns how
+   * many of its parts the reader already has. Otherwise, returns 0.
+   */
   #partsTakenAfter(position: number): number {
     const { start, partsTaken } = this.#range
     return start.kind === 'afterPosition' && start.position === position ? partsTaken : 0

@@ -52,9 +52,9 @@ export class EventUpcasting {
   }
 
   /**
-   * Throws an error if an item of a filter names a type that upcasting drops, or names a replaced type but not all its
-   * replacements. A consumer group with such a filter would acknowledge the stored events without handling them, and a
-   * condition would ignore these events.
+   * Refuses a filter that names a type that no longer exists after upcasting. A replaced type is allowed only if the
+   * same item also names all its replacements. Without this check, a consumer group would acknowledge the stored events
+   * without handling them, and a condition would ignore these events.
    * @throws InvalidArgumentError
    */
   requireCurrentTypes({ items = [] }: EventFilter): void {

@@ -217,7 +217,8 @@ export class GroupHandling {
    * Handles the first event of the queue. By the time the handler is done, a newer delivery of the same event may have
    * taken its place in the queue. In that case, the newer delivery is acknowledged or rejected.
    *
-   * The first rejection counts, and it is only sent when the handler is done.
+   * If the handler rejects the event more than once, only the first rejection counts. It is sent when the handler is
+   * done.
    */
   async #handleFirst(queue: readonly WaitingDelivery[]): Promise<Rejection | void> {
     const { parts, problem } = queue[0]!

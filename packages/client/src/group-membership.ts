@@ -35,7 +35,7 @@ export interface MembershipOptions extends SignalOption {
  */
 interface Assignment {
   readonly generation: number
-  /** The positions of the begun and the acknowledged events that have not been reported to the node yet. */
+  /** The positions that the consumer has yet to report to the node as begun or as acknowledged. */
   readonly unreported: Readonly<Record<'begin' | 'acknowledge', number[]>>
   /**
    * The positions of events that this consumer has acknowledged, parked or skipped. A position is kept until the node
@@ -44,8 +44,9 @@ interface Assignment {
    */
   readonly answered: Set<number>
   /**
-   * The deliveries that are being checked against their schemas, by position. An answer to an earlier delivery of the
-   * same event removes the entry. `answered` is not enough, because the node may confirm the answer during the check.
+   * The deliveries that are being checked against their schemas, by position. If the consumer answers an earlier
+   * delivery of the same event during the check, the entry is removed, and the new delivery is dropped. `answered`
+   * cannot serve this purpose, because the node's confirmation may clear the position before the check ends.
    */
   readonly checking: Map<number, GroupRecord>
 }

@@ -200,7 +200,8 @@ export class NodeConnection {
   async #openWith(getToken: (() => Promise<string>) | undefined): Promise<void> {
     let token: string | undefined
     try {
-      // This yields even without a token, so the owner never hears of a failure before the constructor has returned.
+      // This `await` yields even if there is no token function, so a failure is never reported before the constructor
+      // has returned.
       token = await getToken?.()
     } catch (error) {
       // The caller's function may reject with any value.

@@ -55,8 +55,8 @@ const errors = {
 } satisfies Record<Exclude<RefusalCode, CodeWithoutError | DetailedCode>, unknown>
 
 /**
- * Converts a refusal to an error. Returns undefined if another attempt, elsewhere or later, may succeed. That includes
- * an unknown code: the client treats it as a fault of that node, so another node may do better.
+ * Converts a refusal to an error. Returns undefined if another attempt, elsewhere or later, may succeed. An unknown
+ * code also gives undefined: the client treats it as a fault of the node that sent it, and retries.
  */
 export function toClientError({ code, message, details }: RefusedMessage, { stream, group }: RequestSubject): ClientError | undefined {
   if (Object.hasOwn(errors, code)) return new errors[code as keyof typeof errors](message)

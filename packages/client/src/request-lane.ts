@@ -33,8 +33,8 @@ interface LaneLimits {
 const backoffMillisecondsMin = 25
 const backoffMillisecondsMax = 1000
 /**
- * After `busy`, the pause is this much longer for each request in flight. All of them may be refused and sent again, and
- * every refusal costs the node time.
+ * Each request in flight adds this much to the pause after `busy`. All of these requests may be refused and sent again,
+ * and every refusal takes up some of the node's time.
  */
 const busyMillisecondsPerRequest = 0.1
 /**
@@ -62,7 +62,7 @@ export class RequestLane {
   #submitted = 0
   /** Requests that have never been sent. */
   readonly #waiting = new RequestQueue()
-  /** Requests that are pausing after `busy` and keep their place, oldest first. */
+  /** Requests that are pausing after `busy` but still count as in flight (`keepsPlace`), oldest first. */
   readonly #busy = new RequestQueue()
   /** All other requests that are pausing after a refusal. */
   readonly #backingOff = new RequestQueue()

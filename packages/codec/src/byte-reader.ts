@@ -112,8 +112,8 @@ export class ByteReader {
   }
 }
 
-// Reads the bytes directly, because a DataView would be an additional object for each reader. The caller has checked
-// the bounds.
+// Reads a big-endian u32 without a DataView, which would be an additional object for each reader. The caller has
+// checked the bounds.
 export function u32At(bytes: Bytes, at: number): number {
   return ((bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!) >>> 0
 }

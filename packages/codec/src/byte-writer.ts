@@ -186,7 +186,7 @@ function outOfRange(value: number, max: number): RangeError {
   return new RangeError(`${value} is not a whole number from 0 to ${max}`)
 }
 
-// Writes the bytes directly, because a DataView would be an additional object for each writer.
+// Writes a big-endian u32 without a DataView, which would be an additional object for each writer.
 export function putU32(buffer: Uint8Array, at: number, value: number): void {
   buffer[at] = value >>> 24
   buffer[at + 1] = value >>> 16

@@ -20,7 +20,10 @@ export function nativeBytes(bytes: Bytes): Bytes {
   return bytes.length > 0 ? bytes : new Uint8Array(new ArrayBuffer(1), 0, 0)
 }
 
-/** Arrays of at least this length are compared four bytes at a time. For shorter ones, creating the views costs more. */
+/**
+ * Arrays of at least this length are compared four bytes at a time. For shorter ones, creating the 32-bit views would
+ * cost more than it saves.
+ */
 const wordwiseBytesMin = 512
 
 export function bytesEqual(left: Bytes, right: Bytes): boolean {

@@ -29,7 +29,9 @@ export function text(bytesMax?: number): Shape<string> {
   return { write: (writer, value) => writer.string(value), read: (reader) => reader.string(bytesMax), size: (value) => value.length * 3 }
 }
 
-/** A string of at most 255 ASCII characters, written after one byte for its length. The characters are not validated. */
+/**
+ * A string of at most 255 ASCII characters, written after one byte for its length. The characters are not validated.
+ */
 export const shortAscii: Shape<string> = {
   write(writer, value) {
     writer.u8(value.length)

@@ -246,8 +246,8 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     for (const index of missing.keys()) if (window.isDecided(index) || this.#rounds.has(index)) missing.delete(index)
     const from = window.decidedThrough + 1
     if (learner.knownThrough >= from && !learner.wasFetchEmpty) return
-    // Also repair the slots before those in which this node is running rounds. These rounds may be stuck, because an
-    // acceptor whose window is full may have no room for an entry until all earlier slots are decided.
+    // Also repair the slots below this node's own rounds. An acceptor whose window is full may ignore a round until all
+    // earlier slots are decided, so a gap could block the round.
     const to = Math.min(Math.max(wantTo, window.acceptedHigh, ...rounds.rounds.keys()), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
       // Start no more repairs once `repairsMax` rounds are running, including the rounds for this node's own offers.

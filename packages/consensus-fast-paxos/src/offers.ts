@@ -86,8 +86,8 @@ export class Offers {
   onTick(): void {
     const { clock, learner, settings, window } = this.#core
     const state = this.#state
-    // If every slot in the window has been assigned, a node may have left some of its slots unused. Reuse those slots
-    // instead of waiting for that node to fill them.
+    // If every slot in the window has been assigned, take back the trailing slots that do not seem to be in use. The
+    // node to which they were assigned may never fill them.
     if (state.named >= this.#lastWithRoom) state.named = Math.max(learner.knownThrough, window.acceptedHigh)
     const late = state.queue.filter(({ until }) => until <= clock.now)
     state.queue = state.queue.filter(({ until }) => until > clock.now)
@@ -137,7 +137,7 @@ export class Offers {
     state.asked = undefined
     for (let slot = index; slot < index + Math.min(count, grantMax); slot++) {
       state.named = Math.max(state.named, slot)
-      // If there is no offer left for a slot, fill it with a no-op, because later slots have to wait for it.
+      // If no offer is left, fill the slot with a no-op, because an empty slot would hold up all later slots.
       if (!this.#core.window.isDecided(slot) && !this.#rounds.has(slot)) this.#rounds.start(slot, state.queue.shift())
     }
   }

@@ -157,8 +157,8 @@ export class SlotRounds {
     if (round.phase === 'Fast') return this.#recoverCollision(index, round)
     const { clock, quorums, random, settings } = this.#core
     if (round.no.size === 1) round.lost++
-    // If the nodes that have not refused form a quorum, they get a little longer to answer. But they may be down, so a
-    // retry is scheduled in any case.
+    // If the remaining nodes could still form a quorum, give them a little longer to answer. They may be down, though,
+    // so schedule a retry either way.
     const left = this.#withoutRefusals(round)
     const mayWin = round.phase === 'Preparing' ? quorums.phase1(left) : quorums.phase2(left)
     round.retryAt = clock.now + duelMs(random, round.lost) + (mayWin ? settings.heartbeatMs : 0)
@@ -182,8 +182,8 @@ export class SlotRounds {
     const longestMs = waitMsMax(settings, round.entry)
     if (round.phase !== 'Fast') round.sentAt = clock.now
     // End the fast round only once a classic quorum has answered, because a classic round would need that many answers
-    // too. After `longestMs`, end it regardless. The explorer needs this timeout: it may drop the refusals that would
-    // otherwise start the classic round.
+    // too. After `longestMs`, end it regardless. This timeout is for the explorer, which may drop all refusals. Without
+    // the timeout, the classic round would then never start.
     else if (quorums.phase1(new Set([...round.yes.keys(), ...round.no])) || clock.now - round.sentAt >= longestMs) {
       if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
       return this.#prepare(index, round)

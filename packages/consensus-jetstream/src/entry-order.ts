@@ -24,7 +24,7 @@ export interface OrderedMessage {
   readonly decided?: DecidedEntry
 }
 
-/** Thrown if a message is missing from the copy of the stream that is being read, or has changed in it. */
+/** Thrown if a message is missing or has changed in the replica of the stream that this node is reading. */
 export class MismatchError extends Error {
   override readonly name = 'MismatchError'
   /** The sequence number of that message. */

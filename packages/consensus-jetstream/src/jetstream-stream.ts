@@ -182,8 +182,8 @@ function mismatchedSetting(config: StreamConfig): string | undefined {
 const replicaSilenceMsMax = 3000
 
 /**
- * Whether a description of the stream comes from a leader that is in contact with a majority of the replicas. Other
- * servers also answer, each with the length of its own copy:
+ * Whether a description of the stream comes from a leader that is in contact with a majority of the replicas. The
+ * following servers also send descriptions, but report the length of their own copy, which may be outdated:
  *
  * - every replica, while it knows of no leader;
  * - the server that is meant to lead a new or resized stream, for the first ten seconds;

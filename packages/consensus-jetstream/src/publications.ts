@@ -52,7 +52,7 @@ export class Publications {
   #joined: Promise<Index> | undefined
   /**
    * `why` is the reason for the stream's latest refusal. `entryBytes` is the size of the largest entry that the stream
-   * has refused since a probe last succeeded.
+   * has refused since `probe` last succeeded.
    */
   #refusal: { readonly why: string; readonly entryBytes: number } | undefined
   /** The earliest time for the next probe. Infinity while a probe is under way. */
@@ -62,7 +62,7 @@ export class Publications {
     this.#options = options
   }
 
-  /** Why the stream has refused a message. Undefined again once a probe has been read back from the stream. */
+  /** The reason for the stream's latest refusal. It is cleared once the marker sent by `probe` has been read back. */
   get refusal(): string | undefined {
     return this.#refusal?.why
   }
@@ -103,9 +103,9 @@ export class Publications {
   }
 
   /**
-   * After a refusal, publishes a marker to find out whether the stream accepts messages again. Ordinary entries cannot
-   * show this, because the node is unavailable after a refusal and publishes none. The marker is as large as the first
-   * message of the largest refused entry, because a stream that is nearly full still accepts small messages.
+   * After a refusal, publishes a marker to find out whether the stream accepts messages again. A marker is needed
+   * because the node publishes no entries after a refusal. A nearly full stream would still accept a small marker, so
+   * the marker is padded to the size of the first message of the largest refused entry.
    */
   probe(): void {
     const { scheduler } = this.#options

@@ -60,8 +60,8 @@ export class Replicas {
   #broken = false
   #reportedAt = -Infinity
   /**
-   * `#reached` is the last seen value of `through`. `#reachedAt` is the last time that `through` either advanced or had
-   * caught up with this node's durable entries.
+   * `#reached` is the last seen value of `through`. `#reachedAt` is the last time that `through` was not stuck: it had
+   * just advanced, or it covered all of this node's durable entries.
    */
   #reached: Index = 0
   #reachedAt: number

@@ -254,8 +254,8 @@ export class SequencedLoglet implements Loglet {
   readonly #send = (to: NodeId, message: ReplicaMessage): void => this.#options.network.send(to, channel, replicaMessages.encode(message))
 
   #onDisagreement(peer: NodeId, index: Index): void {
-    // With the durability `quorumDisk`, this node carries on if it could still be part of a majority with identical
-    // entries. The epoch then counts as broken only at the peer.
+    // With the durability `quorumDisk`, this node carries on as long as a majority of the voters, including this node,
+    // may still have identical entries. Only the nodes in the minority treat the epoch as broken.
     if (this.#isQuorum && !this.#replicas.isInMinority) return
     this.#break(`${peer} and this node have read different entries, at or before index ${index}`)
   }

@@ -36,16 +36,18 @@ const stallMs = 2500
 /** The stream counts as unusable after this many consecutive failures. A single late answer is tolerated. */
 const failuresMax = 2
 /**
- * The stream counts as broken after this many attempts to read it have found a message missing or changed. One attempt
- * proves little, because it reads a single replica, which JetStream picks at random. If one of two running replicas is
- * damaged, the chance that all attempts read the damaged replica is one in a million.
+ * The stream counts as broken after this many attempts to read it have found a message missing or changed. A single
+ * attempt proves little, because it reads only one replica, which JetStream picks at random. If one of two running
+ * replicas is damaged, the chance that all attempts read the damaged replica is one in a million.
  */
 const mismatchesMax = /* @fault stream-one-damaged-replica-believed */ 20
 
-/** Counts the attempts that have found a message missing or changed, until that message is read intact. */
+/**
+ * Counts the read attempts that found a missing or changed message. The count is reset if the message is read intact.
+ */
 class Mismatches {
   count = 0
-  /** The highest sequence number among those messages, or 0 if there is none. */
+  /** The highest sequence number of a missing or changed message, or 0 if there is none. */
   #sequence = 0
 
   add(sequence: number): void {
@@ -167,7 +169,7 @@ export class StreamFollower {
       return { taken, isIntact: true }
     } catch (error) {
       if (error instanceof MismatchError) this.#mismatches.add(error.sequence)
-      // Reading ends here until the node is restarted. The node keeps running, so that an operator can end the epoch.
+      // Stop reading until the node is restarted. The node keeps running, so that an operator can end the epoch.
       else if (error instanceof UnknownVersionError) this.stop()
       else throw error
       this.#why = error.message

@@ -10,9 +10,9 @@ const chainOf = (header: Bytes): string => bytesToHex(decodeHeader(header).chain
 /**
  * Selects the entries to keep when an epoch is ended by force. All nodes read the same stream, so their entries differ
  * only if the stream has lost messages and received others in their place. The surviving nodes are grouped by the
- * entries they have, and the result begins with the entries of the largest group. The differing entries of a smaller
- * group are added at the end if they may have been acknowledged. An acknowledged entry is in the stores of a majority,
- * so those entries are added only if the smaller group and the lost nodes together form a majority.
+ * entries they have, and the result begins with the entries of the largest group. If a smaller group has different
+ * entries that may have been acknowledged, they are added at the end. An acknowledgement needs a majority, so this
+ * applies only if the smaller group and the lost nodes together form a majority.
  */
 export const survivors: SurvivorRules = {
   vote: chainOf,

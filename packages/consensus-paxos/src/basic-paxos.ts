@@ -52,7 +52,7 @@ export interface BasicState {
   wantTo: Index
   /** The time at which this node starts rounds for the undecided slots up to `wantTo`. */
   repairAt: number
-  /** The first undecided slot when `#repair` last ran. */
+  /** The slot that was the first undecided one when `#repair` last ran. */
   nextIndex: Index
   /**
    * The deadline for the slot `nextIndex` to be decided. After the deadline, the slot's proposer may be dead, so this

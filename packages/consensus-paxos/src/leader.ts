@@ -29,8 +29,7 @@ interface Proposal {
   readonly entry: Bytes
   readonly votes: Set<NodeId>
   /**
-   * The node and request that offered the entry. The answer is sent there. Undefined for an entry that a new leader
-   * re-proposes.
+   * The offer that the entry came from, which has to be answered. Undefined for an entry that a new leader re-proposes.
    */
   readonly origin: Origin | undefined
   /** The nodes that have not been sent the entry yet. */
@@ -89,7 +88,8 @@ export class Leader {
    */
   begin(ballot: Ballot, promised: ReadonlyMap<NodeId, Index>, reported: ReadonlyMap<Index, ReportedSlot>): void {
     const { clock, learner, window, options } = this.#core
-    // Learn these slots before leading, because a leader steps down if a slot beyond its last proposal is decided.
+    // Learn the reported decisions before becoming the leader. Learning them afterwards would make this node step down,
+    // because a leader steps down when it learns a decision beyond its last proposal.
     for (const { index, entry, decided } of reported.values()) if (decided) learner.learn(index, entry, { mustHold: true })
     const [peer, furthest] = [...promised].reduce((best, next) => (next[1] > best[1] ? next : best))
     const recoveredThrough = Math.max(window.decidedThrough, furthest)
@@ -272,8 +272,8 @@ export class Leader {
       if (proposal === undefined) continue
       const size = proposal.entry.length
       if (leading.sentBytes > 0 && leading.sentBytes + size > settings.messageBytesMax) break
-      // If the node that offered the entry is among those that get entries later, send the entry to all nodes at once.
-      // That node needs the entry to answer its client.
+      // The node that offered the entry needs it to answer its client. So if that node is in `leading.later`, send the
+      // entry to all nodes at once.
       proposal.later = proposal.origin !== undefined && leading.later.includes(proposal.origin.node) ? [] : leading.later
       if (bytes + size > settings.messageBytesMax || proposal.later !== later) flush()
       later = proposal.later

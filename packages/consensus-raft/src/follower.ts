@@ -91,8 +91,8 @@ export class Follower {
     const known = Math.max(0, log.decidedThrough - sent.previous)
     if (known > sent.entries.length) {
       // All entries in the message are already decided here. Either the message is old, or the leader does not know
-      // which entries this node has fetched. A message without entries still needs an answer, because the leader uses
-      // it to ask how much of the log this node has.
+      // which entries this node has fetched. A message without entries still needs an answer: the leader sends such a
+      // message to ask how much of the log this node has.
       const hint = log.decidedThrough + 1
       if (sent.entries.length === 0) outbox.send([from], { kind: 'conflict', term, sequence, previous: sent.previous, hint, hintTerm: 0 })
       return

@@ -62,8 +62,8 @@ export function recoverLog({ recovered, members }: ProtocolOptions): LogState {
   const state: LogState = { term: baseTerm, votedFor: undefined, base, entries: new Map(), staleFrom: undefined, decidedThrough }
   const [first] = window
   if (first !== undefined && /* @fault raft-suffix-of-another-log-kept-first */ decodeTerms(first.header).previousTerm !== baseTerm) {
-    // Discard the stored entries in `window`, because they can never be decided. They were appended after entries that
-    // a snapshot has since replaced with different ones.
+    // The stored entries in `window` do not connect to the decided log, because a snapshot has replaced the entries
+    // before them. They can never be decided, so discard them.
     state.staleFrom = first.index
   } else {
     let [before, bytesThrough] = [baseTerm, 0]
@@ -190,8 +190,9 @@ export class RaftLog {
 
   /**
    * Adds the next decided entry, which came from a peer. The entry is stored and marked as decided in a single write.
-   * Otherwise, the entry could survive a crash without its mark, and a leader of an older term could overwrite it. This
-   * node may still follow such a leader, because it may not have seen the term in which the entry was decided.
+   * With two writes, a crash could leave the entry stored but not marked, and a leader of an older term could then
+   * overwrite it. This node may still follow such a leader if it has not yet seen the term in which the entry was
+   * decided.
    */
   learn(index: Index, learned: TermEntry): void {
     const operations = this.termAt(index) === learned.term ? [this.#operation(index, learned.entry)] : this.#replace(index, [learned])

@@ -42,7 +42,7 @@ export class Replication {
     this.#core = core
   }
 
-  /** Handles an acknowledgement. Returns false if it contains nothing new, or names an entry beyond this leader's log. */
+  /** Handles an acknowledgement. Returns false if it is not new, or names an entry beyond this leader's log. */
   onAppended(members: ReplicationState, from: NodeId, { match }: MessageOf<'appended'>): boolean {
     const progress = members.get(from)
     if (progress === undefined || match <= progress.match || match > this.#core.log.last) return false

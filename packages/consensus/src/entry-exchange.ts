@@ -8,7 +8,7 @@
  * - Parts that have arrived are kept after a timeout, so even a slow link can carry a large entry.
  *
  * A node sends a large entry to its peers before it offers the entry to the core. The entry has no slot during the
- * transfer, so it does not hold up small entries. Correctness does not depend on this.
+ * transfer, so it does not hold up small entries. Sending it in advance is only an optimisation.
  *
  * A medium entry (over 64 KiB) normally stays in its message, which saves a hash and a round trip. But on a slow link,
  * the protocol resends the entry while the first copy is still on its way, and each copy makes the link slower. So once
@@ -17,9 +17,9 @@
  * separately.
  *
  * A timeout cannot tell a lost part from a slow one. So if no part arrives for a while, the receiver sends a probe: a
- * request for a single byte. A link delivers frames in order. So when the answer to the probe arrives, any part that
- * was requested earlier and is still missing must be lost. The receiver requests a part again only after the answer to
- * a later request has arrived.
+ * request for a single byte. A link normally delivers frames in order. So when the answer to the probe arrives, any
+ * part that was requested earlier and is still missing counts as lost. The receiver requests a part again only after
+ * the answer to a later request has arrived.
  *
  * `take` asks a peer to fetch an entry, and `taken` confirms that it has the entry. `want` requests a `part`.
  *
@@ -88,8 +88,8 @@ const smallBytesMax = 64 * 1024
 const tinyBytesMax = 4 * 1024
 /**
  * How many times a small or medium entry is sent to the same peer inside a message. After that, the entry is sent
- * separately, which costs an extra round trip. With lower limits, a resend after a lost message would pay for that
- * round trip more often.
+ * separately, which costs an extra round trip. Lower limits would add this cost to more of the resends that are caused
+ * by a lost message rather than a slow link.
  */
 const smallCopiesMax = 3
 const mediumCopiesMax = 2
@@ -109,7 +109,7 @@ const partBytesMax = 128 * 1024
 const askedBytesMax = /* @fault all-parts-at-once */ 512 * 1024
 /** A probe is sent if no part arrives for this long. */
 const probeMs = 250
-/** A part is requested again if its request is older than this, and a part that was requested later has arrived. */
+/** A request for a part is repeated if it has been unanswered for this long, and a later request has been answered. */
 const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000

@@ -163,8 +163,8 @@ export class HostedLoglet<M> implements Loglet {
   }
 
   async close(): Promise<void> {
-    // Send the messages that are being held back for batching. Followers may need them to learn the last decisions, and
-    // thus that the epoch has ended.
+    // Send the messages that are being held back for batching. They may carry the last decisions, from which the
+    // followers learn that the epoch has ended.
     if (!this.#closed) this.#outbox.stopLingering()
     this.#stop()
     await Promise.allSettled(this.#outstanding)

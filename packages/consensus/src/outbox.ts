@@ -31,8 +31,8 @@ interface Batch {
 
 const batchBytesMax = 1024 * 1024
 /**
- * How long a message may wait to share a frame with another message. This is long enough for the next append to arrive
- * from a client that appends one event after another.
+ * How long a message may wait to share a frame with another message. If a client appends one event after another, its
+ * next append arrives within this time.
  */
 const lingerMsMax = 2
 

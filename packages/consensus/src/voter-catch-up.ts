@@ -83,7 +83,7 @@ export class VoterCatchUp {
     this.#exchange.close()
   }
 
-  /** Fetches a chunk while the store is writing the previous one, but never gets further ahead of the store. */
+  /** Fetches the next chunk while the store is writing the previous one. Stays at most one chunk ahead of the store. */
   async #learnChunks(): Promise<void> {
     let previous: Token = 0
     for await (const entries of this.#catchUp.chunks()) {

@@ -60,7 +60,7 @@ export function readFully(file: number, bytes: Uint8Array, at: number): void {
   }
 }
 
-/** Reads `length` bytes from the file that has this path now. Bytes beyond the end of the file are zeros. */
+/** Reads `length` bytes from the file that is currently at `path`. Bytes beyond the end of the file are zeros. */
 export function readAt(path: string, at: number, length: number): Buffer {
   const bytes = Buffer.alloc(length)
   const file = openSync(path, 'r')
@@ -72,11 +72,15 @@ export function readAt(path: string, at: number, length: number): Buffer {
   return bytes
 }
 
-/** Marks files that are still being written. Leftovers are deleted, so this must be an ending that no user would choose. */
+/**
+ * Marks files that are still being written. Leftovers are deleted, so this must be an ending that no user would choose.
+ */
 export const temporaryEnding = '.synod-tmp'
 
 export interface WriteOptions {
-  /** The file that is written first, and then renamed. It must be in the same folder. Defaults to `<path>.synod-tmp`. */
+  /**
+   * The file that is written first, and then renamed. It must be in the same folder. Defaults to `<path>.synod-tmp`.
+   */
   readonly temporary?: string
   /** The permissions of the file. The umask applies. Defaults to 0o666. */
   readonly mode?: number
@@ -123,8 +127,8 @@ async function copyReaders(from: string, to: FileHandle, mode: number): Promise<
   if (former === undefined) return
   const { uid, gid } = await to.stat()
   const groupMode = former.mode & 0o070
-  // This process may not be allowed to change the group. So a different group is a reason to call `chown` only if the
-  // old file gave its group some permissions.
+  // This process may not be allowed to change the group. So if only the group differs, skip `chown` unless the old file
+  // gave its group some permissions.
   if (former.uid !== uid || (groupMode !== 0 && former.gid !== gid)) await to.chown(former.uid, former.gid)
   await to.chmod((mode & 0o707) | groupMode)
 }

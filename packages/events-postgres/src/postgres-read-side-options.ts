@@ -26,7 +26,7 @@ export interface PostgresReadSideOptions {
   readonly statementTimeoutMs?: number
   /**
    * How often the tables are checked for rows that a disk has lost, in milliseconds. 0 turns off both the periodic
-   * check and the check at startup, so only a snapshot checks the tables, and only those that were counted before.
+   * check and the check at startup. Taking a snapshot still checks each table whose expected row count is known.
    * Default 86,400,000 (a day).
    */
   readonly rowCheckIntervalMs?: number

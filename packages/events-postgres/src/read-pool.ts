@@ -86,8 +86,8 @@ export class ReadPool {
   }
 
   /**
-   * Stops all reads because of this error. If an earlier error has already stopped them, returns that error; otherwise
-   * returns this one.
+   * Stops all reads because of this error, unless an earlier error has already stopped them. Returns whichever error
+   * came first.
    */
   failed(error: unknown): ReadSideError {
     if (this.#failure !== undefined) return this.#failure

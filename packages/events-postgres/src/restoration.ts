@@ -118,7 +118,7 @@ export class Restoration implements MachineRestoration {
   /**
    * Empties the tables. TRUNCATE cannot get its lock while `pg_dump` is running, so if the lock times out, this method
    * uses DELETE instead. Autovacuum may hold a lock too, but gives it up once another session has waited for
-   * `deadlock_timeout`. So this method waits twice that long.
+   * `deadlock_timeout`. So this method waits for twice `deadlock_timeout`.
    */
   async #empty(): Promise<void> {
     const tables = [...tableNames, 'restoration'].map((table) => `"${this.#schema}".${table}`)

@@ -26,7 +26,7 @@ const largeTableDelayMs = 60_000
 /** If a background count cannot be completed, it is repeated after this delay. */
 const retryDelayMs = 3_600_000
 
-/** `found` is null if the table was too large to count. The result also has the columns of the mark. */
+/** The result of a count, with the columns of the mark. `found` is null if the table was too large to count. */
 type CountColumns = Readonly<Record<string, string | null> & { found: string | null; expected: string | null }>
 
 export class RowChecker {

@@ -1,6 +1,6 @@
 /**
- * The tables that hold the state, with their columns in the order in which flushes and snapshots copy them. If this list
- * changes, the snapshot's format identifier (`form` in copy-pages.ts) must change too.
+ * The tables that hold the state, with their columns in the order in which flushes and snapshots copy them. If this
+ * list changes, the snapshot's format identifier (`form` in copy-pages.ts) must change too.
  */
 export const tableColumns = {
   streams: ['number', 'name'],

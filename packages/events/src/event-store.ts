@@ -23,7 +23,7 @@ import type { ClusterLimitsControl } from './limits/cluster-limits.ts'
 import type { Subjects } from './subjects/store-subjects.ts'
 
 /**
- * A second request with the same event ids appends nothing and gets the same answer.
+ * A request to append events. Repeating it with the same event ids appends nothing, and gets the same answer.
  *
  * The node writes the time into each record, and replaces an all-zero id with a random one. The store holds on to the
  * records until the append completes, so the caller must not change them until then.
@@ -134,7 +134,7 @@ export interface StreamRetention {
   /**
    * Hides all events of the stream and, with `isHard`, leaves a tombstone. Repeating the call gives the same result.
    * Rejects with `stream_not_found` if there is no such stream, and with `wrong_expected_revision` if the stream does
-   * not match `expected`, which is checked in the same way as for an append.
+   * not match `expected`. That check is the same as for an append.
    */
   delete(stream: string, options: ChangeOptions & { readonly isHard?: boolean; readonly expected?: Expected }): Promise<StreamMetadataState>
 }
@@ -161,8 +161,8 @@ export interface EventStore {
   /**
    * Lists the streams that have visible events. When sorted by `lastChange`, all pages describe the streams as they
    * were when the first page was read. So no stream is missed or listed twice, even if streams change in the meantime.
-   * There is one exception: a stream may be missing if retention hides the event that was its last when the first page
-   * was read.
+   * There is one exception: a stream may be missing if retention hides the event that was the stream's last event when
+   * the first page was read.
    */
   listStreams(options: ListStreamsOptions): Promise<StreamPage>
   /** Reads and changes stream metadata, which determines how long events are kept. Also deletes streams. */

@@ -52,7 +52,7 @@ export {
 export { checkSnapshotHeader, incomplete, readSnapshotHeader, snapshotHeader } from './read-side/snapshot-header.ts'
 export { termOf, type Term } from './read-side/terms.ts'
 
-// The simulator's checks need the formats of commands and keys, and the time that a node waits for keys.
+// The simulator's checks need the formats of commands and keys, and how long a node waits for keys.
 export { readAppendCommand, type AppendCommand } from './append/append-command.ts'
 export { commandKind, kindReader } from './machine/command-kinds.ts'
 export { readRetentionCommand, type RetentionCommand } from './retention/retention-command.ts'

@@ -39,8 +39,9 @@ export interface OpenedEventStore extends EventStore {
    */
   counters(): Readonly<Record<string, number>>
   /**
-   * Returns `readSide` if the read side is too far behind to accept an append. Otherwise, returns `log` if
-   * `pendingEventsMax` of this node's events are waiting for the log. The store still accepts appends in that case.
+   * Says what is holding up appends, if anything. `readSide` means that the read side is too far behind, so appends are
+   * refused. `log` means that `pendingEventsMax` of this node's events are waiting for the log, but appends are still
+   * accepted. If both are true, the result is `readSide`.
    */
   bottleneck(): 'readSide' | 'log' | undefined
 }

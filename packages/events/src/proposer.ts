@@ -7,7 +7,7 @@ import { commandVersion } from './machine/command-kinds.ts'
 import type { Verdict } from './machine/verdict.ts'
 import type { ChangeOptions } from './event-store.ts'
 
-/** The proposer is backlogged while this many events are in commands that are waiting for their verdicts. */
+/** The proposer counts as backlogged while at least this many proposed events are waiting for a verdict. */
 const pendingEventsMax = 65_536
 
 export class Proposer {

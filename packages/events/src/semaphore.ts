@@ -1,7 +1,9 @@
 import type { Scheduler } from '@synod/scheduler'
 import { abortedInQueue } from './event-store-error.ts'
 
-/** One second less than the time after which a node's requests time out by default. */
+/**
+ * A job is late once it has waited this long. This is one second less than the default timeout of a node's requests.
+ */
 const lateMs = 2500
 
 interface WaitingJob {

@@ -35,7 +35,8 @@ export class TurnBudget {
   /**
    * Returns undefined if the work may begin now, and otherwise a promise that resolves when it may. If the signal
    * aborts during the wait, nothing is spent, and the promise rejects with an EventStoreError `aborted`. A signal that
-   * aborted earlier is ignored, because a search that has run out of time still returns what it has found.
+   * was already aborted before the call is ignored, so that a search that has run out of time can still return what it
+   * has found.
    */
   spend(cost: number, signal?: AbortSignal): Promise<void> | undefined {
     if (this.#left > 0 || cost === 0) {

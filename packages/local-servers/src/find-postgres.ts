@@ -99,7 +99,7 @@ function writerOf(dataFolder: string): number | undefined {
   const file = join(dataFolder, 'PG_VERSION')
   if (!existsSync(file)) return undefined
   const major = Number.parseInt(readSmallFile(file), 10)
-  // A single-digit version means that the file was truncated.
+  // Every supported major version has two digits, so a single digit means that the file was truncated.
   if (major >= 10) return major
   throw new ServerError(
     'data_folder_damaged',
@@ -140,7 +140,9 @@ async function fromCondaForge({ major, cache, report, signal }: Download): Promi
   return programsIn(join(await installCondaPackage('postgresql', String(major), cache, report, signal), 'bin'))
 }
 
-/** Fetches Postgres from the distribution's packages. Debian and Ubuntu offer only one version, so `major` is ignored. */
+/**
+ * Fetches Postgres from the distribution's packages. Debian and Ubuntu offer only one version, so `major` is ignored.
+ */
 async function fromDebian({ cache, report, signal }: Download): Promise<PostgresPrograms | undefined> {
   const folder = join(cache, 'postgresql')
   await downloadDebianPackage('postgresql', cache, { withDependencies: true, report, signal })

@@ -9,8 +9,9 @@ import { ServerError } from './server-error.ts'
  * time, and the machine's boot id. Together, these identify the owner even if its process id has been reused. So a lock
  * file that a killed process left behind is recognised as stale.
  *
- * A process on another machine, or in another container, cannot see the owner, and so takes the lock away. If the folder
- * may be shared in this way, call `check` before each change. It rejects with `data_folder_in_use` if the lock is lost.
+ * A process on another machine, or in another container, cannot see the owner, and so takes the lock away. If the
+ * folder may be shared in this way, call `check` before each change. It rejects with `data_folder_in_use` if the lock
+ * is lost.
  * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
  */
 export function lockFolder(file: string): { release(): void; readonly check: () => Promise<void> } {
@@ -48,7 +49,8 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
 
 /**
  * Removes the lock file if it still names the dead owner. Checking and removing are two steps, so they need a lock of
- * their own. Otherwise, another process could replace the stale file in between, and its new lock would be removed.
+ * their own. Otherwise, another process could take the lock between the two steps, and this call would remove that
+ * valid lock.
  */
 function removeStaleLock(file: string, held: string): void {
   const takeover = lockFolder(`${file}.takeover`)

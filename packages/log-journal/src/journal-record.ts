@@ -79,7 +79,7 @@ const endMagic = 0x53_4a_45_31 // "SJE1"
 
 /**
  * Returns the end mark of a segment. The writer appends this mark after the last record, before it moves on to the next
- * segment. If that next segment is lost, this mark may be the only evidence that it existed.
+ * segment. If the next segment is lost, this mark may be the only evidence that there was one.
  */
 export function encodeEnd(salt: number): Bytes {
   const magic = new ByteWriter(4).u32(endMagic).finish()

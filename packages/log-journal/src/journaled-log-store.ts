@@ -125,8 +125,9 @@ class JournaledLogStore implements LogStore {
       // process fails here, before it can take the store away from the first process.
       this.#lock = lock?.(join(folder, 'lock'))
       await this.#disk.measure()
-      // If the database is an older copy, its next boot number may already have been used. The peers would then mistake
-      // this process for an old copy of the node. The database saves the higher number, so it outlasts the journal.
+      // Pass the highest boot number that the journal knows. If the database is an older copy, its own next number may
+      // already have been used, and the peers would mistake this process for an old copy of the node. The database
+      // saves the new number, so the number survives even if the journal is lost.
       const found = await this.#inner.open(self, cluster, Math.max(usedBoot, lastBoot(segmentsIn(folder))))
       return await this.#openJournal(found)
     } catch (error) {
@@ -140,7 +141,7 @@ class JournaledLogStore implements LogStore {
     const segments = folder.segments()
     const { recovered, link } = await replayJournal(this.#inner, found, segments)
     const journal = link?.journal ?? randomBytes(16).toString('hex')
-    // Without a lock, another process may have begun a boot since `open` looked at the segments.
+    // Without a lock, another process may have opened the journal since `open` looked at the segments.
     const boot = Math.max(found.boot, lastBoot(segments) + 1)
     const former = segments.map(({ path }) => path)
     const releaser = new SegmentReleaser(this.#inner, folder, this.#options.bytesMax ?? 1024 ** 3, former)
@@ -224,8 +225,8 @@ class JournaledLogStore implements LogStore {
     const { space } = this.#disk
     return {
       ...this.#inner.counters(),
-      // These replace the inner store's counters of the same names, because a write waits for the journal's commit, not
-      // for the inner store's.
+      // These counters replace the inner store's counters of the same names, because a write waits for the journal's
+      // commit, not for the inner store's.
       ...this.#commits.counters(),
       copies: this.#copies,
       journal_bytes: this.#opened?.releaser.bytes ?? 0,

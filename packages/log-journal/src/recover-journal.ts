@@ -52,10 +52,10 @@ export function* journalRecords(
 }
 
 /**
- * Whether the end of the journal is lost: `last` is too short, or a later segment is missing or too short. `last` is
- * the segment that contains the last record that was found. The writer prepares the next segment in advance, so a lost
- * segment usually leaves a gap in the segment numbers: if segment 5 is lost, 4 and 6 remain. If segment 6 was not ready
- * yet, there is no gap. In that case, the end mark in segment 4 reveals the loss.
+ * Whether the end of the journal is lost. `last` is the segment with the last record that was found. The end is lost if
+ * `last` is too short, or if a later segment is missing or too short. The writer prepares the next segment in advance,
+ * so a lost segment usually leaves a gap in the segment numbers: if segment 5 is lost, 4 and 6 remain. If segment 6 was
+ * not ready yet, there is no gap. In that case, the end mark in segment 4 reveals the loss.
  */
 export function isEndLost(segments: readonly FoundSegment[], last: SegmentHeader | undefined): boolean {
   const boot = ordered(segments).at(-1)?.header.boot

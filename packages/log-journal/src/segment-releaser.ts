@@ -13,7 +13,7 @@ interface FilledSegment {
   readonly last: number
   /**
    * The position in the inner store's write-ahead log (WAL) that a checkpoint must reach to cover this segment. It is
-   * set to the end of the WAL once the record after `last` has been copied to the store. Absent until then.
+   * absent until record `last + 1` has been copied to the store, and is then set to the end of the WAL.
    */
   writtenTo?: number
 }

@@ -107,7 +107,7 @@ export class FencedWriter {
    */
   writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
     return this.commits.alone(async () => {
-      // Read this index once, before the first attempt. An attempt raises the index even if its commit then fails.
+      // Read `decidedThrough` once, before the first attempt, because an attempt raises it even if the commit fails.
       const decided = this.#options.rowCounter.decidedThrough(epoch)
       try {
         await this.#retried((client) => writeKept(client, this.#options, epoch, decided, range, entries))

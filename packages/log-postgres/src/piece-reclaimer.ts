@@ -215,7 +215,7 @@ export class PieceReclaimer {
 
 /**
  * Returns the tables that are not in the directory, newest first. A reclaim or a repair may have left them. Returns
- * none if another process has taken over the store, because the tables that it has added would look unused.
+ * none if another process has taken over the store, because that process's new tables would look unused.
  */
 export async function findUnnamedTables(client: ClientBase, { settings, boot, directory, warn }: OwnedStore): Promise<readonly string[]> {
   const { schema } = settings
@@ -232,13 +232,14 @@ export async function findUnnamedTables(client: ClientBase, { settings, boot, di
   const lost = missing.find((name) => directory.tables.includes(name))
   if (lost !== undefined && unnamed.size > 0)
     warn(`the table ${schema}.${lost} is missing, so reclaiming frees no space: check the disk, and replace this node`)
-  // If a piece has no table of its own, its row may be damaged. A table that looks unused may then hold its slots.
+  // If a piece's table is missing or shared with another piece, a row in `pieces` may be damaged. A table that looks
+  // unused may then hold that piece's slots, so report no table as unused.
   return missing.length === 0 ? [...unnamed] : []
 }
 
 /**
- * Drops tables in the given order. Gives up if a reader or `pg_dump` is still using one after `waitMs`, because a dump
- * has locked all older tables too.
+ * Drops tables in the given order. Stops at the first table that a reader or `pg_dump` is still using after `waitMs`.
+ * Trying the rest would be pointless during a dump, which has locked all older tables too.
  */
 export async function dropTables(client: ClientBase, schema: string, names: readonly string[], waitMs?: number): Promise<void> {
   for (const name of names) if (!(await dropUnlessLocked(client, `"${schema}".${name}`, waitMs))) return

@@ -69,8 +69,9 @@ export async function readPieces(client: ClientBase, schema: string): Promise<re
 
 /**
  * Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than the saved count, or if the count
- * is lost. Otherwise, a lost piece would seem to have been merged into the previous one, and its table would be dropped.
- * Unlike the other row counts, this one is not stored in the fence row, because a reclaim would then block writes.
+ * is lost. Without this check, a lost piece would seem to have been merged into the previous one, and its table would
+ * be dropped. Unlike the other row counts, this one is not stored in the fence row, because a reclaim would then block
+ * writes.
  */
 export async function readCheckedPieces(client: ClientBase, schema: string): Promise<readonly PieceRow[]> {
   const pieces = await readPieces(client, schema)

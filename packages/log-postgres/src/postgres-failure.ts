@@ -39,7 +39,7 @@ export function storeErrorOf(error: unknown): StoreError {
   const { cause, code, isDamaged, detail, remedy } = describeFailure(error)
   if (code === 'XX002')
     return new StoreError('damaged', `Postgres has found a damaged index: run REINDEX DATABASE, or replace this node: ${detail}`, { cause })
-  // A write of only a header has found no row to take the entry from (write-statement.ts).
+  // A write tried to replace only a slot's header, but the slot's row was missing (write-statement.ts).
   if (isNullColumn(cause) && cause.column === 'entry')
     return new StoreError('damaged', `Postgres has lost a slot: check the disk, and restart this node: ${detail}`, { cause })
   if (isDamaged) return new StoreError('damaged', `Postgres has found damaged data: replace this node: ${detail}`, { cause })

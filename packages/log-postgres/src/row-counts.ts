@@ -33,8 +33,8 @@ export function parseRowCounts(text: string | null): RowCounts {
 }
 
 /**
- * Throws a StoreError `damaged` unless `decided` matches what the last write left in the table `epochs`. A decided index
- * that is too high would make the node treat its own votes as decided.
+ * Throws a StoreError `damaged` unless `decided` matches what the last write left in the table `epochs`. A decided
+ * index that is too high would make the node treat its own votes as decided.
  */
 export function checkDecided(schema: string, decided: ReadonlyMap<Epoch, Index>, { epochs, epochsChecksum }: RowCounts): void {
   if (decided.size < epochs) throw lostRowsError(schema, 'epochs')

@@ -61,7 +61,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
       // A damaged TOAST index makes intact large entries unreadable, so try once to rebuild it.
       if (!(await tryStatement(client, `select ${slotColumns} from ${table} where ${thisRow}`)))
         await (reindexing ??= unlessDamaged(client, () => rebuildToastIndex(client, table, key)))
-      // A flipped bit may have given an earlier row the same index. That row fails its checksum, and must give way.
+      // A flipped bit may have given an earlier row the same `index` as this one. Such a row fails its checksum, so
+      // delete it from the new table to make room.
       await deleteDamagedRows(client, target, epoch, Number(index), Number(index))
       if (await copy(thisRow)) continue
       const [left] = (await tryQuery<SlotRow>(client, `select ${slotColumns} from ${table} where ${thisRow}`)) ?? []
@@ -74,8 +75,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const pages = Number(rows[0]?.pages)
   for (let from = 0; from < pages; from += pagesAtOnce) await copyPages(from, Math.min(from + pagesAtOnce, pages))
   // A slot has two intact rows if the disk has lost the deletion of the older one. If the rows differ, neither is kept,
-  // because either could be an outdated vote. The headers are compared too: a Raft peer that got a decided slot with
-  // an outdated term would discard the later slots that it has acknowledged.
+  // because either could be an outdated vote. The headers must match too. If a decided slot were sent to a Raft peer
+  // with an outdated term, the peer would discard later slots that it has acknowledged.
   for (const row of duplicates)
     await client.query(`delete from ${target} kept using ${table} other
       where other.ctid = '${row}' and kept.epoch = other.epoch and kept.index = other.index
@@ -90,8 +91,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
 
 /**
  * Rebuilds the TOAST index of a table of slots. Only a superuser may name that index, so all indexes of the table are
- * rebuilt. If a damaged page or a duplicate key prevents rebuilding the primary key, the key is dropped first. Readers of
- * the table are blocked until the caller commits or rolls back.
+ * rebuilt. If a damaged page or a duplicate key prevents rebuilding the primary key, the key is dropped first. Readers
+ * of the table are blocked until the caller commits or rolls back.
  */
 async function rebuildToastIndex(client: ClientBase, table: string, key: string): Promise<void> {
   const hasKey = (await client.query(`select where to_regclass('${table}_pkey') is not null`)).rowCount === 1

@@ -2,11 +2,12 @@
  * Reads slots on its own connections, so that a long catch-up does not delay writes. Between two batches, a reader
  * holds neither a connection nor a transaction, so it may pause for as long as it likes.
  *
- * A whole slot is compared with its checksum. For a slice or a kept part, the reader fetches the blocks that contain it,
- * and compares them with their block checksums (checksum.ts).
+ * A whole slot is compared with its checksum. For a slice or a kept part, the reader fetches the blocks that contain
+ * it, and compares them with their block checksums (checksum.ts).
  *
- * The key of each row is compared with what the query asked for. If a disk has filled a page with zeros, Postgres reuses
- * the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not notice.
+ * The key of each row is compared with what the query asked for. If a disk has filled a page with zeros, Postgres
+ * reuses the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not
+ * notice.
  */
 import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
 import { plainBytes, splitIntoBatches, type Bytes } from '@synod/codec'
@@ -119,8 +120,8 @@ export class SlotReader {
 
   /**
    * Returns the parts in the requested order, with undefined for reclaimed ones. Throws a StoreError `missing` if a
-   * part does not exist, or `damaged` if it fails its checksum. `tooLong` creates the error for a part that reaches past
-   * the end of its entry.
+   * part does not exist, or `damaged` if it fails its checksum. `tooLong` creates the error for a part that reaches
+   * past the end of its entry.
    */
   async slices(requests: readonly Slice[], tooLong = missingSlice): Promise<(Bytes | undefined)[]> {
     const found: (Bytes | undefined)[] = Array.from({ length: requests.length })
@@ -167,9 +168,9 @@ export class SlotReader {
     const { schema } = this.#settings
     const kept = `"${schema}".kept_${piece.kept}`
     await this.#keptSizes.check(piece.epoch, piece, from, async () => {
-      // A concurrent reclaim cannot change this sum: it either writes a new table, or adds rows after `piece.to`. With
-      // `where` instead of `filter`, Postgres would use the table's index. After damage, two index entries can point to
-      // the same row (see the top of this file), which would then be counted twice.
+      // A concurrent reclaim cannot change this sum: it either writes a new table, or adds rows after `piece.to`. The
+      // query uses `filter` instead of `where` to avoid the table's index. After damage, two index entries can point to
+      // the same row (see the top of this file), and that row would be counted twice.
       const [row] = await this.#query<{ bytes: string }>({
         text: `select coalesce(sum(octet_length(bytes)) filter (where index <= $1::bigint), 0) as bytes from ${kept}`,
         values: [piece.to],

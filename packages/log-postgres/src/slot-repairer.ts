@@ -94,11 +94,13 @@ async function salvageWithVotes(client: ClientBase, schema: string, piece: Known
   )
   const decided = Number(epochs[0]?.decided ?? 0)
   const former = `"${schema}".slots_${piece.slots}`
-  // Count first, because the salvage may drop or rebuild the index, which can still list a vote whose row is lost.
+  // Count the votes before the salvage, which may drop or rebuild the table's index. Until then, the index can still
+  // list a vote whose row is lost.
   const votes = await countVotes(client, former, piece, decided)
   const slots = await salvagePiece(client, schema, piece)
   const table = `"${schema}".slots_${slots}`
-  // A decided slot looks like a vote if a flipped bit has raised its `index`.
+  // Delete damaged rows before counting again: a decided slot looks like a vote if a flipped bit has raised its
+  // `index`.
   await deleteDamagedRows(client, table, epoch, decided + 1)
   if (votes === undefined || votes !== (await countVotes(client, table, piece, decided)))
     throw new StoreError(

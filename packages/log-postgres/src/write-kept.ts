@@ -102,8 +102,8 @@ async function storeParts(
 }
 
 /**
- * Moves the slots that come after the range into one table, and returns the table's number. If the last piece
- * contains only undecided slots (`lastFree`), its table is reused. Otherwise, a new table is created.
+ * Moves the slots that come after the range into one table, and returns the table's number. If the last piece contains
+ * only undecided slots, it is passed as `lastFree`, and its table is reused. Otherwise, a new table is created.
  */
 async function moveAbove(
   client: ClientBase,

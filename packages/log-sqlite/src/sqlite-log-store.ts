@@ -140,7 +140,7 @@ class SqliteLogStore implements LogStore {
 
   async *readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
     const pieces = this.pieces(epoch, Number.MAX_SAFE_INTEGER).filter((piece) => piece.to >= from && piece.from <= to)
-    // The sizes of all pieces are read without yielding, so that no reclaim can change the pieces in between.
+    // Read the sizes of all pieces in one synchronous step, so that no reclaim can change the pieces in between.
     await Promise.all(
       pieces.map((piece) =>
         this.#keptSizes.check(epoch, piece, from, () => this.#ask((file) => file.keptBytes(epoch, piece.from, piece.to))),

@@ -266,7 +266,7 @@ export class StoreError extends Error {
 
 /**
  * Throws a StoreError `already_founded` if the stored genesis record differs from the given one. `isRestored` is
- * ignored, so that `init` has no effect on a restored store, as on any other store of this member.
+ * ignored, so that `init` treats a restored store like any other store of this member, and leaves it unchanged.
  */
 export function requireSameGenesis(stored: Genesis, given: Genesis): void {
   const { node, incarnation, configuration } = stored

@@ -43,7 +43,9 @@ export interface LogletStatus {
   readonly available: boolean
   /** Tells an operator why the loglet is not available, if the reason is not just a missing quorum. */
   readonly why?: string
-  /** Set if the loglet will never be available again on this node. An operator has to replace the node or end the epoch. */
+  /**
+   * Set if the loglet will never be available again on this node. An operator has to replace the node or end the epoch.
+   */
   readonly isEpochBroken?: true
   /** The highest index that is known to be decided, even if earlier ones are missing here. */
   readonly decidedHigh: Index

@@ -78,7 +78,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   try {
     const state = recoverState(recovered, flushed)
     const reclaimed = lastReclaimedSlot(recovered, chain)
-    // The state machine would never see the events in the reclaimed slots.
+    // Refuse to apply the log from before the last reclaimed slot: the state machine would miss the reclaimed events.
     if (state.slot < reclaimed)
       throw new LogError(
         'invalid_configuration',

@@ -21,8 +21,8 @@ export type Outcome<O> =
   /** The command is durable at a quorum, and this node has applied it in order. */
   | { readonly kind: 'answered'; readonly slot: Slot; readonly output: O }
   /**
-   * The command was not executed, and never will be. `newFormat` means that a voter may not know this version of the
-   * command, because it has not been upgraded yet.
+   * The command was not executed, and never will be. `newFormat` means that some voter may still run an older build,
+   * which does not know this version of the command.
    */
   | { readonly kind: 'never'; readonly why: 'busy' | 'notServing' | 'tooLarge' | 'newFormat' }
   /** The command may have been executed, or may still be executed later. */

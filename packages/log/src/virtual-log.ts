@@ -208,7 +208,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   }
 
   reconfigure(change: Change, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Configuration> {
-    // The purpose of a forced change is to end an unavailable epoch, so do not refuse it just because the epoch is
+    // The purpose of a forced end is to get out of an unavailable epoch, so do not refuse it just because the epoch is
     // unavailable.
     const why = change.kind === 'force' && this.#readiness().state === 'unavailable' ? undefined : this.#refusal()
     return why === undefined ? this.#reconfiguration.apply(change, signal) : Promise.reject(new LogError('unavailable', why))
@@ -231,7 +231,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       role,
       decided: Math.max(record.base + decidedHigh, slot),
       applied: slot,
-      hash: Buffer.from(hash).toString('hex'), // faster than `bytesToHex`, and every frame of a client needs the status
+      hash: Buffer.from(hash).toString('hex'), // faster than `bytesToHex`; this runs for every client frame
       ...this.#readiness(),
       ...(leader === undefined ? {} : { leader }),
       ...(damage !== undefined && { damage }),

@@ -94,7 +94,8 @@ export class Attempt {
         ...(token !== undefined && { token }),
         ...(requireTls === true && { authenticator: () => this.#refusePlainText() }),
       })
-      // If one address of a host refuses the client, nats.js closes the connection, but still tries the next address.
+      // nats.js can return a connection that is already closed. If one address of a host refuses the client, nats.js
+      // marks the connection as closed, but still goes on to the next address.
       if (this.#opened.isClosed()) throw (await this.#opened.closed()) ?? new Error('the NATS server has closed the connection')
       // An earlier server may have been unreachable, and nats.js leaves the socket to that server open.
       for (const socket of this.#sockets) if (socket.connecting) socket.destroy()
@@ -108,8 +109,9 @@ export class Attempt {
   }
 
   /**
-   * nats.js calls this just before it sends the credentials. Until then, it writes nothing but the TLS handshake. Its
-   * own option `tls` is not enough, because it still sends plain text if the server greets with `"tls_available": 1`.
+   * Throws unless the connection uses TLS. nats.js calls this just before it sends the credentials. Until then, nats.js
+   * writes only the TLS handshake, so an unused socket means that there is no TLS. The nats.js option `tls` is not
+   * enough: nats.js still sends plain text if the server greets with `"tls_available": 1`.
    */
   #refusePlainText(): void {
     if ([...this.#sockets].at(-1)?.bytesWritten) return

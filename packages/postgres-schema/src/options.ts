@@ -20,8 +20,8 @@ export function checkOptions<D extends { readonly schema: string }>(
   // and show it in an error message.
   if (/#|^[^?]*\?[^=]*@|^\w+:\/\/[^/?]*\/[^?]*@[^?]*[:/]/.test(connectionString))
     throw invalid('connectionString', 'a URL whose password is percent-encoded (%23 for #, %3F for ?, %2F for /)')
-  // A `password=` that does not begin a parameter becomes a part of another value, such as the name of the database.
-  // Postgres would show that value in an error message.
+  // If `password=` is not at the start of a parameter, the password becomes part of another value, such as the name of
+  // the database. Postgres would show that value in an error message.
   if (/^[^?]*password=|\?.*[?;,\s]password=/is.test(connectionString.replace(/^\w+:\/\/[^/?]*@/, '')))
     throw invalid('connectionString', 'a URL with the password before the host, as in postgres://user:password@host:port/database')
   // The host may be empty if a parameter names a socket. pg accepts that, although it is not a valid URL.

@@ -14,8 +14,8 @@ const sessionSettings: Readonly<Record<string, string>> = {
   transaction_timeout: '0',
   idle_session_timeout: '0',
   idle_in_transaction_session_timeout: '60s',
-  // TCP keepalive probes. The timeout above does not apply during a COPY, so if the node's machine fails at that point,
-  // only these probes make Postgres release the session's locks. By default, the first probe is sent after two hours.
+  // TCP keepalive probes. The timeout above does not apply during a COPY. If the node's machine fails during one, only
+  // these probes make Postgres release the session's locks. By default, the first probe is sent after two hours.
   tcp_keepalives_idle: '30',
   tcp_keepalives_interval: '10',
   tcp_keepalives_count: '3',

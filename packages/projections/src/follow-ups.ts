@@ -34,8 +34,8 @@ export const followUpEvents: Readonly<Record<FollowUpEvent['type'], EventSchemas
 }
 
 /**
- * Follow-ups are read with this codec instead of the client's. They are appended again, so they must keep the form in
- * which they were stored, but the client's `parseJson` may round numbers or return values that are not JSON.
+ * Follow-ups are read with this codec instead of the client's. A follow-up must be appended exactly as it was stored,
+ * and the client's `parseJson` may round numbers or return values that are not JSON.
  */
 const exactCodec = new EventCodec({ parseJson: parseJsonExactly })
 

@@ -5,7 +5,7 @@ export type FollowUpEvent =
   | { readonly type: 'FollowUpScheduled'; readonly data: { readonly due: string; readonly stream: string; readonly event: NewEvent } }
   | { readonly type: 'FollowUpAppended'; readonly data: { readonly followUp: string } }
 
-/** A failed follow-up is first tried again within this time. The time doubles with each failure of that follow-up. */
+/** The longest delay before the first retry of a failed follow-up. It doubles each time that follow-up fails again. */
 const retryMsMin = 100
 const retryMsMax = 30_000
 /**

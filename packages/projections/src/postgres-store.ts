@@ -19,7 +19,7 @@ export interface PgPool<Connection extends PgConnection> {
 
 const dialect: SqlDialect = {
   now: '(extract(epoch from clock_timestamp()) * 1000)::bigint',
-  // The function's result has the type void. It is not selected, because Prisma refuses to read that type.
+  // Select 1 instead of the lock function's result. That result has the type void, which Prisma refuses to read.
   lockSchema: `select 1 from pg_advisory_xact_lock(hashtext('synod_projection'))`,
   // Without this limit, a process that is paused in the middle of a transaction would keep its locks forever.
   idleTimeoutSql: (milliseconds) => `set_config('idle_in_transaction_session_timeout', '${milliseconds}', true)`,

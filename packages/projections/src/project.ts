@@ -159,7 +159,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       for await (const event of client.readAll({ ...range, ...(filter !== undefined && { filter }) })) return event.position <= to
       return false
     } catch (error) {
-      // Only the event's position matters here. The active instance may run a newer release that can read it.
+      // An event that this instance cannot decode still counts as a match. The active instance may run a newer release
+      // that can decode it.
       if (error instanceof SchemaError && error.at !== undefined) return error.at.position <= to
       throw error
     }

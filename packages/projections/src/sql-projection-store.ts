@@ -174,7 +174,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
 
   /**
    * Locks the live versions that have not passed this position, so that they cannot pass it while the handlers run.
-   * Otherwise, a version with slower handlers than the live one would never replace it as long as events keep arriving.
+   * Without the lock, a new version with slower handlers could never take over while events keep arriving.
    */
   async #holdBackLive(db: Db, position: bigint): Promise<void> {
     const statement = `update ${table} set is_live = 1 where name = $1 and is_live = 1 and position <= $2`

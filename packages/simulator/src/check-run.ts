@@ -52,8 +52,8 @@ async function check(run: Run): Promise<void> {
   const [serving] = servings
   if (serving === undefined) throw new Error('no node of the quorum is up')
   const { applied, pages } = await readAtSameSlot(run, servings)
-  // Read the group's state before the log. A tick that is still in flight may hide an event, and the group then omits
-  // that event. To explain the omission, the log that is read here must include the tick.
+  // Read the group's state before the log. A tick that is still in flight may hide an event, which the group then
+  // skips. The checks accept the skipped event only if they find the tick in the log.
   const groupEnd = await readGroupEnd(run, serving)
   const log = await readLog(serving, archive, 1)
   // Also read the slots that a node has applied in the meantime. An append can be decided after its client has given

@@ -94,7 +94,8 @@ export function isMember({ latest }: Run, id: NodeId): boolean {
 function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): boolean {
   const hasFormerEnded = serving.some(({ disk }) => disk.chain?.current.configuration.epoch === latest.configuration.epoch)
   return [latest.configuration, ...(hasFormerEnded ? [] : [latest.former])].some(({ voters }) => {
-    // A vote belongs to one incarnation of a disk. But a node has no excuse for losing the vote of an unharmed disk.
+    // A vote belongs to one incarnation of a disk, so a harmed disk counts only if its incarnation is unchanged. An
+    // unharmed disk always counts: if its node has lost the vote, that is a bug and must be reported.
     const healthy = voters.filter(({ node, incarnation }) =>
       nodes.some(({ id, disk }) => id === node && (!disk.wasHarmed || disk.incarnation === incarnation)),
     )
@@ -107,8 +108,7 @@ function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): bo
  * that case, the data can no longer be read, and the nodes stall while they wait for the keys.
  */
 export function hasLostKeys({ nodes, asked }: Run): boolean {
-  // A node can lack the keys even if its disk has some, because they may not be the keys that the log chose for the
-  // cluster.
+  // A disk that has keys may have the wrong ones, not those that the cluster uses. So also check `missingKeys`.
   const lacksKeys = ({ disk, serving }: SimNode): boolean =>
     disk.keys.contents.size === 0 || serving?.machine?.counters()['missingKeys'] === 1
   return nodes.some(({ disk }) => disk.keys.wasEmptied) && asked.nodes.every(lacksKeys)

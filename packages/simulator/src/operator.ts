@@ -84,16 +84,16 @@ export async function requireChange(run: Run, random: Random, change: Change): P
 /**
  * Returns the additional time for a node that joins. Another node may have to read the log from a slow disk to send a
  * snapshot. The sender reads each page of the snapshot twice: first to hash it, and then to send it. The estimate
- * assumes one read per slot, because with tiny pieces, a page contains only one or two slots. If the keys for personal
- * data are lost, the joining node also waits for them in vain.
+ * assumes one read per slot, because in some seeds a page contains only one or two slots. If the keys for personal data
+ * are lost, the joining node also waits until its request for them times out.
  */
 function joinMs(run: Run, { kind }: Change): number {
   return kind === 'add' || kind === 'replace' ? 2 * logReadMs(run) + (hasLostKeys(run) ? keyFetchTimeoutMs : 0) : 0
 }
 
 /**
- * A removal that was requested earlier may still take effect after the operator has chosen to replace that node. Only a
- * member can be replaced, so the operator then adds the node instead.
+ * Turns the replacement of a node into an addition if the node is no longer a member, because only a member can be
+ * replaced. This happens if an earlier request to remove the node takes effect late.
  */
 function updated(run: Run, change: Change): Change {
   const { reconfigurer } = run

@@ -20,7 +20,7 @@ export interface Run extends NodeEnvironment {
   readonly nodes: readonly SimNode[]
   /** The nodes of another cluster on the same network. Empty in most seeds. */
   readonly foreignNodes: readonly SimNode[]
-  /** The clients that read, and append to one stream at a time. They also probe whether a node serves. */
+  /** The clients that make reads and single-stream appends. They also check whether a node is serving. */
   readonly clients: readonly Client[]
   /** The clients of every kind, apart from the `readers`. */
   readonly allClients: readonly WorkloadClient<unknown>[]

@@ -93,11 +93,11 @@ export function given<E extends EventType = EventType>(...events: readonly Given
 }
 
 /**
- * Turns an error class into a function that checks an error. `throws` only recognises error classes of its own realm.
- * It would call any other class, such as one in a Jest test, without `new`.
+ * Turns an error class into a function that checks an error. Node's `throws` only recognises error classes from its own
+ * realm. It would mistake any other class, such as one in a Jest test, for a check function, and call it without `new`.
  */
 function toErrorCheck(expected: string | object | undefined): object {
-  // `throws` would accept every error. A wrong import gives undefined in CommonJS, which Jest uses.
+  // Given undefined, `throws` would accept every error. In CommonJS, which Jest uses, a wrong import is undefined.
   if (expected === undefined) throw new TypeError('thenThrows needs an error class, a message or properties, but got undefined')
   // `throws` would take a string as the message of its own failure, and accept every error.
   if (typeof expected === 'string') return { message: expected }

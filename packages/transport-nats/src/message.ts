@@ -1,7 +1,7 @@
 /**
- * The format of one NATS message. Once two nodes have proven to each other who they are, every message other than a
- * handshake or a refusal is sent inside an encrypted message (session.ts). Each message begins with a head. The numbers
- * in parentheses below are the values of `kind` in the head.
+ * The format of one NATS message. Once two nodes have authenticated each other, they encrypt all messages except
+ * handshakes and refusals (session.ts). Each message begins with a head. The numbers in parentheses below are the
+ * values of `kind` in the head.
  *
  *   head           "SYNn" · version u8 · kind u8 · [length u8, id] of the sender · [length u8, id] of the receiver ·
  *                  instance u53 · link u32

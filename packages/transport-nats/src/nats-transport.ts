@@ -61,7 +61,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   readonly #subject: string
   readonly #options: NatsOptions
   /**
-   * Like `confirmBytesMax`, but lower if `queueBytesMax` is small, so that the queue keeps room for the largest frame.
+   * The number of unconfirmed bytes at which this node asks the server for a confirmation. It is `confirmBytesMax`, or
+   * less if the queue would otherwise have no room left for the largest frame.
    */
   readonly #confirmBytes: number
   /** Identifies this instance of the node. */
@@ -100,7 +101,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     return Math.min(this.#options.frameBytesMax, this.server.payloadBytesMax - overheadBytesMax)
   }
 
-  /** If the server refuses this node, that is the reason for every missing link. */
+  /** If the NATS server refuses this node, no link can be opened, so the server's reason is reported for every peer. */
   override refusals(): ReadonlyMap<NodeId, string> {
     const { refusal } = this.server
     return refusal === undefined ? super.refusals() : new Map(this.links.keys().map((peer) => [peer, refusal]))
@@ -288,8 +289,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
 
   /**
    * Refuses a process that has a peer's name, but does not listen on the peer's subject. Such a process may even have
-   * the peer's certificate, if it runs on a copy of the peer's data. The refusal keeps it from sending frames, because
-   * a node sends none until it gets the answer `welcome`.
+   * the peer's certificate, if it runs on a copy of the peer's data. A refused process sends no frames, because it
+   * waits for the answer `welcome` first.
    */
   #onImpostor(question: Question): void {
     const { from, answerTo } = question

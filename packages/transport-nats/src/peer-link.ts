@@ -165,8 +165,8 @@ export class PeerLink implements Link<string> {
 
   /**
    * Called when an instance of the peer has named the subject on which it listens. A link that is down tries the peer's
-   * possible subjects in turn. Answers carry no subject, so a late answer can bring the link up after the link has
-   * moved on to a wrong subject. This method corrects that.
+   * possible subjects in turn. An answer does not say which subject it is for. So a late answer can bring the link up
+   * when the link has already moved on to a wrong subject. This method switches the link to the right subject.
    */
   onListening(instance: number, subject: string): void {
     const turn = this.#subjects.indexOf(subject)

@@ -1,6 +1,6 @@
 /**
- * Encrypts and authenticates the messages between two nodes that have proven to each other who they are. Other users of
- * the NATS server cannot read, change or replay such a message.
+ * Encrypts and authenticates the messages between two nodes that have proven their identities. Other users of the NATS
+ * server cannot read, change or replay such a message.
  *
  * The nodes prove who they are in a TLS handshake (handshakes.ts), which also yields the keys, as in RFC 5705. The
  * messages themselves cannot use that TLS connection, because the connection would break as soon as a message was lost

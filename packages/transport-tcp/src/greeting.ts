@@ -3,11 +3,13 @@
  * it wants to reach, so that a wrong address is noticed before any frame is sent. The answer gives the id of the node
  * that was reached, and that node's maximum frame size.
  *
- *   hello     "SYNh" · length u8 of the rest · version u8 · [length u8, id] of the sender · [length u8, id] that it wants to reach ·
+ *   hello     "SYNh" · length u8 of the rest · version u8 · [length u8, id] of the sender ·
+ *             [length u8, id] of the node that it wants to reach ·
  *             [length u8, identity] of its log, empty before it has joined a cluster · linkId u53 · pingMs u32
  *   question  "SYNq", and the rest as above. It means: a greeting with this link id named you as its sender.
  *             Was it yours?
- *   answer    "SYNa" · length u8 of the rest · version u8 · verdict u8 · [length u8, id] of the answering node · frameBytesMax u32
+ *   answer    "SYNa" · length u8 of the rest · version u8 · verdict u8 · [length u8, id] of the answering node ·
+ *             frameBytesMax u32
  *
  * The three messages differ in their fourth byte, so that a node cannot mistake its own hello for an answer. A node may
  * receive its own hello because TCP allows a socket to connect to itself. call-back.ts explains the question.

@@ -31,7 +31,7 @@ export interface IncomingConnectionOptions extends LocalNode {
   readonly outgoing: ReadonlyMap<NodeId, OutgoingLink>
   /** Asks the peer whether it really sent a greeting with this link id. */
   readonly callBack: (greeted: Hello) => Promise<Verdict>
-  /** Notes that the peer did not answer when it was asked about this link id. Returns true if this is a repeat. */
+  /** Records that a call-back about this link id got no answer. Returns true if that has happened before. */
   readonly noteUnanswered: (peer: NodeId, linkId: number) => boolean
   readonly warn: (message: string) => void
   /** Called when a greeting has arrived and is being confirmed. */
@@ -175,8 +175,8 @@ export class IncomingConnection {
       this.#warn(
         `by a process that claims to be ${from}, but the real ${from} denies it: stop that process, which may be running on a copy of ${from}'s database`,
       )
-    // A missing answer may only mean that the peer closed its transport just after its greeting. So warn only if the
-    // same link sends another greeting.
+    // One unanswered call-back may be harmless: the peer may have closed its transport just after its greeting. So warn
+    // only if a second greeting with the same link id cannot be confirmed either.
     else if (this.#with.noteUnanswered(from, linkId))
       this.#warn(
         `by ${from}, which does not answer at its known address: correct the address of ${from} in the config of ${this.#with.self}`,

@@ -55,7 +55,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   readonly #local: LocalNode
   /**
    * Warnings about the links to peers are rate-limited separately from warnings about incoming connections, which
-   * anyone can open. This way, a flood of warnings caused by strangers cannot suppress a warning about a peer.
+   * anyone can open. This way, a flood of unwanted connections cannot suppress a warning about a peer.
    */
   readonly #peerWarning: WarningThrottle
   readonly #strangerWarning: WarningThrottle

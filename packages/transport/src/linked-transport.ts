@@ -12,8 +12,8 @@ export interface Link<A> {
   /** Whether the peer has proven who it is. */
   readonly isProven: boolean
   /**
-   * A message for the operator about the latest attempt to open the link that failed although the peer answered.
-   * Undefined while the link is up.
+   * Tells the operator why the link could not be opened. It describes the latest failed attempt in which the peer
+   * answered. Undefined while the link is up.
    */
   readonly refusal: string | undefined
   /** The number of bytes queued for the peer. */

@@ -1,8 +1,8 @@
 const reasonsMax = 100
 
 /**
- * Rate-limits warnings, so that strangers cannot flood the log. In each period of `quietMs` (by default a minute),
- * passes on one message for each reason, and at most a hundred messages in total.
+ * Rate-limits warnings, so that connections from unknown senders cannot flood the log output. In each period of
+ * `quietMs` (by default a minute), passes on one message for each reason, and at most a hundred messages in total.
  */
 export class WarningThrottle {
   readonly #warn: (message: string) => void

@@ -17,7 +17,7 @@ import type { RunningStore, Target } from './target.ts'
 export interface ComparedCluster {
   readonly name: string
   readonly store?: SynodStoreOptions
-  /** Runs before the first round. Returns the target to measure. Default: the cluster's first target, Synod's client. */
+  /** Runs before the first round. Returns the target to measure. Default: the first target, Synod's client. */
   readonly prepare?: (targets: readonly Target[]) => Promise<Target> | Target
 }
 

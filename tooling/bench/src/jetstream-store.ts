@@ -28,9 +28,9 @@ export async function startJetstream(signal: AbortSignal): Promise<RunningStore>
     const connection = await connect({ servers: servers ?? [], ignoreClusterUpdates: true })
     starting.defer(() => connection.close())
     // Send a warm-up request to JetStream's API, because the answer to the first request can get lost. A server
-    // subscribes to the API's answers only when it forwards its first request. The answer is lost if it comes from a
-    // server that has not yet seen that subscription. This would affect a request to create a consumer, which any
-    // server may answer.
+    // subscribes to the API's answers only when it forwards its first request. If another server answers before it has
+    // heard of that subscription, the answer is lost. Without the warm-up, this could happen to a request to create a
+    // consumer, which any server may answer.
     await jetstreamManager(connection)
     return connection
   }

@@ -177,8 +177,9 @@ export class EventFeed {
   }
 
   /**
-   * `end` is the last revision if the list shows one stream, and otherwise the last position. If there are no events,
-   * the last revision is -1 and the last position is 0. `position` is that of the last visible event.
+   * Finds the end of the list. `end` is the last revision if the list shows one stream, and otherwise the last
+   * position. If there are no events, the last revision is -1 and the last position is 0. `position` is the position of
+   * the last visible event.
    */
   async #findEnd(): Promise<{ readonly end: bigint; readonly position?: bigint | undefined }> {
     const { stream } = this.#criteria

@@ -140,7 +140,7 @@ function FeedState({ feed, criteria, onToggle }: FeedStateProps): JSX.Element {
     )
   }
   const skipped = feed.skipped > 0n ? `, ${formatCount(feed.skipped)} skipped` : ''
-  // Check the connections too, because the feed keeps following while the client reconnects.
+  // Check the connections too, because `isFollowing` stays true while the client reconnects.
   const isLive = feed.isFollowing && client.status().connections.some(({ state }) => state === 'open')
   const state = isLive ? `live${feed.rate > 0 ? ` · ${formatCount(feed.rate)}/s` : ''}${skipped}` : 'connecting…'
   return (

@@ -58,7 +58,8 @@ function Summary({ status: { lag, parked, consumers, definition } }: { readonly 
 function Partitions({ status }: { readonly status: GroupStatus }): JSX.Element {
   const [isAll, setIsAll] = useState(false)
   const end = status.settled + status.lag
-  // If the consumer is on another node, `inFlight` is unknown, and only `settled` shows whether work may be left.
+  // `inFlight` is unknown if the partition's consumer is on another node. In that case, the partition counts as behind
+  // if `settled` has not reached the end.
   const behind = status.partitions.filter(
     ({ oldest, why, inFlight, parked, settled }) =>
       oldest !== undefined || why !== undefined || parked > 0 || (inFlight === undefined ? settled < end : inFlight > 0),

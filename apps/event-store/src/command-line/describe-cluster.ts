@@ -98,9 +98,9 @@ export async function findNode(
 }
 
 /**
- * Returns a version of `findNode` for commands that must not guess which cluster is meant. It throws a UsageError once
- * two clusters have answered, even if they answered different calls, or if the cluster is not the `expected` one. Its
- * first successful call waits for all nodes.
+ * Returns a version of `findNode` for commands that must not guess which cluster is meant. The returned function throws
+ * a UsageError if a cluster other than `expected` answers. It also throws once two different clusters have answered,
+ * even in separate calls. Its first successful call waits for all nodes.
  */
 export function clusterFinder(
   signal: AbortSignal,

@@ -4,7 +4,10 @@ import type { CommandRun } from './run-command.ts'
 import { tlsProblem } from './tls-problem.ts'
 
 const pauseMilliseconds = 200
-/** How long one request may take. A node searches for only a few seconds, but a large page may cross a slow link. */
+/**
+ * How long one request may take. A node stops searching for events after a few seconds, but a large page can take much
+ * longer to arrive over a slow link.
+ */
 const requestMillisecondsMax = 60_000
 
 interface Answer {
@@ -31,7 +34,7 @@ export async function keepTrying<T>(
   }
 }
 
-/** Gets a path from one node, and returns its answer. @throws NoNodeError if there is none */
+/** Sends a GET request for `path` to one node. @throws NoNodeError if the node does not answer */
 export async function getFromNode(url: string, path: string, { ask, signal }: CommandRun): Promise<Answer> {
   try {
     const response = await ask(url + path, { signal: AbortSignal.any([signal, AbortSignal.timeout(requestMillisecondsMax)]) })

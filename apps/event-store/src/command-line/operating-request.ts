@@ -73,8 +73,8 @@ export async function requestOperation(
       const able = nodes.filter(({ id, state }) =>
         wanted.at === undefined ? state === 'serving' : id === wanted.at && state !== 'unreachable',
       )
-      // A request for the limits does not wait for a quorum. Only changes of the members or the protocol do, and their
-      // commands have `--wait` to bound the wait.
+      // If no node is serving, a request for the limits gives up after `--timeout`. Changes of the members or the
+      // protocol keep waiting for a quorum, because their commands have `--wait` to set a time limit.
       if (able.length === 0 && wanted.path === '/cluster/limits') {
         const outcome = isChangeSent ? '. The change may still be applied: check with "synod limits"' : ''
         report(`${notServingMessage(nodes)}. Still trying`)

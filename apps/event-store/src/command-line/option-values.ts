@@ -87,8 +87,8 @@ export function nodeUrls(value: string): readonly string[] {
 }
 
 /**
- * Parses the path of a file or folder. A URL is refused here, because usage errors hide passwords. Later errors would
- * repeat the URL in full.
+ * Parses the path of a file or folder. A URL is refused right away, because it may contain a password. A usage error
+ * hides the password, but a later error would print the whole URL.
  */
 export function localPath(value: string): string {
   if (/^[a-z][\w+.-]+:\/\//i.test(notEmpty(value))) throw new InvalidArgumentError('It must be a path on this machine, not a URL.')
@@ -96,8 +96,8 @@ export function localPath(value: string): string {
 }
 
 /**
- * Parses the path of a lock file. The suffix protects other files: a node would take any other file for a damaged lock,
- * and replace it.
+ * Parses the path of a lock file. The path must end in `.lock`, so that a wrong path cannot destroy an unrelated file.
+ * A node would mistake that file for a damaged lock, and replace it.
  */
 export function lockPath(value: string): string {
   if (!localPath(value).endsWith('.lock'))

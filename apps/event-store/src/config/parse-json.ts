@@ -15,8 +15,8 @@ export function parseJson(source: string, text: string): unknown {
 }
 
 /**
- * If a message from `JSON.parse` quotes the text, returns one that only says where the error is. The quoted text may
- * contain a password.
+ * An error message from `JSON.parse` may quote the text, which may contain a password. This function replaces such a
+ * message with one that only says where the error is.
  */
 function withoutExcerpt(message: string, text: string): string {
   const [, dots, excerpt] = /(?:^|', )(\.\.\.)?"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message) ?? []

@@ -47,7 +47,7 @@ async function addToFolder({ path, keep, ...options }: BackUpOptions): Promise<B
   // get the usual permissions, because other users may share them.
   mkdirSync(dirname(path), { recursive: true })
   mkdirSync(path, { recursive: true, mode: 0o700 })
-  // The name must be one that no other program uses, because a file without a running owner is deleted as a stale lock.
+  // No other program may use this file name. Its file would be mistaken for a stale lock, and deleted.
   const lock = lockFolder(join(path, 'synod-backup.lock'))
   const folder = new BackupFolder(path, lock.check)
   try {

@@ -49,7 +49,7 @@ export async function checkUp(config: NodeConfig, node: ComposedNode | undefined
   }
 }
 
-/** An idle node does not notice by itself that its database is down, or that its journal is gone. */
+/** Checks whether the database is down or the journal is gone. An idle node would not notice either by itself. */
 async function findStoreProblem(node: ComposedNode, isJournalGone: boolean): Promise<string | undefined> {
   const { journalFolder } = node
   if (journalFolder !== undefined && !existsSync(journalFolder)) return `its journal folder ${journalFolder} is gone`

@@ -28,7 +28,7 @@ import { openNode, type OpenNode } from './open-node.ts'
 
 /**
  * All frames of a message enter the transport's queue at once, so a message that is larger than the queue never
- * arrives. An answer to a node that is catching up can have 13 MiB, and a promise of Paxos can have 24 MiB.
+ * arrives. A catch-up answer can be as large as 13 MiB, and a Paxos promise as large as 24 MiB.
  */
 const queueBytesMin = 32 * 1024 * 1024
 

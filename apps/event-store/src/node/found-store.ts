@@ -32,8 +32,8 @@ export async function initStore(config: NodeConfig, configFile: string): Promise
 
 /**
  * Refuses to found an empty store if the journal folder has records or keys, because they belong to another store. The
- * node would destroy them, although the other store may still need them. Foreign records would also make the node take
- * its store for an older copy, and not vote.
+ * node would destroy them, although the other store may still need them. The other store's records would also make the
+ * node conclude that its own store was set back, so it would not vote.
  * @throws ConfigError, StoreError
  */
 export async function refuseUsedJournal(store: LogStore, config: NodeConfig, configFile: string): Promise<void> {

@@ -24,7 +24,7 @@ export interface NodeView {
   /** The name of the transport package. */
   readonly transport: string
   status(): NodeStatus
-  /** Returns undefined while the node has no event store. */
+  /** Says what is holding up appends, if anything. Returns undefined while the node has no event store. */
   readonly bottleneck: OpenedEventStore['bottleneck']
   /**
    * Asks another member for its state. Resolves with undefined if there is no answer, or if the answer is not from that

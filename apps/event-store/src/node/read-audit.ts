@@ -20,7 +20,10 @@ export interface AuditPage {
   readonly isReclaimed: boolean
 }
 
-/** The actions whose `names` are streams. A group or a subject may have the same name as a stream. */
+/**
+ * The actions whose `names` are streams. A search for a stream checks the action too, because a group or a subject may
+ * have the same name.
+ */
 const streamActions: readonly RequestedChange['action'][] = ['append', 'setMetadata', 'delete', 'tombstone']
 const changesMax = 256
 const slotsAtOnce = 256

@@ -44,7 +44,7 @@ export async function reserveNodePorts(host: string, first: number, nodes: reado
   if (wanted.some(({ port }) => port > 65_535)) throw new StartError(`--port ${first}: ${nodes.length} nodes would need ports above 65535`)
   for (const { at, port, what } of wanted) await requireFreePort(at, port, what)
   const reservations: PortReservation[] = []
-  // Reserve the ports one at a time. If two clusters start at the same moment, one of them then gets all the ports.
+  // Reserve the ports one at a time, so that two clusters that start at the same moment do not each get some of them.
   for (const { port, what } of wanted) {
     const reservation = await reservePort(port)
     if (reservation !== undefined) reservations.push(reservation)

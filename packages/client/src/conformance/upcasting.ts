@@ -137,7 +137,7 @@ export function upcastingConformance(test: ClientTest): void {
       await expect(append('TeacherAssigned')).rejects.toBeInstanceOf(ConditionFailedError)
       // Some `StudentMoved` events are upcast to `StudentLeft`, but the one stored here is upcast to `StudentEnrolled`.
       expect(await append('StudentLeft')).toMatchObject({ revision: 0n })
-      // No event has this type after upcasting, so the condition would guard nothing.
+      // No event has the type `Registered` after upcasting, so the condition would guard nothing.
       await expect(append('Registered')).rejects.toThrow('turns such events into StudentEnrolled: name that instead')
       await expect(append(['Registered', 'StudentEnrolled'])).rejects.toBeInstanceOf(ConditionFailedError)
     })

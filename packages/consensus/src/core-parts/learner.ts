@@ -31,8 +31,8 @@ export interface LearnerState {
   target: Index
   peer: NodeId | undefined
   /**
-   * `seenThrough` is the index up to which this node knew all decisions at the last tick. `stuckSince` is when that
-   * index last changed, or when this node fell behind `target`, whichever is later.
+   * `seenThrough` is the value of `decidedThrough` at the last tick. `stuckSince` is when `seenThrough` last changed,
+   * or when this node fell behind `target`, whichever is later.
    */
   seenThrough: Index
   stuckSince: number
@@ -116,8 +116,8 @@ export class Learner {
 
   /**
    * Whether the last fetch returned nothing, and some of its slots are still missing. While this flag is set, a core
-   * without a leader runs its own rounds for those slots instead of waiting for a peer. The flag stays set when such a
-   * round decides one of the slots. Otherwise, the node would wait for a dead peer again after every round.
+   * without a leader runs its own rounds for those slots instead of waiting for a peer. Deciding only some of the slots
+   * does not clear the flag, or the node would wait for a dead peer again after every round.
    */
   get wasFetchEmpty(): boolean {
     return this.#state.wasFetchEmpty
@@ -172,11 +172,10 @@ export class Learner {
       )
       return
     }
-    // If this node accepted the entry under the ballot that chose it, the slot need not be written again. Every higher
-    // ballot proposes the same entry, so the stored entry is safe even if this node forgets that the slot is decided.
-    // But if this node accepted the entry under a lower ballot, the slot has to be written again, marked as decided.
-    // Otherwise, after a restart, a late accept message from a round between those two ballots could overwrite the
-    // entry.
+    // Suppose that ballot 5 chose the entry. If this node accepted it under ballot 5, the slot need not be written
+    // again: only a higher ballot can overwrite the slot, and every higher ballot proposes the same entry. But if this
+    // node accepted it under ballot 3, the slot has to be written again, marked as decided. Otherwise, after a restart,
+    // a late accept message from ballot 4 could replace the entry with a different one.
     // @fault row-of-a-lower-ballot-kept
     const accepted = held !== undefined && chosenAt !== undefined && sameBallot(held.accepted, chosenAt) && bytesEqual(held.entry, entry)
     if (!accepted && !mustHold && !window.hasRoom(index, entry.length)) return this.#outbox.trace('windowFull', { index })

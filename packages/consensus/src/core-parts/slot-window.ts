@@ -191,8 +191,8 @@ export class SlotWindow {
   }
 
   /**
-   * Records a decision in memory. The caller must also persist the slot, unless this node accepted the entry under the
-   * same ballot that chose it.
+   * Records a decision in memory. The caller must also persist the slot, unless this node voted for the entry in the
+   * ballot in which it was chosen.
    */
   decide(index: Index, slot: HeldSlot): void {
     invariant(slot.decided && index > this.#state.decidedThrough, () => `index ${index} decided again below ${this.#state.decidedThrough}`)

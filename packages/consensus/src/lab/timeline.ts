@@ -15,7 +15,7 @@ const keyframesMax = 1_000
 export class Timeline<M> {
   /** The saved copies of the world, in chronological order. If several have the same time, the last one is used. */
   readonly #keyframes: World<M>[]
-  /** The last world that was requested. If possible, a request for a later time continues from this world. */
+  /** The world that was returned last. If possible, `at` runs this world forward instead of starting at a keyframe. */
   #current: World<M>
   #end: number
 

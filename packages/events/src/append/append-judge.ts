@@ -98,7 +98,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     }
     const encrypted = this.#encrypted(blobs)
     if (encrypted === undefined) return { kind: 'malformed', why: 'the data of a subject is not encrypted' }
-    // The data is in the log, even if the append turns out to be a retry or is refused.
+    // Record that the encrypted data is in the log. It stays there even if the append is a retry or is refused.
     for (const data of encrypted) this.#subjects.onLogged(data)
     const { key } = append
     if (key === undefined) return this.#judgeEvents(append, blobs, encrypted)
@@ -172,17 +172,17 @@ export class AppendJudge implements CommandPart<AppendCommand> {
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {
     if (this.#visibility.hidesNothing) return false
-    // A stream without a loaded state has no hidden events. `streamsOf` leaves a stream out only if nothing was hidden
-    // anywhere when the batch was prefetched (`hidesNothing`). And any command that has changed this stream's retention
-    // since then has also loaded its state.
+    // If the stream's state is not loaded, the stream has no hidden events. `streamsOf` omits a stream only if no event
+    // in the store was hidden when the batch was prefetched (`hidesNothing`). If a command had hidden events of this
+    // stream since then, it would have loaded the state.
     const state = this.#streams.get(stream)
     return state !== undefined && !isVisible(this.#visibility.hiddenIn(state), revision, position)
   }
 
   /**
-   * Returns the verdict if the event ids alone decide it. If all events are already in their streams in this order, the
-   * append is a retry. If only some of them are there, or their order differs, it is a conflict. Using an id twice for
-   * one stream is also a conflict. In all other cases, the ids are new, and the result is undefined.
+   * Returns the verdict if the event ids alone decide it, or undefined if all ids are new and distinct. The append is a
+   * retry if all its events are already in their streams, in the same order. It is a conflict if only some of them are
+   * there, if their order differs, or if it uses an id twice for one stream.
    */
   #appendedBefore({ writes }: AppendCommand, blobs: readonly Bytes[], states: readonly StreamState[]): AppendVerdict | undefined {
     const positions = this.#positions

@@ -48,8 +48,8 @@ export class ConditionWindow {
   /** For each short hash, the low 32 bits of its event's position. */
   #positions = new Uint32Array(1024)
   /**
-   * For each short hash, a mask with one bit per event of the block. The bits are set for the short hash's own event,
-   * and for the block's earlier events that have the same short hash.
+   * For each short hash, a mask with one bit per event of its block. A bit is set for the event that this entry belongs
+   * to, and for each earlier event in the block that has the same short hash.
    */
   #bits = new Uint32Array(1024)
   /**

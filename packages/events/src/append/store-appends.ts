@@ -32,8 +32,8 @@ const attemptsMax = 5
  */
 const comparedMax = 1024
 /**
- * The maximum number of short lookups that run at the same time. Each may hold many postings, so further lookups wait
- * for their turn.
+ * The maximum number of short lookups that run at the same time. Further lookups wait for their turn, because each one
+ * may hold many postings in memory.
  */
 const lookupsAtOnceMax = 256
 /**

@@ -125,7 +125,8 @@ export function postingsConformance(use: SideUnderTest): void {
     const slots = Array.from({ length: 10 }, () => Array.from({ length: 300 }, () => 1))
     const running = use.flush(slots, 0, 0, [{ key: 'cell', value: Uint8Array.of(2) }]).finally(() => (flushing = false))
     do {
-      // The cell is read first. If it already has its new value, the postings of the same flush must be there too.
+      // Read the cell before the postings. A flush is atomic, so if the cell has its new value, the postings must be
+      // there too.
       const [cell] = await use.side.cellsNamed(['cell'])
       const { length } = await positionsOf(use.side, all, { ...everywhere, backward: false, limit: 512 })
       if (length > 1 || cell?.value?.[0] === 2) expect(length).toBeGreaterThanOrEqual(512)

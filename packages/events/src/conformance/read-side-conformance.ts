@@ -242,8 +242,8 @@ function ownerConformance(use: SideUnderTest): void {
 }
 
 /**
- * Tests the two read side queries that are needed to list streams: reading stream names in order, and finding the last
- * event of each stream.
+ * Tests the two queries that a read side needs in order to list streams: reading stream names in order, and finding the
+ * last event of each stream.
  */
 function streamListConformance(use: SideUnderTest): void {
   test('streams are listed by name, in the order of UTF-8 bytes', async () => {

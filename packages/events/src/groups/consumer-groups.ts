@@ -23,9 +23,9 @@ export interface ConsumeOptions extends Pick<SubscribeOptions, 'room' | 'release
   /** The consumer's name, as shown in the group's status. If omitted, a name is generated. */
   readonly consumer?: string
   /**
-   * Aborting this signal ends the consumer, and the events whose handlers have begun count as failed. The node itself
-   * ends a consumer by aborting with an EventStoreError as the reason. In that case, no event counts as failed, and the
-   * iteration throws the error.
+   * Aborting this signal ends the consumer. Any unanswered event whose handler has begun then counts as failed. The
+   * exception is an abort with an EventStoreError as its reason, which is how the node itself ends a consumer. In that
+   * case, no event counts as failed, and the iteration throws the error.
    */
   readonly signal?: AbortSignal
 }

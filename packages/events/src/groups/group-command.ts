@@ -9,7 +9,7 @@ import { kindWriter } from '../machine/command-kinds.ts'
 import { definitionShape, type DefinitionParts } from './group-definition.ts'
 import { groupFormat, isGroupName } from './group-format.ts'
 
-/** An event that its consumer rejected or did not answer, or that has to be parked without being delivered. */
+/** An event that the consumer rejected or did not answer in time, or that has to be parked without being delivered. */
 export interface Failure {
   readonly position: number
   /** How many attempts there were, including this one; 0 if no handler was ever started for the event. */
@@ -83,8 +83,9 @@ export type GroupVerdict =
   | { readonly result: 'exists' }
   | { readonly result: 'full'; readonly what: 'groups' | 'consumers' }
   /**
-   * Nothing was changed, for one of these reasons: a `settle` is for another generation, a `heartbeat` or `expire` is
-   * for an instance without consumers, or an `expire` does not name the instance's last heartbeat.
+   * Nothing was changed. This is the answer to a `settle` for another generation, and to a `heartbeat` or `expire` for
+   * an instance without consumers. It is also the answer to an `expire` that does not name the instance's last
+   * heartbeat.
    */
   | { readonly result: 'stale'; readonly generation: number }
   /** The reports were applied, except for the partitions in `refused`, which are unchanged. */

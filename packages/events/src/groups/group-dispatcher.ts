@@ -69,8 +69,9 @@ export class GroupDispatcher {
   #isReconcileDue = false
   #isProgressDue = false
   /**
-   * Lets one join or leave go next after a settlement, so that settlements cannot starve them. The flag is cleared early
-   * if another settlement must come first: when a consumer begins to leave, or when a settlement has to be repeated.
+   * True after a settlement. One waiting join or leave then goes next, so that settlements cannot starve joins and
+   * leaves. The flag is cleared early if another settlement must come first: when a consumer begins to leave, or when a
+   * settlement has to be repeated.
    */
   #isAfterSettlement = false
   #cancelProgress = (): void => {}
@@ -113,7 +114,7 @@ export class GroupDispatcher {
     consumer.clear()
     if (consumer.number === 0) this.#forget(consumer)
     else consumer.state = 'leaving'
-    // Before the consumer leaves, report how far its partitions have got, including those that have nothing to settle.
+    // Before the consumer leaves, report the progress of all its partitions, even if they have nothing to settle.
     this.#isProgressDue = true
     this.#isAfterSettlement = false
     this.#pump()

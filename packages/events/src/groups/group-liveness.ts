@@ -108,9 +108,8 @@ export class GroupLiveness {
       const isSilent = heard?.seen === seen && now - heard.at >= limits.groupNodeSilenceMs
       if (isSilent || wasThisNode) {
         this.#heard.set(instance, { seen, at: now })
-        // A failure can be ignored, because this node repeats the proposal after another `groupNodeSilenceMs`. If the
-        // instance is an earlier run of this node, the proposal is repeated at the next check. The other nodes also
-        // propose to expire the instance.
+        // A failure can be ignored, because this node repeats the proposal after another `groupNodeSilenceMs`, or at
+        // the next check if the instance is an earlier run of this node. Other nodes make the same proposal too.
         void propose({ kind: 'expire', instance, seen }).catch(() => {})
       }
     }

@@ -140,8 +140,8 @@ export class GroupScan {
       const key = keys[at]!
       const feed = reading.get(key.spread % partitions)
       if (feed === undefined || event.position < feed.next) continue
-      // Call `passed` first, because it may settle failed events that have become hidden. `hasRoom` has to count these
-      // events towards `settledAboveMax`.
+      // Call `passed` before `hasRoom`. `passed` may settle failed events that have become hidden, and `hasRoom` has to
+      // count those events towards `settledAboveMax`.
       feed.passed(event.position - 1)
       if (feed.hasRoom(share)) {
         feed.take(event, key.name)

@@ -51,7 +51,8 @@ export class GroupSettlement {
 
   onSettled(pages: Pick<GroupPages, 'isKnownHidden'>): void {
     for (const [at, feed] of this.#feeds.entries()) {
-      // A failed event may have become hidden since it was delivered. Later events must not be parked because of it.
+      // Settle any failed event that has become hidden since it was delivered. Otherwise, later events with the same
+      // key could be parked because of it.
       for (const failure of this.command.parts[at]!.failures) if (pages.isKnownHidden(failure)) feed.settle(failure.position)
       this.#local.notify('settled', feed, feed.applied())
       this.#local.wakeIfReady(feed)

@@ -137,9 +137,9 @@ interface Seen {
 }
 
 /**
- * Tracks how long each partition has gone without progress. If a partition's consumer is on another node, only that
- * node knows why the partition is stuck. The status on this node can then report only the duration. Progress is only
- * sampled periodically, so the tracking costs nothing between samples.
+ * Tracks how long each partition has gone without progress. If a partition's consumer is on another node, this node
+ * does not know why the partition is stuck, and can report only for how long. Progress is only sampled periodically, so
+ * the tracking costs nothing between samples.
  */
 export class ProgressWatch {
   #groups = new Map<string, readonly Seen[]>()

@@ -46,7 +46,8 @@ export class LocalConsumer {
   readonly inFlight = new Map<number, DeliveredEvent>()
   /**
    * The events of the current generation that the consumer did not answer before their deadline, by position. A late
-   * answer still counts. `isRunning` turns false when the consumer asks for a retry, because its handler has then ended.
+   * answer still counts. `isRunning` is true until the consumer asks for a retry, which shows that the event's handler
+   * has ended.
    */
   readonly late = new Map<number, { readonly feed: PartitionFeed; isRunning: boolean }>()
   /**

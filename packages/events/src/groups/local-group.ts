@@ -14,7 +14,10 @@ export interface LocalPartition {
   readonly inFlight: number
   /** The partition's oldest unsettled event, if it has been delivered to the consumer and not answered yet. */
   readonly oldest: DeliveredEvent | undefined
-  /** True if the deadline of the oldest event has passed, its handler has not answered, and no further attempt has begun. */
+  /**
+   * True if the deadline of the oldest event has passed, its handler has not answered, and no further attempt has
+   * begun.
+   */
   readonly isLate: boolean
 }
 
@@ -100,11 +103,11 @@ export class LocalGroup {
   }
 
   /**
-   * Lets the stopped partitions try again to park their waiting events, if the group has room. Even without room, a
-   * partition tries again if the replicated state does not show that it is stopped. That state records only one waiting
-   * event per partition (`stoppedAt`). Once that event is settled, the partition no longer looks stopped, although
-   * other events may still wait. Trying again records one of those events, so that the status can say why the partition
-   * is stuck.
+   * Lets the stopped partitions try again to park their waiting events, if the group has room.
+   *
+   * Even without room, a stopped partition tries again if its replicated `stoppedAt` is 0. `stoppedAt` names only one
+   * waiting event, and is cleared when that event is settled, although other events may still be waiting. The new
+   * attempt sets `stoppedAt` again, so that the status can say why the partition is stuck.
    */
   resumeStopped(): void {
     // @fault raised-bound-starts-nothing
@@ -127,9 +130,8 @@ export class LocalGroup {
   }
 
   /**
-   * Takes the next events for the consumer, up to a total of `bytesMax` bytes. The first event is exempt from this
-   * limit, so it is taken regardless of its size. Events that have become hidden since they were read are settled
-   * instead.
+   * Takes the next events for the consumer, up to a total of `bytesMax` bytes. The first event is taken regardless of
+   * its size. Events that have become hidden since they were read are settled instead.
    */
   takeEvents(consumer: LocalConsumer, bytesMax: number, now: number, pages: Pick<GroupPages, 'isKnownHidden'>): readonly GroupRecord[] {
     const feeds = this.feedsOf(consumer).filter((feed) => feed.hasReady)

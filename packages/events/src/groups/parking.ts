@@ -35,13 +35,14 @@ export class Parking {
   /** The parked events of each key, with their positions. */
   #parked = new Map<string, (readonly [number, Parked])[]>()
   /**
-   * The positions that `remove` was called for. Such a position stays in `#parked` until it is the last one in its
-   * key's list.
+   * The positions that were passed to `remove`. They are deleted from `#parked` lazily: each one stays there until it
+   * is the last in its key's list.
    */
   readonly #removed = new Set<number>()
   /**
-   * Caches the results of `follows` for replayed events, by position. It is cleared when the parked events change. One
-   * report may park hundreds of events, and after each one the feed calls `follows` for its key's undelivered events.
+   * Caches the results of `follows` for replayed events, by position. It is cleared when the parked events change. The
+   * cache is needed because one report may park hundreds of events. For each of them, the feed calls `follows` on all
+   * undelivered events with the same key.
    */
   readonly #following = new Map<number, boolean>()
 
@@ -69,9 +70,9 @@ export class Parking {
   }
 
   /**
-   * Returns true if the event has to be parked because an earlier event with the same key is parked. For a replayed
-   * event, only events that were parked after the replay count. Events that were parked before the replay do not,
-   * because the operator chose to replay this event without them.
+   * Returns true if the event has to be parked because an earlier event with the same key is parked. If the event was
+   * replayed, this ignores events that were parked before the replay, because the operator chose to replay it without
+   * them.
    */
   follows({ event, key, replayedIn }: OpenEvent): boolean {
     if (replayedIn === undefined) return /* @fault parked-key-lets-later-pass */ this.hasKey(key)
@@ -90,8 +91,9 @@ export class Parking {
 
   /**
    * Called when the state machine has applied a failure without parking its event. Returns true if parking was refused,
-   * in which case the event now waits for room. A replayed event is never refused, because it still has its room. If a
-   * replayed event has reached `attemptsMax` but is not parked, that limit was lowered after the failure was applied.
+   * in which case the event now waits for room. A replayed event is never refused, because it keeps its place within
+   * `parkedMax`. If it has reached `attemptsMax` without being parked, the reason is that `attemptsMax` was lowered
+   * after the failure was applied.
    */
   waitIfRefused({ replayedIn }: OpenEvent, failure: Failure, attemptsMax: number): boolean {
     const isRefused = replayedIn === undefined && (failure.parks || failure.attempt >= attemptsMax)

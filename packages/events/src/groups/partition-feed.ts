@@ -37,7 +37,7 @@ interface HeldEvent {
    * park the event.
    */
   isRejected: boolean
-  /** True if retention has hidden the event, but its retry was still delayed (`hide`). Any answer then settles it. */
+  /** True if retention hid the event while the consumer was delaying its retry (`hide`). Any answer then settles it. */
   isHidden?: true
 }
 
@@ -87,8 +87,8 @@ export class PartitionFeed {
   #pending = empty()
   #inFlight = empty()
   /**
-   * The positions of failures whose report may or may not have been applied. These events may have been parked without
-   * this node's knowledge.
+   * The positions of failed events whose report may or may not have been applied. These events may have been parked
+   * without this node's knowledge.
    */
   readonly #uncertain = new Set<number>()
   readonly #parking = new Parking()
@@ -98,9 +98,9 @@ export class PartitionFeed {
     this.number = number
     this.#group = group
     this.next = this.view.settled + 1
-    // Skip the events directly after `settled` that were settled individually (`above`), for example because the last
-    // report parked them. Otherwise, the feed could be blocked forever: it reads nothing while `above` is full
-    // (`hasRoom`), but `above` only shrinks when the feed reports that it has got past these events.
+    // Start after any individually settled events (`above`) that directly follow `settled`, such as those that the last
+    // report parked. Otherwise, the feed could be blocked forever: it reads nothing while `above` is full (`hasRoom`),
+    // but `above` only shrinks when the feed reports that it has got past these events.
     while (this.view.above.has(this.next)) this.next++
     this.#unreadReplayed = [...this.view.replayed.keys()]
     this.#replayed = new Set(this.#unreadReplayed)
@@ -149,8 +149,8 @@ export class PartitionFeed {
   }
 
   /**
-   * True if there is something to report to the log. Acknowledgements and failures always count. Mere progress counts
-   * only once `above` in the replicated state is half full, because reporting progress removes positions from `above`.
+   * True if there is something to report to the log: an acknowledgement, a failure, or progress. Progress alone counts
+   * only once the replicated set `above` is half full. Reporting it then makes room in `above`.
    */
   get hasPending(): boolean {
     const { acknowledged, failures } = this.#pending
@@ -217,7 +217,9 @@ export class PartitionFeed {
     for (const [position, { stream, revision }] of this.view.parked) yield { stream, revision, position }
   }
 
-  /** Returns true if a newly read event with this key has to be parked, because an earlier one is. */
+  /**
+   * Returns true if an event with this key is parked. A newly read event with the same key then has to be parked too.
+   */
   isParked(key: string): boolean {
     return this.#parking.hasKey(key)
   }
@@ -396,7 +398,7 @@ export class PartitionFeed {
 
   /**
    * Removes an event that has just been parked, and immediately asks to park the waiting events with the same key.
-   * Otherwise, an event that is read later could be parked first, and leave no room for them.
+   * Otherwise, an event that is read later could be parked first, and take the room that they need.
    */
   #onParked(parked: HeldEvent): void {
     this.#drop(parked)

@@ -86,9 +86,9 @@ export class StoreGroups implements ConsumerGroups {
     // It is safe to check the start position before proposing: the log only grows, so a position that exists now will
     // still exist when the group is created.
     if (typeof from === 'number') await this.#requirePosition(from - 1, from)
-    // Capture the group's state in a listener, as each command is applied, because the group may be deleted before the
-    // verdict arrives. Ignore a different group that has taken the name by then, because the caller may have no right
-    // to see it.
+    // The group may be deleted before the verdict arrives, so a listener captures its state as each command is applied.
+    // The listener ignores a group with the same name but a different definition, because the caller may have no right
+    // to see that group.
     let view: GroupView | undefined
     const stopListening = this.#index.groups.listen(() => {
       const current = this.#index.groups.get(group)
@@ -122,8 +122,8 @@ export class StoreGroups implements ConsumerGroups {
     // Build only one list at a time, because a list may describe a million partitions.
     const deadline = this.#scheduler.now() + timeoutMs
     const list = this.#listed.then(() => this.#list(deadline))
-    // This does not use a `JobQueue`, which would start the next list one microtask earlier, before the caller has
-    // received this list.
+    // A `JobQueue` is not used here, because it would start building the next list one microtask earlier, before the
+    // caller has received this one.
     this.#listed = Promise.allSettled([list]).then(() => {})
     return list
   }

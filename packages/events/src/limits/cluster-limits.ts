@@ -1,7 +1,7 @@
 /**
- * The limits on events, requests and names that were set for the whole cluster. They are part of the replicated state,
- * so they are the same on every node. A node checks a request against them when it receives the request, but not again
- * when it applies the command. So a request that was accepted before the limits changed is still carried out.
+ * The cluster-wide limits on events, requests and names. They are part of the replicated state, so they are the same on
+ * every node. A node checks a request against them when it receives the request, but not again when it applies the
+ * command. So a request that was accepted before the limits changed is still carried out.
  *
  *   limits = count u16 · [name string · value u32]…
  */

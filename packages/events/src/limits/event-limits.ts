@@ -59,8 +59,8 @@ export interface EventLimits {
   /** A subscription sends a checkpoint at least this often, provided that its position has advanced. */
   readonly checkpointIntervalMs: number
   /**
-   * A subscription also sends a checkpoint after it has delivered or skipped this many events. While the subscription
-   * is caught up and waiting for a matching event, it sends at most eight of these extra checkpoints per
+   * A subscription also sends a checkpoint after it has delivered or skipped this many events. An idle subscription
+   * (one that has caught up and waits for a matching event) sends at most eight of these extra checkpoints per
    * `checkpointIntervalMs`.
    */
   readonly checkpointEventsMax: number

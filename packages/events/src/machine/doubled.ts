@@ -1,5 +1,5 @@
 /**
- * Returns an array of twice the length, with the old contents in both halves. This also works for a ring buffer, where
+ * Returns an array of twice the length, with the old contents in both halves. The second copy lets a ring buffer grow:
  * an element's new index is either its old index, or that index plus the old length.
  */
 export function doubled<T extends Uint32Array | Float64Array>(array: T): T {

@@ -117,8 +117,8 @@ class Machine implements EventMachine {
   readonly #window: ConditionWindow
   readonly #parts: Readonly<Record<CommandKind, CommandPart<unknown>>>
   /**
-   * The commands that `prefetch` decoded, in the order in which they will be applied. `#passed` counts how many of them
-   * have already been applied, or skipped by the log.
+   * The commands that `prefetch` decoded, in the order in which they will be applied. `#passed` counts those that have
+   * already been applied or that the log has skipped.
    */
   #prefetched: readonly Envelope[] = []
   readonly #decoded: (Decoded | undefined)[] = []

@@ -217,9 +217,9 @@ export class StreamTable {
   }
 
   /**
-   * Returns a map that receives the state of each named stream when the cache evicts it. A reader needs this while it
-   * waits for the read side: a command may change a stream in the meantime, which makes the read side's answer out of
-   * date. Remove the map from `#watches` afterwards.
+   * Watches the named streams: if the cache evicts one, its state is put into the returned map. A reader needs this
+   * while it waits for the read side. In that time, a command may change a stream and the cache may evict it, which
+   * would leave the reader with only an outdated state. Remove the map from `#watches` afterwards.
    */
   #watchEvictions(names: Iterable<string>): Watch {
     const watch: Watch = new Map([...names].map((name) => [name, undefined]))
@@ -265,8 +265,7 @@ export class StreamTable {
   /** Returns the streams that are not in the read side yet. */
   *unflushed(): Generator<StreamName> {
     if (this.#count === this.#flushedCount) return
-    // If a stream has not been flushed, neither have its events. They are still in the tail, so the stream is in
-    // `#hot`.
+    // The events of an unflushed stream are unflushed too, so they are still in the tail, and the stream is in `#hot`.
     for (const state of this.#hot.values()) if (state.number > this.#flushedCount) yield state
   }
 

@@ -52,7 +52,10 @@ const noKeys: readonly string[] = []
 const movedTermsMax = 128
 /** Limits the total cost of all moves while one slot is applied. */
 const slotMovedTermsMax = 32_768
-/** Limits the total number of keys of the readers woken in one turn, because each reader registers its keys again. */
+/**
+ * Limits the readers that are woken in one turn, by the total number of keys that their filters are registered under.
+ * Each woken reader registers its keys again, which takes time.
+ */
 const wokenKeysPerTurn = 16_384
 
 class Waiter implements Ticket {
@@ -171,8 +174,9 @@ export class Wakeups {
 
   /**
    * Returns the keys for the stream's category and prefixes, but only those that have registered readers. The result
-   * can be reused for the stream's next events, even if filters are moved in between. A filter is only moved to keys
-   * that the rejected event does not have, so it is never moved to a key of this stream.
+   * can be reused for the stream's next events, even if filters are moved in between. This is safe because a filter
+   * that rejects an event is only moved to keys that the event does not have, and therefore never to a key of this
+   * stream.
    */
   #streamKeys(stream: string): readonly string[] {
     const keys = [categoryKey(categoryOf(stream))]

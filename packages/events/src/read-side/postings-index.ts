@@ -5,8 +5,9 @@
  * concurrent flush causes neither a gap nor a duplicate.
  *
  * Postings are collected while commands are applied. This has to be fast, so each posting costs only a lookup and a
- * push. A flush only visits the terms that have something to flush: the terms are kept in the order in which
- * they were listed, so the flush can stop at the first term that was listed after the flush's last position.
+ * push. A flush only visits the terms that have something to flush: the terms are ordered by the position at which they
+ * began to have unflushed postings (`listedAt`), so the flush can stop at the first term that began after the flush's
+ * last position.
  */
 import { firstWhere, fnv1a, u32At, type Bytes } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'

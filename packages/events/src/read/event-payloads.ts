@@ -88,7 +88,7 @@ function slicesOf(found: readonly LocatedEvent[]): MergedSlices {
     const last = slices.at(-1)
     const from = Math.min(last?.offset ?? 0, offset)
     const bytes = Math.max((last?.offset ?? 0) + (last?.length ?? 0), offset + length) - from
-    // Merge only records with a small gap between them: the events of a stream may be far apart in a large slot.
+    // Merge two records only if the gap between them is small. The events of a stream may be far apart in a large slot.
     if (last?.slot === slot && bytes <= Math.min(last.length + length + 512, sharedBytesMax)) {
       last.offset = from
       last.length = bytes

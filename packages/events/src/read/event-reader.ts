@@ -34,7 +34,10 @@ interface Page extends Partial<ReadMeter> {
    * event loop.
    */
   readonly signal?: AbortSignal | undefined
-  /** The value of `Visibility.version` when the read began. If it is given, events that are hidden later stay in the page. */
+  /**
+   * The value of `Visibility.version` when the read began. If it is given, events that are hidden later stay in the
+   * page.
+   */
   readonly asOf?: number | undefined
 }
 
@@ -279,7 +282,7 @@ export class EventReader {
     return backward ? upper.concat(lower.reverse()) : lower.concat(upper)
   }
 
-  /** Removes the events that are hidden now, or that were hidden at version `asOf`. */
+  /** Removes hidden events. If `asOf` is given, events that were hidden by changes after that version are kept. */
   async #visible(found: LocatedEvent[], asOf?: number): Promise<LocatedEvent[]> {
     const { visibility } = this.#index
     if (visibility.hidesNothing || found.length === 0) return found
@@ -331,8 +334,8 @@ export class EventReader {
   }
 
   /**
-   * Returns the flushed events from the page's `from` up to the argument `to`, in ascending order. Stops early if the
-   * page is full.
+   * Returns the flushed events at the positions from `from` to `to`, in ascending order. Stops early if the page is
+   * full.
    */
   async #positions({ from, backward, bytesMax }: Page, to: number): Promise<LocatedEvent[]> {
     const rows = await this.#index.readSide.slotsHolding(from, to)

@@ -25,7 +25,10 @@ const retryMs = 1000
  * connect to its peers, and gives a client time to move to another node.
  */
 const cutOffMs = 10_000
-/** In these states, a node may refuse linearizable reads although it is not cut off: it is overloaded, or behind. */
+/**
+ * In these states, a node does not count as cut off even if it refuses linearizable reads. It is merely overloaded or
+ * behind.
+ */
 const statesWorthWaitingIn = new Set(['serving', 'catchingUp', 'recovering'])
 
 interface Place {

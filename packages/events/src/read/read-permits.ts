@@ -10,11 +10,11 @@ const largeReadsAtOnceMax = 16
 /** A read is large if it costs more than this. The unit is the cost of one small event. */
 const smallReadCostMax = 256
 /**
- * Limits the total cost of the small reads that use the database at the same time. Each read adds the cost that it has
- * reached when it first calls `beforeDatabase`. The size of its records is not known then, so it is not included.
+ * Limits the total cost of the small reads that use the database at the same time. A read counts with its cost at the
+ * time it first calls `beforeDatabase`. That cost excludes the size of its records, which is not known yet.
  */
 const databaseCostMax = 4096
-/** Each of those reads costs this much extra for its queries. */
+/** The extra cost of a small read's database queries. It counts towards `databaseCostMax`. */
 const queryCost = 8
 /**
  * After this time, a read gives up its permit and continues without one. Otherwise, a few reads that wait for the
@@ -31,7 +31,9 @@ export interface ReadMeter {
   readonly charge: (cost: number) => void
   /** Called before the read locates events that are no longer in memory. */
   readonly beforeDatabase: () => void
-  /** Called before the read waits for a repair. A small read then gives up its permit, because it holds little memory. */
+  /**
+   * Called before the read waits for a repair. A small read then gives up its permit, because it holds little memory.
+   */
   readonly onRepair: () => void
 }
 

@@ -71,7 +71,8 @@ export class StoreReads {
     const head = this.#parts.machine.position()
     const { events, considered } = await this.#skipHidden(options)
     if (events.length > 0 || this.#parts.machine.position() === head) return events
-    // The last visible event may have expired or been reclaimed during the read, so read the new events too.
+    // The read found nothing, but events were appended while it ran. The last visible event may have expired or been
+    // reclaimed in that time, so read the new events too.
     if (options.direction !== 'backward') return (await this.#skipHidden({ ...options, from: considered + 1 })).events
     return (options.from ?? Infinity) <= head ? [] : (await this.#skipHidden(options)).events
   }
@@ -152,15 +153,15 @@ export class StoreReads {
     return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
   }
 
-  /** Reads pages of all streams until one has visible events, or is the last. */
+  /** Reads pages across all streams until it finds a page with visible events, or reaches the end. */
   async #skipHidden(options: ReadOptions): Promise<QueryPage> {
     const backward = options.direction === 'backward'
     const scanMax = Math.max(options.limit, this.#parts.limits.scanEventsMax)
     let considered: number | undefined
     let asOf: number | undefined
     const scan = (page: Omit<ScanPage, 'scanMax'>): Promise<ScanResult> => {
-      // A backward read never reaches the events that are appended after its first page. So it must keep the events
-      // that they replace.
+      // An append during the read may hide older events (`maxCount`). A backward read never reaches the newly appended
+      // events, so it must still return the older ones. All its pages therefore use the `asOf` of the first page.
       if (!backward || considered === undefined) asOf = page.asOf
       return this.#parts.reader.all({ ...page, scanMax, asOf })
     }

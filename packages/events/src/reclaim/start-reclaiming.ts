@@ -4,10 +4,10 @@
  * bound. Only the records of visible events are kept.
  *
  * The bound is the lowest of three slots. The first is the slot up to which every voter has flushed, according to
- * decided ticks. No peer will ask for the slots up to that one again. The second is the last slot that this node does
- * not need for a restart. The third is the slot up to which this node has flushed, because the read side is needed to
- * find the records to keep. A record may be reclaimed after a reader has found its event but before the record is read.
- * The reader then leaves the event out, because the event is hidden by then.
+ * decided ticks, because no peer will ask for those slots again. The second is the slot up to which this node no longer
+ * needs its log for a restart. The third is the slot up to which this node has flushed, because the read side is needed
+ * to find the records to keep. A record may be reclaimed after a reader has found its event but before the record is
+ * read. The reader then leaves the event out, because the event is hidden by then.
  *
  * The work is throttled: it proceeds in steps of a few slots, each followed by a pause several times as long. A piece
  * that does not change is looked at less and less often.
@@ -118,8 +118,8 @@ class Reclaimer implements Reclaiming {
 
   #onFailure(error: unknown): void {
     this.#counters.reclaimFailures++
-    // These errors need no warning. Either the store is closed or fenced, which the node already knows, or it is
-    // unavailable, and the next pass tries again.
+    // No warning is needed. If the store is closed or fenced, the node already knows. If the store is unavailable, the
+    // next pass tries again.
     if (error instanceof StoreError && (fatal.includes(error.code) || error.code === 'unavailable')) return
     this.#options.warn(`space could not be reclaimed; the next pass will try again: ${String(error)}`)
   }

@@ -142,9 +142,9 @@ class History {
   /** Returns the last position before the first event that was recorded after this time. */
   async positionAt(time: number): Promise<number> {
     const at = new Date(time).toISOString()
-    // Begin with the last backup that is dated before `time`. It may contain events from after `time`: its date says
-    // when the backup began, and may come from a different clock than the events' times. In the next backup, those
-    // events may already have been reclaimed.
+    // Begin with the last backup that is dated before `time`, because even this backup may contain events from after
+    // `time`. Its date only says when the backup began, and may come from a different clock than the events' times. The
+    // next backup is no substitute, because those events may have been reclaimed there.
     const start = this.#backups.findLastIndex(({ backup }) => backup.takenAt.getTime() < time)
     // Search the later backups too. The first backup taken after `time` may lack events from before `time`, if it was
     // taken on a node that was cut off from the other nodes.
@@ -191,8 +191,9 @@ class History {
 
   /** Returns the place of the first event that was recorded after this time. The search begins at the slot `from`. */
   async #firstEventAfter(backup: KnownBackup, time: number, from: Slot): Promise<Place | undefined> {
-    // Refused appends are in the log too, but only the index shows which they are. Searching the index is slow, so
-    // remember where the next event is. Any records before that place were refused.
+    // The log also contains the records of refused appends, and only the index tells them apart from real events.
+    // Searching the index is slow, so remember the place of the next real event. Records before that place can be
+    // skipped, because they were refused.
     let next: Place = { slot: 0, offset: 0 }
     for await (const { page, base } of backedUpLog(this.#options.folder, backup.manifest, from, Infinity)) {
       // This search skips reclaimed slots, so its result is too high if one of them held the first event after `time`.

@@ -32,8 +32,8 @@ export class HiddenHistory {
   }
 
   /**
-   * Returns the events of a stream that were hidden at `version`, or undefined if the stream has not changed since. If
-   * that version has been forgotten, the oldest known version is used instead.
+   * Returns which of the stream's events were hidden at `version`, or undefined if the stream has not changed since. If
+   * the history no longer reaches back to that version, its oldest version is used instead.
    */
   at(stream: string, version: number): Hidden | undefined {
     return firstSince(this.#old, stream, version) ?? firstSince(this.#young, stream, version)

@@ -105,9 +105,9 @@ export class MissedTime {
     const witness = merge(tick, before, this.#absence !== undefined, now)
     this.#witnesses = new Map([...this.#witnesses, [node, witness] as const].filter(([voter]) => voters.includes(voter)))
     if (witness.aheadBefore !== undefined) this.#absence ??= last
-    // The node has restarted. Before the restart, it had already measured a gap that was never added to retention time,
-    // and its claim now includes that gap. The gap must not count towards the age of events that were appended after
-    // it. So the claims apply only to the events before the gap.
+    // The node that sent this tick has restarted. Before the restart, it had measured a gap that was never added to
+    // retention time, so its claim now includes that gap. Events that were appended after the gap must not be aged by
+    // it. So apply the claims only to the events before the gap.
     if (this.#absence !== undefined && before !== undefined && before.nonce !== tick.nonce && before.time > last.time)
       this.#absence = { ...this.#absence, position: Math.min(this.#absence.position, before.position) }
     const seen = this.#missing(voters, now, () => 0)

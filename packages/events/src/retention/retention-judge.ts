@@ -25,7 +25,7 @@ import { encodeRetentionState, keepsEverything, retentionCell, type RetentionSta
 
 const usedCell = 'retention/used'
 const hidesNone: Hidden = { belowRevision: 0, throughPosition: 0 }
-/** How many changes can be made during a read before the read may see some of them. */
+/** How many changes `HiddenHistory` remembers. If more are made during a read, the read may see some of them. */
 const rememberedChanges = 32_768
 
 export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility {

@@ -53,7 +53,9 @@ class Ticker implements Ticking {
   #lastAt = -Infinity
   /** The position up to which this node had flushed when it proposed its last decided tick. */
   #reportedPosition = 0
-  /** The voters that this node's last decided tick listed. Reclaiming waits for them until a tick lists others. */
+  /**
+   * The voters listed in this node's last decided tick. Reclaiming waits for all of them until a tick changes the list.
+   */
   #reportedVoters: readonly NodeId[] = []
   /** How far the wall clock was ahead of the monotonic clock in this node's last decided tick. */
   #reportedAheadMs = Infinity
@@ -100,11 +102,12 @@ class Ticker implements Ticking {
 
   #hasNews(): boolean {
     const { machine, now, scheduler, voters } = this.#options
-    // Reclaiming waits for these two reports.
+    // Reclaiming cannot advance until this node reports that it has flushed more, or that a voter has left.
     if (machine.index.postings.flushedPosition > this.#reportedPosition) return true
     if (this.#reportedVoters.some((voter) => !voters().includes(voter))) return true
-    // A corrected wall clock looks like an outage (missed-time.ts), unless the process reports the jump before it
-    // stops, or a node that kept running refutes the claim.
+    // If the wall clock was set forward, report the jump now. After a restart, it would look like an outage
+    // (missed-time.ts). Also tick while claims of missed time are pending, because a node that kept running can refute
+    // them.
     return now() - scheduler.now() - this.#reportedAheadMs >= minuteMs || machine.ticks.hasClaims
   }
 

@@ -27,8 +27,9 @@ export class KeyExchange {
   readonly #own: OwnTrees
   #peers: MachinePeers | undefined
   /**
-   * The removed peers that had not answered when a search concluded that the tree is lost. A peer leaves the list when
-   * it answers a later search. Undefined until a search has reached that conclusion.
+   * Undefined until a search concludes that the tree is lost. From then on, this lists the peers that did not answer
+   * that search, and were ignored because they had been removed from the cluster. A peer leaves the list when it
+   * answers a later search.
    */
   #ignored: readonly NodeId[] | undefined
 
@@ -45,9 +46,9 @@ export class KeyExchange {
    * True once all peers have said that they lack the tree too. A peer that has been removed from the cluster need not
    * answer, unless it is added again.
    *
-   * The value stays true if a peer stops answering later. Otherwise two nodes could deadlock: the peer answers no
-   * questions while it waits for a snapshot, and this node, which lacks the keys, provides a snapshot only while the
-   * value is true.
+   * `isLost` stays true if a peer stops answering later. Otherwise two nodes could deadlock: a peer answers no
+   * questions while it waits for a snapshot, and a node without the keys provides a snapshot only while `isLost` is
+   * true.
    */
   get isLost(): boolean {
     return this.#ignored !== undefined && this.#areRemoved(this.#ignored)

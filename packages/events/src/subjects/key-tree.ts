@@ -235,7 +235,10 @@ function without(nodes: SavedKeys, leaf: bigint, level: number): SavedKeys {
   return Buffer.concat([nodes.subarray(0, above.at), ...left, ...right, nodes.subarray(above.at + nodeBytes)])
 }
 
-/** Works like `without`, but removes several leaves and copies `nodes` only once. `nodes` must cover every leaf. */
+/**
+ * Works like `without`, but removes several leaves and copies `nodes` only once. Each of the leaves must lie below one
+ * of the `nodes`.
+ */
 function withoutLeaves(nodes: Bytes, leaves: readonly bigint[]): Bytes {
   const pieces: Bytes[] = []
   let from = 0

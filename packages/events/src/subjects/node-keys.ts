@@ -91,7 +91,8 @@ export class NodeKeys {
     const parts = new Map<string, [number, SavedKeys][]>()
     for (const [name, nodes] of (await this.#options.store?.load((path) => (this.#damagedFile = path))) ?? []) {
       const [, tree, part] = /^([^-]+)-(\d+)$/.exec(name) ?? []
-      // A file manager may name a copy `…-0 copy.keys`. Forgetting a subject would leave its key in that copy.
+      // Refuse unknown files, such as a copy that a file manager has named `…-0 copy.keys`. Such a copy would still
+      // contain a subject's key after the subject is forgotten.
       if (tree === undefined)
         throw new StoreError(
           'unsafe_settings',
@@ -173,8 +174,9 @@ export class NodeKeys {
     this.#used = id
     this.#offered = undefined
     void this.fetch(id)
-    // Remove the offers that the log did not choose. Keep every tree that was already on disk, because the folder or
-    // the read side may belong to another cluster by mistake. Such a tree may be the only copy of a cluster's keys.
+    // Remove the offered trees that the log did not choose. But keep every tree that was on disk at startup, because
+    // the node may have been given another cluster's key folder or read side by mistake. Such a tree may be the only
+    // copy of a cluster's keys.
     if (this.isComplete) for (const other of this.#trees.keys()) if (other !== id && !this.#foundOnDisk.has(other)) this.#drop(other)
     // A tree that was fetched from a peer may still contain keys that this node has forgotten. So remove every
     // forgotten key from the tree again.
@@ -290,8 +292,8 @@ export class NodeKeys {
         try {
           return saved.subarray(from, to)
         } catch (cause) {
-          // Stop the node, so that it fetches the keys from its peers when it restarts. If it is the only member, keep
-          // it running, because after a restart it could not use even the keys that are still intact.
+          // Stop the node, so that it fetches the keys from its peers when it restarts. But keep a cluster's only
+          // member running: it has no peers to ask, and after a restart it could not even use its intact keys.
           if (cause instanceof StoreError && cause.code === 'damaged' && this.#exchange.hasOtherMembers) this.#options.onFailure(cause)
           throw new EventStoreError(
             'unavailable',

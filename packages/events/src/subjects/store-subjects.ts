@@ -42,8 +42,8 @@ const eventsPerTurn = 256
 /** How many large pages are decrypted at the same time. If hundreds took turns, their reads could all time out. */
 const decryptedPagesAtOnceMax = 4
 /**
- * While the pages that wait for decryption take this much memory, further large pages are refused. Pages with few
- * personal events are refused only at twice this size, so that bulk readers cannot lock them out.
+ * Large pages are refused while the pages awaiting decryption take this much memory. Pages with few personal events are
+ * refused only at twice this limit, so that bulk readers cannot lock out small reads.
  */
 const encryptedPageBytesMax = 256 * 1024 * 1024
 /** The approximate memory that an event takes in addition to its record. */
@@ -52,9 +52,9 @@ const eventOverheadBytes = 256
 /** Operations on subjects. They reject with an EventStoreError. */
 export interface Subjects {
   /**
-   * Destroys the key of a subject. From now on, every read shows its events without their data. Later events get a new
-   * key. Does nothing if no append has used the subject's key since it was last forgotten. A subject that never had
-   * events is recorded as forgotten like any other.
+   * Destroys the key of a subject. From now on, every read shows the subject's events without their data. Later events
+   * get a new key. Does nothing if the subject was forgotten before, and no append has used its new key. A subject that
+   * never had events is recorded as forgotten like any other.
    */
   forget(subject: string, options?: ChangeOptions): Promise<ForgottenSubject>
 }

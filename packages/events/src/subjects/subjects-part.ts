@@ -121,7 +121,10 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     return keyVersion === this.keyVersionOf(subject)
   }
 
-  /** Called for all encrypted data in the log, so that the next request to forget its subject destroys its key. */
+  /**
+   * Called for each piece of encrypted data in the log. Marks the subject's current key as used, so that the next
+   * request to forget the subject destroys that key.
+   */
   onLogged({ subject, keyVersion }: EncryptedData): void {
     const known = this.#forgotten.get(subject)
     if (known?.count === keyVersion && !known.isKeyUsed) this.#set(subject, { ...known, isKeyUsed: true })

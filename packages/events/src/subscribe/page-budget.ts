@@ -297,7 +297,8 @@ async function keep(held: HeldPage, read: () => Promise<ScanResult>): Promise<De
     if (!held.isReleased) held.keep(events)
     return { held, next }
   } catch {
-    // Release the page at once. It counts as a running read, and its reader may not continue for a long time.
+    // Release the page at once. Until it is released, it counts as a running read, and its reader may be slow to come
+    // back.
     held.release()
     return undefined
   }

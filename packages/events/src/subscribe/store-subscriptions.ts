@@ -31,8 +31,8 @@ export class StoreSubscriptions {
   readonly #subjects: StoreParts['subjects']
   readonly #opening: TurnBudget
   /**
-   * Delivering has its own budget, because many readers may have room at once, even if their pages were read in
-   * different turns.
+   * Limits deliveries per turn, separately from the budget for reading pages. Many readers may become ready for a
+   * message at once, even if their pages were read in different turns.
    */
   readonly #delivering: TurnBudget
   /** The open subscriptions, which `close` ends. */

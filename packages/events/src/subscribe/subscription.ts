@@ -71,8 +71,8 @@ interface End {
 
 const nothing: readonly StoredRecord[] = []
 /**
- * A subscription withholds personal data while this node may lag behind. The subscription fails after waiting this
- * long. This limit is longer than `cutOffMs` (read-barrier.ts).
+ * How long a subscription may withhold personal data while it is unknown whether this node is up to date. After that,
+ * the subscription fails. This limit is longer than `cutOffMs` (read-barrier.ts).
  */
 const withheldMsMax = 30_000
 
@@ -278,7 +278,8 @@ export class Subscription {
     const bytesMax = typeof room === 'number' ? room : await untilAborted(this.#signal, room, 0)
     if (this.#signal.aborted) return nothing
     const state = stream === undefined ? undefined : (index.streams.get(stream) ?? (await index.streams.find(stream)))
-    // Appends during the waits above may have hidden all events up to the old end, so include the new events.
+    // With `maxCount`, appends during the waits above may have hidden all events up to the old end. So move the end
+    // forward to include the new events.
     if (state?.retention.metadata.maxCount !== undefined) this.#end = { ...this.#end, last: state.revision }
     // At the end of the log, no page is read ahead. `reading` is then undefined, which saves an `await`.
     const reading = this.#ahead.take(this.#next)
@@ -318,8 +319,8 @@ export class Subscription {
     held.release()
     this.#client.releaseRoom?.()
     this.#delivery = undefined
-    // If the last events of a stream's page were not delivered, they may have been replaced by newer ones, or the
-    // stream may have been tombstoned. Look at the stream again, because `caughtUp` would make it seem empty.
+    // If the end of a stream's page was hidden, newer events may have replaced it, or the stream may have been
+    // tombstoned. So look at the stream again. Sending `caughtUp` now could make the stream seem empty.
     this.#phase = this.#range.stream !== undefined && !held.isEvicted && this.#next < next ? 'findEnd' : 'report'
     // Move the cursor past the page only if all its events were delivered. If the page was dropped from memory before
     // that, the remaining events are read again.
@@ -387,7 +388,10 @@ export class Subscription {
     return !this.#isCurrent && place >= this.#withheldFrom
   }
 
-  /** The wait is limited, because a node without a vote may never find out whether it is up to date. */
+  /**
+   * Waits until this node is up to date, but fails after `withheldMsMax`. A node without a vote may never find out
+   * whether it is up to date.
+   */
   async #waitUntilCurrent(): Promise<void> {
     const { scheduler } = this.#parts.index
     await within(scheduler, withheldMsMax, async (late) => {

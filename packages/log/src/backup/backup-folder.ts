@@ -120,8 +120,8 @@ export class BackupFolder {
   /**
    * Deletes all but the newest `count` backups of the cluster that the file `justTaken` is from. Also deletes the pages
    * that are no longer needed. Returns how many backups and pages were deleted. `justTaken` always counts as the
-   * newest, because the dates of the others may come from a wrong clock. An older backup is kept if it is ahead of all
-   * newer ones, which then come from a node that lags behind.
+   * newest, because the dates of the others may come from a wrong clock. An older backup is also kept if it is ahead of
+   * all newer ones. That happens if the newer ones were taken from a lagging node.
    */
   async keepNewest(count: number, justTaken: string): Promise<{ readonly backups: number; readonly pages: number }> {
     const all = (await this.backups()).toSorted((one, other) => Number(one.file === justTaken) - Number(other.file === justTaken))

@@ -1,9 +1,9 @@
 /**
- * Restores a backup as a new cluster. Every founding member installs the same snapshot. This works as it does for a
- * node that has lost its store, except that the snapshot comes from a folder instead of a peer. After the last slot of
- * the snapshot, a seal is added, which starts an epoch with the new members. As a result, the new cluster begins with
- * the events of the old one, but its log has its own identity. The two clusters cannot be mixed up, even if the old one
- * is still running.
+ * Restores a backup as a new cluster. Every founding member installs the same snapshot. The installation is the same as
+ * on a node that has lost its store, except that the snapshot comes from a folder instead of a peer. After the last
+ * slot of the snapshot, a seal is added, which starts an epoch with the new members. As a result, the new cluster
+ * begins with the events of the old one, but its log has its own identity. The two clusters cannot be mixed up, even if
+ * the old one is still running.
  */
 import { bytesEqual, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import { chainKey, installingKey, logValue } from '../store/log-values.ts'
@@ -47,7 +47,7 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
       'wrong_cluster',
       `${node} has the ids of the cluster that the backup was taken from, but a restored cluster needs new ones: restore the first node with --new, and copy its ids to the others (docs/backups.md)`,
     )
-  // If the store has another genesis record, this refuses it before `open` takes it over.
+  // If the store has a different genesis record, `writeGenesis` throws before `open` can take the store over.
   if ((await store.genesis()) !== undefined) await store.writeGenesis(genesis)
   const recovered = await store.open(node, configuration.cluster)
   const begun = logValue(recovered, installingKey)

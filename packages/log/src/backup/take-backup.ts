@@ -104,7 +104,7 @@ function withRetries({ ask, scheduler = systemScheduler, signal }: TakeBackupOpt
   }
 }
 
-/** `damaged` has the paths of the pages that still have to be replaced. All attempts share it. */
+/** `damaged` holds the paths of the pages that still have to be replaced. All attempts share this set. */
 async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set<string>): Promise<TakenBackup> {
   const { folder, node, scheduler = systemScheduler, now = () => new Date(), signal, onProgress = () => {} } = options
   const takenAt = now()

@@ -162,7 +162,7 @@ export function repairCases({ newDisk, opened }: StoreFixture): void {
       const { store, recovered } = await opened(disk)
       const source = { kept: () => batch(kept.map(({ index }) => ({ index, parts: [{ offset: 0, length: 5, bytes: bytes('entry') }] }))) }
       const repairing = new RepairingLogStore({ store, recovered, source } as never)
-      // Read as a peer does: it takes only the first batch, and may begin in the middle of the piece.
+      // Read as a peer does: take only the first batch, and sometimes begin in the middle of the piece.
       for (const from of [2, 1, 2])
         await expect(repairing.undamaged.readKept(1, from, 4)[Symbol.asyncIterator]().next()).rejects.toMatchObject({ code: 'damaged' })
       const lost = { epoch: 1, index: 3, offset: 0, length: 5 }

@@ -124,7 +124,8 @@ export class Applier<O> {
         onAdvance(this.#state.slot)
         this.#saveWhenDue()
         if (scheduler.now() - turnBegan < turnMs) continue
-        // A node that is far behind always has more to apply. Yield between steps so that frames and timers are handled.
+        // A node that is far behind always has more to apply. Yield between steps so that frames and timers are
+        // handled.
         await nextTurn(scheduler)
         turnBegan = scheduler.now()
       }
@@ -218,9 +219,9 @@ export class Applier<O> {
 
   /**
    * Saves the state. The same write marks all slots up to `slot` as decided, because the loglet may not have done so
-   * yet. The mark is needed for two reasons. First, a node without a vote replaces unmarked slots with its peers'
-   * entries. If the saved hash already covered such a slot, the node would not notice that the entry had changed.
-   * Second, a store refuses to reclaim unmarked slots.
+   * yet. The mark is needed for two reasons. First, a node without a vote overwrites unmarked slots with its peers'
+   * entries, and would not notice if that changed an entry that the saved hash already covers. Second, a store refuses
+   * to reclaim unmarked slots.
    */
   async #save(slot: Slot, value: Bytes): Promise<void> {
     const { store, epochs } = this.#options

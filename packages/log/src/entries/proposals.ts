@@ -30,8 +30,9 @@ interface Batch<O> {
   readonly number: number
   proposals: readonly Proposal<O>[]
   /**
-   * The encoded entry. Undefined before the first offer, and again if every offer so far was refused. While it is
-   * undefined, the batch can still change: if a caller gives up, that caller's command is removed from the batch.
+   * The encoded entry. Undefined until the batch is offered, and again if all of its offers have been refused. While
+   * `entry` is undefined, the batch can still change: if a caller gives up, that caller's command is removed from the
+   * batch.
    */
   entry: Bytes | undefined
 }

@@ -27,20 +27,20 @@ interface CatchUpOptions {
   readonly ask: (peer: NodeId, range: IndexRange, timeout: AnswerTimeout) => Promise<EntriesAnswer>
   /**
    * How long to wait for an answer from a peer that has been silent for `silentMs`, and so may be dead. Set this only
-   * if you also call `onHeard` for the peers' other messages. Otherwise, a healthy peer would look silent just because
-   * it has not been asked recently.
+   * if you call `onHeard` for every other kind of message from the peers. Otherwise, a healthy peer would look silent
+   * just because it has not been asked recently.
    */
   readonly silentAnswerMs?: number
   /**
-   * After all peers have been asked in vain, this node pauses for `retryMs` times the number of peers, and then asks
-   * them again. If `retryMs` is absent, they are asked again at the next `want`.
+   * If no peer has sent a chunk, this node pauses for `retryMs` times the number of peers, and then asks them all
+   * again. If `retryMs` is absent, they are asked again at the next `want`.
    */
   readonly retryMs?: number
   /** Called if a peer says why it cannot send the entry at `from`. */
   readonly onRefusal?: (why: 'reclaimed' | 'ended', from: Index) => void
   /**
-   * Called if a peer was asked in vain, with the time since this node last heard from it. Unless the peer has answered,
-   * its chunk may still arrive.
+   * Called if a peer was asked but has sent no chunk. `silenceMs` is the time since this node last heard from the peer.
+   * If `hasAnswered` is false, the chunk may still arrive.
    */
   readonly onMiss?: (peer: NodeId, silenceMs: number, hasAnswered: boolean) => void
 }
@@ -54,7 +54,7 @@ const silentMs = 2000
 const probeMs = 100
 /** How long an overdue chunk is still accepted. This is enough for a chunk on a link of 3 KB/s. */
 const lateChunkMs = 600_000
-/** An overdue probe is forgotten sooner, because a dead peer gets ten probes a second. */
+/** Like `lateChunkMs`, but for probes. It is shorter, because ten probes a second pile up for a dead peer. */
 const lateProbeMs = 60_000
 const probeRange: IndexRange = { from: 1, to: 0 }
 
@@ -190,8 +190,8 @@ export class CatchUp {
       if (range !== probeRange) this.#onAnswer(peer, range.from, answer)
     }
     // A peer refuses the request if it cannot read its store. Such a peer has no chunk in transit, so it needs no
-    // probe. But it has not helped, so it does not count as heard. Any other error means that no usable answer has
-    // arrived.
+    // probe. But the peer has not helped, so `onHeard` is not called for it. Any other error means that no usable
+    // answer has arrived.
     const onError = (error: unknown): void => {
       if (error instanceof LogError && error.code === 'refused') markAnswered()
     }

@@ -30,8 +30,8 @@ const chunkMsMax = answerMs / 4
  *
  * `ended` means that the epoch ended before the first requested entry. A node that had applied the epoch's seal would
  * not ask for later entries of that epoch. So the asking node has a different entry in the seal's slot: it has applied
- * entries that were discarded when the epoch was ended by force. A node that sends `noNextEpoch` also gets this answer
- * if the entry may have been discarded.
+ * entries that were discarded when the epoch was ended by force. A node that sends `noNextEpoch` also gets `ended` if a
+ * forced end may have discarded the requested entry.
  */
 export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
 

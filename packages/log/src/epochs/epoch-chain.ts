@@ -131,7 +131,7 @@ export class EpochChain {
     return slot >= base + (this.of(configuration.epoch + 1)?.taken?.from ?? Infinity)
   }
 
-  /** If a forced end has added this slot before its seal, returns the slot of that seal. */
+  /** If this slot is one that a forced end has added, returns the slot of the forced end's seal. */
   forcedSealAfter(slot: Slot): Slot | undefined {
     const before = this.asOf(slot)
     return this.discards(before, slot) ? this.endOf(before.current.configuration.epoch) : undefined
@@ -177,8 +177,8 @@ export class EpochChain {
 
   /**
    * Returns the last slot of the epoch that has this hash. Returns Infinity for the current epoch. Returns undefined if
-   * this chain has no such epoch, or if the epoch was ended by force, which may have discarded slots. If another node
-   * is still in that epoch but has applied a slot after the returned one, its history differs from this node's.
+   * this chain has no such epoch, or if the epoch was ended by force, which may have discarded slots. A peer that is
+   * still in the epoch, but has applied slots past the returned one, has a different history from this node.
    */
   endOfEpochWith(epochHash: Bytes): Slot | undefined {
     const at = this.#records.findLastIndex((each) => bytesEqual(each.hash, epochHash))

@@ -133,7 +133,8 @@ export class Epochs {
     // may have been reclaimed since.
     const own = typeof factory === 'string' ? undefined : await recoverEpoch(store, recovered, epoch, Math.max(0, flushed - record.base))
     if (this.#closed) return
-    // A peer may have proved in the meantime that the epoch has ended. That is reported only once.
+    // A peer may have proved in the meantime that the epoch has ended. Check here, because `onOver` is called only once
+    // per epoch.
     if (typeof factory !== 'string' && this.#isOver(epoch)) return this.open(flushed)
     this.#options.onOpening(record.configuration)
     this.#running = typeof factory === 'string' ? this.#follow(record, factory) : this.#openAsVoter(record, factory, own!)
@@ -156,9 +157,9 @@ export class Epochs {
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     // The store may contain a seal that is not in the chain of epochs yet. Any entries after that seal are void.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    // Normally, fetch up to `flushed`. The seal that gives this node its vote should come later, because it was
-    // decided after the state machine's last flush. If that seal comes before `flushed`, stop there: the flushed state
-    // was built from another log.
+    // Normally, fetch up to `flushed`. But stop earlier at a seal that gives this node its vote. Such a seal was
+    // decided after the state machine's last flush, so it can only come before `flushed` if the flushed state was built
+    // from another log.
     const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
     if (isDone(stored)) return stored
     let filled = (this.#filled = stored)
@@ -378,10 +379,10 @@ export class Epochs {
     const { self, exchange, scheduler, sources: peers, accepts, diverged, onFailure } = this.#options
     const { epoch } = record.configuration
     const first = this.#provenEnd?.peer
-    // This is used only if this node stopped voting because a peer proved that the epoch has ended. This node still has
-    // to fetch the epoch's last slots. If that peer cannot send them, the nodes that are still in the epoch may need
-    // this node's vote to recover those slots. To vote again, the node must restart, because its promises are loaded
-    // only when the store is opened.
+    // `onGiveUp` is used only if this node stopped voting because a peer proved that the epoch has ended. This node
+    // still has to fetch the epoch's last slots. If that peer cannot send them, the nodes that are still in the epoch
+    // may need this node's vote to recover those slots. To vote again, the node must restart, because its promises are
+    // loaded only when the store is opened.
     const onGiveUp = (reason: string): void =>
       onFailure(
         new LogError(

@@ -6,10 +6,10 @@
  * Unlike other loglets, it does not store its entries. epochs.ts stores each batch, so that a seal and the new chain of
  * epochs become durable in one write.
  *
- * The slots that a forced end has added to the epoch need care, because the epoch never decided them, and another
- * branch of the log may have different ones. A peer sends them only when this node names the next epoch. They are
+ * The slots that a forced end has added to the epoch need care: the epoch never decided them, and another branch of the
+ * log may have different entries there. A peer sends these slots only if the request names the next epoch. They are
  * delivered in one batch with the seal, or not at all. surviving-log.ts limits their size. If this node has already
- * stored entries in some of these slots, it fetches those slots too, and compares them.
+ * stored some of these slots, it fetches them anyway, and compares the entries.
  */
 import { bytesEqual, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -47,23 +47,27 @@ interface FollowedLogletOptions extends Omit<RequestedEpoch, 'nextEpochHash'> {
   readonly onDiscarded: () => void
   /**
    * Present if this node has stopped voting because `peer` has proved that the epoch has ended. `onGiveUp` is called if
-   * this node can no longer expect to reach that end, and so should vote again.
+   * this node can no longer expect to fetch the epoch's last slots, and so should vote again.
    */
   readonly source?: { readonly peer: NodeId; readonly onGiveUp: (reason: string) => void }
 }
 
 /** While no peer has new entries, the node asks one peer per `retryMs` on average. */
 const retryMs = 25
-/** How long the source may be silent once a peer has answered without entries. That peer may need this node's vote. */
+/**
+ * How long `source.peer` may be silent once any peer has answered without entries. The time is short, because the peer
+ * without entries may need this node's vote.
+ */
 const sourceSilenceMsMax = 1500
 /**
- * How long the source may be silent until then. No peer is known to need the vote, and the silence may only mean that
- * the link is slow. This is enough for one part of a chunk on a link of 3 KB/s.
+ * How long `source.peer` may be silent before any peer has answered without entries. No peer is known to need this
+ * node's vote, and the link may merely be slow. The time is enough for one part of a chunk at 3 KB/s.
  */
 const slowSourceSilenceMsMax = 15_000
 /**
- * If the branch of a forced end sends nothing for this long, a node that found it by itself tries all branches again.
- * The node then drops any chunk in transit, so this time must be long enough for one part to cross a slow link.
+ * A node that discovers a forced end while catching up then fetches only from that branch of the log. If the branch
+ * sends nothing for this long, the node tries all branches again. Doing so drops any chunk in transit, so the time must
+ * be long enough for one part of a chunk to cross a slow link.
  */
 const stallMsMax = slowSourceSilenceMsMax
 
@@ -84,7 +88,7 @@ export class FollowedLoglet implements Loglet {
     this.#catchUp = this.#fetchTowards(options.next)
   }
 
-  /** Prepares to fetch from the peers that know this next epoch. */
+  /** Prepares to fetch from the peers that have `next` as their next epoch. */
   #fetchTowards(next: EpochRecord | undefined): CatchUp {
     const { peers, scheduler, onDiscarded } = this.#options
     this.#next = next
@@ -118,7 +122,7 @@ export class FollowedLoglet implements Loglet {
     const asked = { epoch, epochHash, nextEpochHash: this.#next?.hash ?? noNextEpoch }
     const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(asked, from, to), timeout)
     if (isStale()) return []
-    // The check comes after the answer, because the peer may have restarted with another store.
+    // Check the history after the answer has arrived, because the peer may have restarted with another store.
     if (!accepts(peer)) throw new LogError('refused', `the history of ${peer} is not known to match`)
     const entries = entriesAnswerCodec.decode(answer)
     if (typeof entries !== 'string' && entries.length > 0) this.#progressAt = scheduler.now()
@@ -127,8 +131,9 @@ export class FollowedLoglet implements Loglet {
       if (seal !== undefined && !isStale()) this.#onEndFound(peer, seal.next)
       return []
     }
-    // A source without entries may still be applying them. But it may also have lost its store, or its proof may be
-    // about another branch's epoch with the same number. An empty range is only a probe.
+    // If the source sends no entries, it may still be applying them. But it may also have lost its store, or have
+    // proved the end of another branch's epoch with the same number. So ask it for the seal again. A probe (an empty
+    // range) never gets entries, and does not count.
     if (peer === source?.peer && entries.length === 0 && from <= to) {
       catchUp.onHeard(peer)
       const { seal } = await askAboutEpoch(exchange, peer, asked, timeout)
@@ -140,7 +145,8 @@ export class FollowedLoglet implements Loglet {
 
   #onEndFound(peer: NodeId, next: EpochRecord): void {
     const { source } = this.#options
-    // A voter that is already past the forced end got these entries from a branch in which its epoch continues.
+    // If this node was a voter and already has entries past the point of the forced end, they came from a branch in
+    // which the epoch continues. The node should vote in that branch again.
     if (source !== undefined && this.#from > (next.taken?.from ?? Infinity)) source.onGiveUp(`${peer} is in another branch of the log`)
     else this.#beginAgain(next)
   }

@@ -43,11 +43,11 @@ export interface Split {
   readonly members: readonly NodeId[]
   /**
    * True if this node's side of the split must stop accepting commands. That is the case if this side ended an epoch by
-   * force, but one of `members` can still accept commands. A member does not count if its own side has ended a later
-   * epoch by force.
+   * force, but one of `members` can still accept commands. A member is ignored if its side has had a more recent forced
+   * end.
    */
   readonly isOurs: boolean
-  /** True if the latest forced end happened on this side, so that the operator last chose this branch. */
+  /** True if the latest forced end happened on this side, which makes this branch the operator's latest choice. */
   readonly isChosen: boolean
 }
 

@@ -93,8 +93,8 @@ export class ForcedEnd {
     const isNamed = ({ node }: Voter): boolean => without.includes(node)
     const kept = configuration.voters.find(isNamed)
     if (kept !== undefined) return `${kept.node} is still a member: use "synod members replace" or "synod members remove"`
-    // This node may have missed the addition of a node in `without`. So an unknown name is accepted if the epoch was
-    // ended by force, either by this request or by an earlier one that this request repeats.
+    // A name in `without` may be unknown only because this node missed the change that added that member. So accept an
+    // unknown name if the epoch was ended by force, whether by this request or by an earlier attempt at it.
     const isRepeated = chain.of(configuration.epoch - 1)?.configuration.voters.some(isNamed) === true
     const wasForced = taken !== undefined && (wasNeeded || isRepeated)
     const stranger = without.find((node) => !chain.hasEverHad(node))

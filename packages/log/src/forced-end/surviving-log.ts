@@ -89,9 +89,9 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   const differing = [...states]
     .filter(([, state]) => !bytesEqual(hashes.get(state.applied) ?? state.hash, state.hash))
     .map(([node]) => node)
-  // Find a node whose history differs from that of `furthest`. `hashes` starts from this node's own hash, and adds the
-  // entries of `furthest`. So if `furthest` itself has reported a different hash, this node is the one that disagrees
-  // with it.
+  // Find a node whose history differs from that of `furthest`. `hashes` was built from this node's own hash and the
+  // entries of `furthest`. So if the hash that `furthest` reported does not match `hashes`, the node that differs is
+  // this one.
   const odd = differing.includes(furthest) ? self : differing[0]
   if (odd !== undefined)
     throw new LogError(

@@ -200,8 +200,8 @@ export class HistoryComparison {
     await Promise.all(peers.map((peer) => this.#compare(peer)))
     const members = peers.map((peer) => this.#member(peer))
     const differing = peers.find((_, at) => members[at]!.isSame === false && !members[at]!.isReported)
-    // A difference can also disappear before it is known which history is right: the member may get a new store, or be
-    // removed.
+    // A difference can disappear before it is known which history is right, because the differing member may get a new
+    // store or be removed.
     if (differing === undefined) this.#isUndecided = false
     else if (!this.#closed) await this.#onDifference(differing, members)
     const awaitsFirstContact = members.some(({ hasAnswered }) => !hasAnswered) && ++this.#firstContacts < firstContactsMax
@@ -331,8 +331,8 @@ export class HistoryComparison {
   }
 
   /**
-   * Whether a member has seen a later start of this node than the current one, or a different start with the same boot
-   * number. If so, this node's disk is an older copy.
+   * Compares the current start of this node with the latest one that a member has seen. Returns true if the member has
+   * seen a later start, or a different start with the same boot number. If so, this node's disk is an older copy.
    */
   #isLaterThanOwn({ incarnation, boot, nonce }: NodeStart): boolean {
     const { nodeStart } = this.#options

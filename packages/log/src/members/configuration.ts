@@ -13,8 +13,8 @@ export interface Voter {
   /** 32 hexadecimal digits, generated when this incarnation began. */
   readonly incarnation: string
   /**
-   * The node's address, in the form that its transport uses. Absent for a founding member, because its address is in
-   * every config file. If that address is changed later, the new one is recorded here.
+   * The node's address, in the form that its transport uses. Absent for a founding member, because every config file
+   * has that member's address. If that address is changed later, the new one is recorded here.
    */
   readonly address?: string
   /** The URL for clients. Absent in the same cases as `address`. */

@@ -78,7 +78,7 @@ export function nextIncarnation(self: NodeId, former: string, boot: number, nonc
 /**
  * Returns the incarnation in which a store continues if an operator vouches for it. Normally, this is the node's
  * incarnation in `voters`. But that incarnation may belong to another store of the same node, and two stores must never
- * share a vote. In that case, the result is the incarnation in this store's genesis record.
+ * share a vote. If it does belong to another store, the result is the incarnation in this store's genesis record.
  */
 export function trustedIncarnation({ node, incarnation: first }: Genesis, voters: readonly Voter[]): string {
   return voters.find((voter) => voter.node === node && storeOf(voter.incarnation) === storeOf(first))?.incarnation ?? first

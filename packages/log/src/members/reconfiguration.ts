@@ -118,7 +118,7 @@ export class Reconfiguration {
           throw new LogError('refused', `${change.node} has never been a member, so nothing was removed: check the name`)
         if (hasCaughtUp || epochs.running.record.configuration === configuration) return epochs.running.record.configuration
         // The read has shown that `configuration` was outdated, so the change may be needed after all. Check again, but
-        // only once. Otherwise, two opposite requests could keep undoing each other.
+        // only once, so that two opposite requests cannot keep undoing each other.
         hasCaughtUp = true
         continue
       }
@@ -397,9 +397,9 @@ export function answerJoin(exchange: LogExchange, { incarnation, configuration }
 
 /**
  * Answers requests to confirm that this node can load the protocol of a configuration. If the node cannot load it, the
- * request is refused. The node does not answer if the configuration lists another incarnation of it. Such a node has
- * lost its vote, so it must not count towards the majority that confirms a switch of protocol. A node with an empty
- * store has no `incarnation`.
+ * request is refused. If the configuration lists a different incarnation of this node, no answer is sent: the node has
+ * lost its vote, and must not count towards the majority that confirms a switch of protocol. A node with an empty store
+ * has no `incarnation`.
  */
 export function answerPrepare(
   exchange: LogExchange,

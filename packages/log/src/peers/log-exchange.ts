@@ -10,9 +10,10 @@
  * earlier question or its answer is presumed lost, and parts no longer restart its timeout. The exception does not
  * apply while the peer reports that it is still working on the earlier question.
  *
- * Delayed parts can trickle in for a long time, even if another part of their answer is lost. So an asker that can use
- * a late answer counts only the parts that arrive in order, and is then free to ask another peer. Any other asker
- * counts all parts, because it might otherwise never get an answer over a link that reorders frames.
+ * Delayed parts of an answer can trickle in for a long time, even though another part is lost. So if the asker can use
+ * a late answer, only parts that arrive in order restart its timeout. The question then times out sooner, and the asker
+ * can try another peer. For any other asker, every part restarts the timeout. Without that, it might never get an
+ * answer over a link that reorders frames.
  *
  * A slow disk causes a similar problem: reading the data for an answer may take longer than the timeout on every
  * attempt. So a node that is still working on an answer sends a notice at short intervals, and each notice restarts the
@@ -52,7 +53,7 @@ export type Topic = keyof typeof topics
  */
 type QuestionHandler = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
 
-/** How long to wait for an answer, if the asker can use a late answer too. */
+/** The timeout for a question whose asker can also use a late answer. */
 export interface AnswerTimeout {
   readonly forMs: number
   /**
@@ -95,9 +96,9 @@ export const partBytesMax = 32 * 1024
 const answerMsMax = 60_000
 const noticeMs = answerMs / 4
 /**
- * How long notices can keep a question open at first. The time is short, because the peer's disk may be stuck, and
- * another peer may have the answer. Whenever a question needs longer, the time doubles for that peer and topic, up to
- * `answerMsMax`.
+ * The initial limit on how long notices can keep a question open. The limit is short, because the peer's disk may be
+ * stuck, and another peer may have the answer. Whenever a question needs longer, the limit doubles for that peer and
+ * topic, up to `answerMsMax`.
  */
 const firstWorkMs = 4000
 /**

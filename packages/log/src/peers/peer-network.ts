@@ -36,7 +36,7 @@ export interface PeerNetworkOptions {
    */
   readonly epochHash?: Bytes
   /**
-   * The maximum number of bytes that a peer's incomplete messages may take up. If there are more, the oldest message is
+   * The maximum number of bytes that a peer's incomplete messages may take up. Above this limit, the oldest message is
    * dropped. Default 128 MiB.
    */
   readonly assemblyBytesMax?: number
@@ -81,7 +81,7 @@ interface Assembly {
   readonly channel: number
   readonly parts: (Bytes | undefined)[]
   missing: number
-  /** The highest number of a part that has arrived. */
+  /** The highest part number that has arrived. */
   highestPart: number
   bytes: number
 }

@@ -164,7 +164,7 @@ export class Repairer {
     onReplacing()
   }
 
-  /** Returns a function that warns of a slow repair. It warns at most once, although a piece needs many searches. */
+  /** Returns a function that warns of a slow repair. It warns at most once, even if the repair needs many searches. */
   #slowWarning(part: DamagedPart, why: Error): () => void {
     const { damage, warn } = this.#options
     let isReported = damage.isLost(part)

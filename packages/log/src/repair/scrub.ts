@@ -123,8 +123,8 @@ export class Scrub {
     this.#slots = Math.max(1, Math.min(readSlotsMax, Math.round((this.#slots * readBytes) / Math.max(bytes, readBytes / 4))))
     this.#unsavedBytes += bytes
     if (this.#unsavedBytes >= saveBytes) await this.#save()
-    // Pause in proportion to the bytes read, but for at least `pauseMsMin`. At high rates, that minimum would stop the
-    // scrub from reaching `bytesPerSecond`, so cap it at the pause for a read of normal size (`readBytes`).
+    // Pause in proportion to the bytes read, but for at least `pauseMsMin`. At high rates, `pauseMsMin` would keep the
+    // scrub below `bytesPerSecond`, so the minimum is never more than the pause for a normal read (`readBytes`).
     const msPerByte = 1000 / bytesPerSecond
     return Math.max(Math.min(pauseMsMin, readBytes * msPerByte), bytes * msPerByte)
   }

@@ -102,14 +102,18 @@ export class SlotSource {
   }
 }
 
-/** Returns the epoch's hash. If a forced end came later, returns the hash of the epoch after the last forced end. */
+/**
+ * Returns the epoch's hash. If this epoch or a later one was ended by force, returns the hash of the epoch that began
+ * with the last forced end.
+ */
 function branchHash(chain: EpochChain, epoch: Epoch): Bytes {
   return chain.of(Math.max(epoch, chain.lastForced))!.hash
 }
 
 /**
  * Answers with a page of the log that begins at `from`. Throws a LogError if this node does not have these slots, or is
- * on another branch. Even in the slots that two branches share, one may have dropped parts that the other still needs.
+ * on another branch. The branch matters even for slots that both branches share, because one branch may have reclaimed
+ * parts that the other still needs.
  */
 export async function answerKept(store: ReadableStore, chain: EpochChain, applied: Slot, question: Bytes): Promise<Bytes> {
   const { epoch, epochHash, from, to } = decode(keptShape, question)
@@ -123,8 +127,8 @@ export async function answerKept(store: ReadableStore, chain: EpochChain, applie
 }
 
 /**
- * Returns a page that begins at `from` and ends before the first damaged slot. The node that asks can then get that slot
- * from another peer. Returns undefined if the range is empty, or if its first slot is damaged.
+ * Returns a page that begins at `from` and ends before the first damaged slot. The node that asks can then get that
+ * slot from another peer. Returns undefined if the range is empty, or if its first slot is damaged.
  */
 async function intactPage(store: ReadableStore, epoch: Epoch, from: Index, to: Index): Promise<LogPage | undefined> {
   const pageThrough = async (last: Index): Promise<LogPage | undefined> => {

@@ -118,8 +118,8 @@ class Installation {
   /** Whether the store has been marked as installing. From then on, the node cannot run without a snapshot. */
   hasBegun: boolean
   /**
-   * The pages in which no difference was found, each with its hash and the last index that was compared. A later attempt
-   * does not fetch them again.
+   * The pages in which no difference was found. Each is identified by its hash and the last index that was compared. A
+   * later attempt does not fetch these pages again.
    */
   readonly #compared = new Set<string>()
   #logPages = 0
@@ -195,16 +195,16 @@ class Installation {
    * installation would keep the wrong entries but overwrite the log's hash, and the difference could no longer be
    * detected.
    *
-   * The comparison goes backward, from the newest page. It ends at an entry that matches and is not newer than the
-   * log's saved state, on the assumption that two histories with such an entry also agree on all earlier ones.
+   * The comparison goes backward from the newest page. It stops at the first matching entry that is at or before the
+   * slot of the log's saved state. It assumes that two histories that share such an entry also share all earlier ones.
    */
   async #compareLog(peer: PeerSnapshot, { slot, meta, logPages }: Manifest): Promise<void> {
     const { store, recovered, signal } = this.#options
     const saved = logValue(recovered, stateKey)
     const savedSlot = Math.min(slot, saved === undefined ? 0 : LogState.decode(saved).slot)
     const [own, chain] = this.#chains(meta)
-    // The snapshot's last epoch has no seal up to `slot`. If this node has one there, the logs differ, even if the peer
-    // has kept nothing of that slot.
+    // In the snapshot, the last epoch has no seal up to `slot`. If this node has sealed that epoch at or before `slot`,
+    // the logs differ, even if the peer has kept nothing of the seal's slot.
     const sealSlot = chain && own?.endOf(chain.current.configuration.epoch)
     if (sealSlot !== undefined && sealSlot <= slot) throw differenceAt(sealSlot)
     for (const [place, digest] of [...logPages.entries()].toReversed()) {

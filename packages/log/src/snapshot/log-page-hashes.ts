@@ -27,8 +27,8 @@ export class LogPageHashes {
   }
 
   /**
-   * Returns the pages from the first slot of the epoch to `through`. Waits for `onHashed` after each page that had to be
-   * read. Rejects with a StoreError.
+   * Returns the pages from the first slot of the epoch to `through`. Waits for `onHashed` after each page that had to
+   * be read. Rejects with a StoreError.
    */
   async of(epoch: Epoch, through: Index, onHashed: () => Promise<void>): Promise<readonly LogPageDigest[]> {
     const parts: (readonly LogPageDigest[])[] = []

@@ -18,9 +18,9 @@ interface MissingSlotsOptions {
 
 const checkMs = 3_000
 /**
- * If a check finds that a peer has the entry that this node needs next, the next pause is at least this many times as
- * long as the check took. Such a check can be costly: the peer sends the whole entry, which delays catching up on a
- * slow link.
+ * If a check finds that a peer has the entry that this node needs next, the following pause is at least `pauseFactor`
+ * times as long as the check took. Such a check can be costly: the peer sends the whole entry, which delays catching up
+ * on a slow link.
  */
 const pauseFactor = 4
 /**

@@ -22,9 +22,8 @@ interface PartRequest<Part extends SnapshotPart> {
 export type SnapshotRequest =
   | { readonly kind: 'latest' }
   /**
-   * Begins a backup. It works like `latest`, but also rules out the existing snapshot: from now on, a backup only gets
-   * a snapshot that was begun after this request. While a node is still installing an older snapshot, backups have to
-   * wait.
+   * Begins a backup. It works like `latest`, except that from now on, backups only get a snapshot that was begun after
+   * this request. While a node is still installing an older snapshot, backups have to wait.
    */
   | { readonly kind: 'fresh' }
   /** Ends a backup, which no longer needs this snapshot. The reply is `gone`. */

@@ -72,7 +72,10 @@ interface HeldSnapshot {
 export class SnapshotSource {
   readonly #options: Required<SnapshotSourceOptions>
   readonly #hashes: LogPageHashes
-  /** The two versions share the machine's pages, and differ only after a forced end (see `#take`). */
+  /**
+   * The current snapshot, in one version for nodes and one for backups. The two versions share the machine's pages, and
+   * differ only after a forced end (see `#take`).
+   */
   #taken: (HeldSnapshot & { readonly forBackup: HeldSnapshot }) | undefined
   #taking: Promise<void> | undefined
   /** Resolves when the state machine has released its previous copy. A machine can only have one copy at a time. */
@@ -263,8 +266,8 @@ export class SnapshotSource {
         // in the snapshot must not include seals that come after the snapshot's last slot.
         const chain = known.asOf(last)
         const epochs = epochsOf(chain, last, saved?.slot ?? 0)
-        // Slots are reclaimed only after a state was saved, but a disk can lose that state without an error. No node
-        // could start from such a snapshot.
+        // Slots are reclaimed only after the log has saved its state, but a disk can lose that state without an error.
+        // No node could start from a snapshot that has reclaimed slots but no saved state.
         const pieces = epochs.flatMap(({ epoch, through }) => store.pieces(epoch, through))
         if (saved === undefined && pieces.some(({ keptBytes }) => keptBytes !== undefined))
           throw new StoreError('damaged', 'the log has reclaimed slots, but no usable saved state: check the disk, and replace this node')
@@ -288,8 +291,9 @@ export class SnapshotSource {
         return { name: nameOf(encoded), encoded, manifest, machine: copy, takenAt: scheduler.now() }
       }
       const forBackup = await withLogThrough(machine, machine.slot)
-      // A node must get all slots of a forced end or none (decision 0032). A backup's log always ends at the machine's
-      // slot, because restore-point.ts continues it from there.
+      // A node must get either all or none of the slots that a forced end has added (decision 0032), so its snapshot
+      // extends to the seal. A backup's log always ends at the machine's slot, because restore-point.ts continues the
+      // log from there.
       const seal = known.forcedSealAfter(machine.slot)
       this.#taken = { ...(seal === undefined ? forBackup : await withLogThrough(machine, seal)), forBackup }
       this.#counters.snapshots_taken++

@@ -1,6 +1,6 @@
 /**
- * Group commit: while a transaction is running, new writes wait. They then share the next transaction, in the order in
- * which they were submitted. Every LogStore that writes to a disk can use this module.
+ * Group commit: while a transaction is running, new writes wait. The waiting writes then share the next transaction, in
+ * the order in which they were submitted. Every LogStore that writes to a disk can use this module.
  */
 import { StoreError, type StoreCommit, type StoreOperation } from '../log-store.ts'
 

@@ -18,8 +18,8 @@ export class KeptSizeChecker {
    * Checks a piece before a read that begins at the slot `from`. Throws a StoreError `damaged` if kept parts are
    * missing. `measure` returns the total size of the parts that are stored for the piece.
    *
-   * Measuring scans the whole piece, and the scrub and the peers read a piece in many small steps. So a read that begins
-   * in the middle of a piece relies on a recent check, if there is one.
+   * Measuring scans the whole piece, and the scrub and the peers read a piece in many small steps. So a read that
+   * begins in the middle of a piece relies on a recent check, if there is one.
    */
   async check(epoch: Epoch, piece: Piece, from: Index, measure: () => number | Promise<number>): Promise<void> {
     const { keptBytes = 0 } = piece

@@ -5,8 +5,8 @@ import type { Slot } from '../slot.ts'
 
 /**
  * Presents the pieces of all epochs as ranges of slots. The slot at which the log last saved its state is never
- * reclaimed. At the next start, it may be the last applied slot, and the protocol needs the header of that slot.
- * Nothing is reclaimed while `isHeld` returns true, which means that this node has a snapshot or is taking one.
+ * reclaimed, because it may be the last applied slot at the next start, and the protocol then needs its header. Nothing
+ * is reclaimed while `isHeld` returns true, which means that this node has a snapshot or is taking one.
  */
 export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => Slot, isHeld: () => boolean): LogSpace {
   const reclaimableThrough = (): Slot => Math.max(0, saved() - 1)

@@ -26,7 +26,8 @@ export class MergedOperations {
     switch (operation.op) {
       case 'slot': {
         const { epoch, index, header, entry } = operation
-        // A new entry from an earlier operation still has to be written, even if this operation changes only the header.
+        // A new entry from an earlier operation still has to be written, even if this operation changes only the
+        // header.
         const isEntryThere =
           operation.isEntryThere === true && /* @fault header-without-its-entry */ changes.slots.get(index)?.isEntryThere !== false
         changes.slots.set(index, { epoch, index, header, entry, isEntryThere })

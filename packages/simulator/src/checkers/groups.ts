@@ -75,9 +75,9 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
     if (before !== undefined && before.at < at)
       addViolation(`position ${event.position} was settled, but was delivered again to ${consumer}`)
   }
-  // Find the first parked event of each key. A hidden event counts too if a handler started on it. That event may have
-  // been parked before it was hidden. Hiding removes it from the list of parked events, but the later events with its
-  // key stay parked.
+  // Find the first parked event of each key. When a parked event is hidden, it leaves the list of parked events, but
+  // the later events with its key stay parked. So also count each hidden event on which a handler started, because it
+  // may have been parked.
   const firstParked = new Map<string | undefined, number>()
   for (const { position, key, isHidden = false } of end.wanted.toReversed())
     if (parked.has(position) || (isHidden && history.begun.has(position))) firstParked.set(key, position)

@@ -110,9 +110,9 @@ export type HistoryOperation = AppendOperation | AllRead | StreamRead
 /** An event of the final log. */
 export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
   /**
-   * The log's last position just before the event was hidden. Present if the event is hidden at the end of the run.
-   * Readers that have seen a later position must not see the event. The hidden events of a stream are always its oldest
-   * ones.
+   * The position at which the log ended when the event was hidden. Present if the event is hidden at the end of the
+   * run. Readers that have seen a later position must not see the event. The hidden events of a stream are always its
+   * oldest ones.
    */
   readonly hiddenAfter?: number
   /** The time at which the first node hid the event. -Infinity if this is unknown. */

@@ -14,8 +14,8 @@ export interface StreamEvent {
   readonly position: number
   readonly revision: number
   /**
-   * The log's last position just before the event was hidden. Undefined if the event is visible. Readers that have seen
-   * a later position must not see the event.
+   * The position at which the log ended when the event was hidden. Undefined if the event is visible. Readers that have
+   * seen a later position must not see the event.
    */
   hiddenAfter?: number
   /** The slot of the command that hid the event. */
@@ -62,10 +62,9 @@ interface Moment {
 interface TickReport extends Moment {
   readonly nonce: number
   /**
-   * The clock reading from which this process measures elapsed time. It is reset whenever retention time advances. If
-   * this process was in the majority that caused the advance, the value becomes its last reported reading. Otherwise,
-   * the value is undefined until the process has applied the advance and sent another tick. It then becomes the reading
-   * in that tick.
+   * The clock reading from which this process measures elapsed time. It is reset whenever retention time advances. A
+   * process in the majority that caused the advance measures from its last reported reading. Any other process measures
+   * from the first tick that it sends after applying the advance. Until that tick, `from` is undefined.
    */
   from: number | undefined
 }

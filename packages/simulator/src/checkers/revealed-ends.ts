@@ -55,7 +55,7 @@ function endOfPage(
   const start = Math.max(first, isForward ? (from ?? first) : first)
   const top = isForward ? Infinity : (from ?? Infinity)
   for (const [at, number] of ascending.entries()) {
-    // A backward page may have stopped at its limit, so events below its lowest one do not count as omitted.
+    // A backward page may have stopped at its limit, so events older than its oldest event do not count as omitted.
     const before = at > 0 ? ascending[at - 1]! + 1 : isForward ? start : number
     if (number < before || number > top) return `${number} is out of order in its page`
     if (nextKept(before) < number) return `it left out ${nextKept(before)}, which is not hidden`

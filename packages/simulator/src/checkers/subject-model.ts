@@ -7,7 +7,7 @@ export type EventSubject = Pick<EncryptedData, 'subject' | 'keyVersion'>
 
 export class SubjectModel {
   readonly #counts = new Map<string, number>()
-  /** The people whose current key has been used, even if only by an append that added no events. */
+  /** The people whose current key has been used by an append. An append that added no events counts too. */
   readonly #present = new Set<string>()
   /** Identifies the tree of encryption keys that the cluster uses. */
   tree: string | undefined

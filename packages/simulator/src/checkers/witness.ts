@@ -95,8 +95,8 @@ export class Witness {
   }
 
   /**
-   * Returns the position of the first event, at or after `position`, that was still visible on all nodes until the time
-   * `by`. A read is not allowed to omit that event. Returns Infinity if there is no such event.
+   * Returns the position of the first event, starting at `position`, that no node had hidden before the time `by`. A
+   * read is not allowed to omit that event. Returns Infinity if there is no such event.
    */
   nextKept(position: number, by: number): number {
     let next = Math.max(1, position)

@@ -7,7 +7,7 @@ import type { Mode } from '../cores/index.ts'
 import type { Figures } from './figures.ts'
 
 export interface SimulateState {
-  /** The hash of the code that ran the seeds. Their results say nothing about other code. */
+  /** The hash of the code that ran the seeds. The saved results are valid only for this version of the code. */
   readonly version: string
   /** All seeds below this one are done, in every mode. */
   next: number

@@ -269,7 +269,8 @@ class Search {
       const item = this.#sent.item(number)
       if (item.kind !== 'decided') continue
       const before = decided.get(item.index)
-      // Equal decisions are one item. So a second item has another value, or another header (see `learnsHeaders`).
+      // Identical decisions share one item. So a second item for the same slot is a conflict: it has a different value
+      // or a different header (see `learnsHeaders`).
       if (before !== undefined) {
         const other = before === item.value ? 'in two different terms' : `and as ${valueText(item.value)}`
         return `agreement: slot ${item.index} was decided as ${valueText(before)} ${other}`

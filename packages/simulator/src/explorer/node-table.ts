@@ -13,7 +13,7 @@ import { sorted, type Item, type SentMessages } from './sent-messages.ts'
 
 export interface Transition {
   readonly to: number
-  /** The step's items (messages, decisions and events). As in `SentSet`, each character stands for one item. */
+  /** The messages, decisions and events that the step produced. As in `SentSet`, each character encodes one item. */
   readonly items: string
   readonly events: readonly SpecificationEvent[]
   /** True if the node exceeded the bounds, so the search does not continue from this step. */

@@ -31,8 +31,8 @@ export function resultText(result: MutantsResult, notYet: readonly PendingFault[
 }
 
 /**
- * True if the killer failed only because it timed out. That is the expected symptom of a liveness fault. For any other fault, it
- * may just mean that the machine was busy, or that the fault makes the code hang.
+ * True if the killer failed only because it timed out. A timeout is the expected symptom of a liveness fault. For any
+ * other fault, it may just mean that the machine was busy, or that the fault makes the code hang.
  */
 function onlyTimedOut({ trial }: KillerResult): boolean {
   return /^endless: |(?:Test|Hook) timed out in /.test(trial?.what ?? '')

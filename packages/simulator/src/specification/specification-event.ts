@@ -155,7 +155,7 @@ export function eventOfRestart(node: NodeId, recovered: RecoveredEpoch, members:
   return { kind: 'restarts', node, promised: promises[0], decidedThrough: recovered.decidedThrough, slots }
 }
 
-// The specification has its own functions for ballots, so that a bug in those of the cores cannot go unnoticed.
+// The specification does not use the cores' ballot functions, because it could not detect a bug in shared code.
 
 export function sameBallot(left: Ballot, right: Ballot): boolean {
   return left.round === right.round && left.node === right.node && left.boot === right.boot

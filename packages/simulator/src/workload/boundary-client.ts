@@ -1,7 +1,7 @@
 /**
- * A client that makes filtered reads, and appends that span several streams and have checks and conditions. Like the
- * other clients, it records the answers. It retries an append, at any node, if event ids or an idempotency key make the
- * retry safe.
+ * A client that makes filtered reads and multi-stream appends. The appends have checks and conditions. Like the other
+ * clients, it records the answers. It retries an append, at any node, if event ids or an idempotency key make the retry
+ * safe.
  */
 import type { Appended, EventPlace } from '@synod/event-record'
 import type { QueryOptions } from '@synod/events'

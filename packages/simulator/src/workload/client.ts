@@ -1,6 +1,6 @@
 /**
- * A client that reads, and appends to one stream at a time. Appends have event ids, an idempotency key, both, or
- * neither. Those with neither are never retried.
+ * A client that makes reads and single-stream appends. Appends have event ids, an idempotency key, both, or neither.
+ * Those with neither are never retried.
  */
 import type { Appended, Expected } from '@synod/event-record'
 import { WrongExpectedRevisionError, type AppendRequest } from '@synod/events'
@@ -228,8 +228,8 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
       ? { ...taken, write: { ...write, events } }
       : { write: { stream: isElsewhere ? `${write.stream}-other` : write.stream, expected: 'any', events } }
     if (isElsewhere || plan.forgets === (isOfKey ? 'keys' : 'ids')) {
-      // Whatever its result, this append may become the new owner of the reused id or key. So the client must not reuse
-      // them again.
+      // Whatever its result, this append may become the new owner of the reused id or key. So forget the acknowledged
+      // append, and do not reuse its id or key a second time.
       this.#acknowledged = undefined
       await this.#append({ identity, request: asked, isRetried: false, remembersRefusals: false }, { triesMax: 1 })
       return

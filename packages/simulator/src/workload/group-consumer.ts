@@ -109,7 +109,8 @@ export class GroupConsumer extends Reader<GroupConsumerOptions> {
       if (reaction === 'break' && random.chance(0.1)) return leave()
       if (reaction === 'acknowledge' || reaction === 'break') {
         history.acknowledgements.push({ position, generation })
-        // An acknowledgement from an earlier generation has no effect, so it does not answer a later delivery.
+        // If the event has been redelivered in a newer generation, this acknowledgement has no effect, and the event
+        // remains unanswered.
         const isStale = history.deliveries.some((other) => other.event.position === position && other.generation > generation)
         if (!isStale) history.unanswered.delete(position)
         consumer.acknowledge(generation, [position])

@@ -14,8 +14,9 @@ export interface DrawnRead {
    */
   readonly operation: (events: readonly StoredRecord[] | undefined) => Revealed | string
   /**
-   * The operation to record in the history if the node refuses the read's start position. For example, if a read from
-   * position 10 is refused, the log has not yet reached position 9. The same holds for the revisions of a stream.
+   * The operation to record in the history if the node refuses the read's start position. A read may start at most one
+   * position after the end of the log. So if a read from position 10 is refused, the log has not yet reached position
+   * 9. The same holds for the revisions of a stream.
    */
   readonly refused: Revealed
 }

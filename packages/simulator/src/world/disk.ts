@@ -60,8 +60,8 @@ export class Disk {
   #given = new Set<string>()
   #genesis: Genesis | undefined
   /**
-   * If set, overrides the incarnation in the genesis record. After a rollback that the journal can detect, it is
-   * `noIncarnation` until the node starts a new incarnation.
+   * If set, overrides the incarnation in the genesis record. If the journal can detect that the disk was set back, the
+   * value is `noIncarnation` until the node starts a new incarnation.
    */
   #incarnation: string | undefined
   #chain: EpochChain | undefined

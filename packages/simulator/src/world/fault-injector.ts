@@ -67,7 +67,7 @@ export class FaultInjector {
     })
   }
 
-  /** Schedules a fault that may come to nothing. Such a fault is counted where it takes effect. */
+  /** Schedules a fault that may have no effect. `run` has to count the fault if it does take effect. */
   #attemptAtRate(name: keyof FaultRates, run: () => void): void {
     const { random, plan } = this.#options
     const rate = plan.faults[name]

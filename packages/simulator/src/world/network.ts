@@ -5,8 +5,8 @@
  * until the link is reconnected.
  *
  * A frame is delivered to the receiver's current process, but only if the sender is one of that process's peers. Two
- * nodes are connected if one of them knows the address of the other, because a real connection carries frames in both
- * directions.
+ * nodes are connected in both directions if at least one of them knows the address of the other. The TCP transport is
+ * stricter: each node has to know the other's address.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { type Transport, TransportError } from '@synod/transport'

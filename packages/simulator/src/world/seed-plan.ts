@@ -186,7 +186,8 @@ export function drawPlan(random: Random, mode: Mode): SeedPlan {
     eventLimits: drawEventLimits(random),
     workload: { ...drawWorkload(random, bounds.forgets), largeRate: bytesPerSecond > 0 ? 0.03 : 0 },
     changeRate,
-    // The other modes are left out, because some of their seeds in regression tests would change.
+    // Only the mode `basic` has competing changes. Adding them to other modes would change runs that regression tests
+    // rely on.
     changesAtOnce: mode === 'basic' && random.named('competing changes').chance(0.15) ? 3 : 1,
     upgrades: changeRate > 0 && random.named('upgrades').chance(0.4),
     hasForeignCluster: random.named('strangers').chance(0.05),

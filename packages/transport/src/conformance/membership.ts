@@ -118,7 +118,7 @@ export function membershipCases(tested: TransportConformance): void {
         n1.connect('n2', [cluster.addressOf('n2')])
         await cluster.connect(n1, 'n2', inbox2)
         end()
-        // `told` may be empty, because a transport that has no links never reports a peer as up or down.
+        // `reported` may be empty, because a transport that has no links never reports a peer as up or down.
         expect(reported).toEqual(reported.length === 0 ? [] : Array.from({ length: at + 1 }, () => ['n2 up', 'n2 down']).flat())
       }
     })
@@ -160,7 +160,8 @@ export function membershipCases(tested: TransportConformance): void {
       },
     )
 
-    // The log keeps the address with which a member was added, even after the cluster has changed its transport.
+    // A peer can have an address that is meant for another transport: the log keeps the address with which a member was
+    // added, even after the cluster has changed its transport.
     test.each((tested.invalidAddresses ?? []).slice(0, 1))('an invalid address is skipped if the peer has a valid one', async (address) => {
       cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.openWithPeers('n1', []), await cluster.open('n2')]

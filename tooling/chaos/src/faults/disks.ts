@@ -102,9 +102,9 @@ export const diskFaults: readonly Fault[] = [
 async function cutPower(machine: Machine): Promise<void> {
   await machine.holdDown()
   await machine.disk.cutPower()
-  // Remove the lock file of Postgres' data folder, which the power cut may have brought back. After a real power cut,
-  // the owner of the lock would be dead, and the lock would be ignored. Here, the owner is this process, which is still
-  // running, so the lock would prevent Postgres from starting.
+  // Remove the lock file of Postgres' data folder. The power cut may have undone the file's deletion. After a real
+  // power cut, the owner of the lock would be dead, and the lock would be ignored. Here, the owner is this process,
+  // which is still running, so the lock would prevent Postgres from starting.
   rmSync(join(machine.data, 'postgres.lock'), { force: true })
   machine.keep()
 }

@@ -99,7 +99,7 @@ export class Disk {
   }
 }
 
-/** Moves a process and its children. Without the children, Postgres would go on committing at full speed. */
+/** Moves a process and its children into a cgroup. The children matter because Postgres commits in child processes. */
 function move(group: string, pid: number): void {
   try {
     writeFileSync(`${group}/cgroup.procs`, String(pid))

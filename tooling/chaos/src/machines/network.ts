@@ -1,7 +1,7 @@
 /**
  * The network between the machines of a run. Each machine has its own network namespace with a link to a bridge, so
  * packets can be lost in one direction, as on a real network. The clients connect through the bridge. The namespaces
- * end with the process that made them (`private-namespaces.ts`).
+ * disappear when the process that created them ends (`private-namespaces.ts`).
  */
 import { spawnSync } from 'node:child_process'
 import { run } from './run-program.ts'

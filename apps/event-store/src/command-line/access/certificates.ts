@@ -21,8 +21,8 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
   return runLocalCommand(async () => {
     const config = readClusterConfig(configFile)
     const certificates = certificateFolder(config, configFile)
-    // `CertificateFolder` does not make this check, because `synod start` has to overwrite the key if an earlier run
-    // crashed between writing the key and writing the certificate.
+    // Never overwrite the authority's key. The check is here and not in `CertificateFolder`, because `synod start` does
+    // have to overwrite the key if an earlier run crashed before it wrote the certificate.
     if (!certificates.hasAuthority && existsSync(certificates.authorityKey))
       throw new InputError(
         `${certificates.authorityKey} already exists: copy ${certificates.authority} back from a node, or move the key away to create a new authority`,
@@ -78,8 +78,8 @@ function warnIfShortened({ authorityExpiresAt }: CertificateFolder, days: number
 }
 
 /**
- * Returns the hosts at which clients reach a node over HTTPS, including clients on the node's own machine. `shared` are
- * the names that lead to any node, such as that of a load balancer.
+ * Returns the hosts at which clients reach a node over HTTPS, including clients on the node's own machine. `shared`
+ * lists the host names that all nodes share, such as a load balancer's name.
  */
 function hostsOf(url: string | undefined, shared: readonly string[] = []): readonly string[] {
   const host = URL.parse(url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')

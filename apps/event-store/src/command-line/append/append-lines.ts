@@ -143,7 +143,9 @@ class LinesRun {
     }
   }
 
-  /** Reports an input that ended among the skipped lines. A resumed import would otherwise seem to be complete. */
+  /**
+   * Reports a failure if the input has fewer lines than `--skip`. A resumed import would otherwise seem to be complete.
+   */
   #checkSkip(lineCount: number): void {
     const { skip } = this.#options
     if (lineCount < skip)

@@ -24,7 +24,10 @@ const failuresMax = 1000
 const failuresShownMax = 20
 const rangesShownMax = 20
 const linesPerAdvice = 100_000
-/** The store recognises the ids of its newest million events (`idWindow`). Half of them are left for other writers. */
+/**
+ * The most stored lines that a rerun can safely send again. The store recognises only the ids of its newest million
+ * events (`idWindow`), and we allow for half of those events to come from other writers.
+ */
 const repeatedLinesMax = 500_000
 
 export class AppendReport {
@@ -137,7 +140,9 @@ export class AppendReport {
     return correction + this.#adviceToSkip(through)
   }
 
-  /** Advises skipping the failed lines too, so that the many stored lines after them are not repeated. */
+  /**
+   * Returns advice to resume after the failed lines, so that a rerun does not resend the stored lines that follow them.
+   */
   #adviceWithoutFailed(): string {
     let through = this.#done.endOfRunAfter(this.#options.skip)
     const skipped = new LineRanges()

@@ -53,7 +53,10 @@ export class BackupArchive implements BackupTarget {
     await this.#writer.write(new WriteEntry({ path, mode: 0o644, mtime: new Date() }, content)).catch((error: unknown) => this.#fail(error))
   }
 
-  /** If the output has failed, throws the error of `#written`, because `#writer` only reports that it is closed. */
+  /**
+   * Throws the output's own error (from `#written`) if there is one, and otherwise `error`. After the output fails,
+   * `#writer` only reports that it is closed.
+   */
   async #fail(error: unknown): Promise<never> {
     await this.#written
     throw error
@@ -121,7 +124,7 @@ async function unpack(path: string, cwd: string): Promise<void> {
       throw new InputError('the archive has a sparse or special file, which Synod cannot unpack: unpack it with tar, and use the folder')
     throw error.code === 'ENOSPC' || error.code === 'EDQUOT' ? new InputError(noRoom) : error
   })
-  // If the disk fills up during a write, tar does not notice that the file is too short. The backup would look damaged.
+  // Check the sizes, because tar does not notice if a full disk cuts a file short. The backup would then look damaged.
   for (const [file, size] of sizes) if ((await stat(file)).size < size) throw new InputError(noRoom)
 }
 
@@ -129,7 +132,7 @@ const blockBytes = 512
 /** An archive ends with two blocks of zeros. By default, tar then pads it to a multiple of 20 blocks. */
 const endBytesMax = (2 + 19) * blockBytes
 
-/** Lets an archive that is not compressed pass through `withEndChecked` too. */
+/** A codec that changes nothing. It lets `withEndChecked` check uncompressed archives too. */
 const uncompressed: Codec = {
   name: 'uncompressed',
   headLength: blockBytes,

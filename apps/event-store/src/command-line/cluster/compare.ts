@@ -84,8 +84,8 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
 
 /**
  * Whether both URLs lead to the same process. The node's id alone does not show that, because an old copy of a node may
- * run beside its replacement. In containers, the two can even have the same process id and address, so the state counts
- * too. If the URLs differ and either node fails to identify itself, returns false.
+ * run beside its replacement. In containers, the two can even have the same process id and address, so their states are
+ * compared too. If the URLs differ and either node fails to identify itself, returns false.
  */
 async function isSameNode(one: string, other: string, { signal, token }: CommandRun): Promise<boolean> {
   if (one === other) return true

@@ -72,8 +72,8 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
   await writeWhole(path, withNewIds(readFileSync(configFile, 'utf8'), cluster), {
     temporary,
     mode,
-    // The config file is replaced by a new file. Give the new file the same owner if this process is allowed to, which
-    // is only when it runs as root or as that owner.
+    // The config file is replaced by a new file. Keep the old file's owner if possible. Only root and that owner are
+    // allowed to do so.
     keepsReaders: [0, uid].includes(process.getuid?.() ?? 0),
     beforeRename: async () => (config = await foundFrom(temporary, configFile, write)),
   }).catch((cause: Error) => {

@@ -72,7 +72,8 @@ function originOf(url: string): string {
 }
 
 function withTlsFailure(node: ObservedNode, error: unknown): ObservedNode {
-  // Without HTTPS, `tlsProblem` can only guess: a proxy in front of a node that is down also closes the connection.
+  // Ask `tlsProblem` only about HTTPS URLs. Over plain HTTP, a closed connection need not mean a TLS problem: it may
+  // come from a proxy whose node is down.
   const why = node.url.startsWith('https:') ? tlsProblem(node.url, error) : undefined
   return why === undefined ? node : { ...node, tlsFailure: { code: (error as NodeJS.ErrnoException).code, why } }
 }
@@ -86,9 +87,9 @@ function atOtherUrls({ id, url }: ClusterNode, views: readonly ClusterAnswer[]):
 }
 
 /**
- * A node never sends requests to itself, so it cannot tell whether the URL that it has for itself works. If another
- * member reaches the node at a different URL, try the node's own URL, and mark the node as unreachable in `view` if
- * that fails.
+ * A node never sends requests to itself, so it cannot tell whether the URL that it has for itself works. So this
+ * function tries that URL if another member reaches the node at a different one. If the attempt fails, the node is
+ * marked as unreachable in `view`.
  */
 async function withOwnUrlTried(view: ClusterAnswer, views: readonly ClusterAnswer[], ask: FetchJson): Promise<ClusterAnswer> {
   const own = view.nodes.find(({ id }) => id === view.id)
@@ -107,7 +108,7 @@ function withLikeliestUrl(node: ClusterNode, views: readonly ClusterAnswer[]): C
 }
 
 function withMisses(node: ObservedNode, views: readonly ClusterAnswer[]): ObservedNode {
-  // Only a checkup proves that the doctor's own URL for the node is right.
+  // Blame the members' URLs only if the node has sent a checkup, which proves that the doctor's own URL is right.
   if (node.checkup === undefined) return node
   const missed = atOtherUrls(node, views).filter(({ seen }) => seen.state === 'unreachable')
   return { ...node, missedBy: missed.map(({ by, seen }) => ({ id: by, url: seen.url })) }

@@ -149,7 +149,8 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   if (setBack.length > 0) return giveVotes(setBack, site)
   const [survivor] = left
   if (survivor === undefined) {
-    // A node that is learning may have a complete store, and only lack the consensus package.
+    // Giving up a learning node's store is a last resort. The store may be complete, and the node may only lack the
+    // consensus package.
     const isLastResort = lost.some(({ state }) => state === 'learning')
     return [
       ...(isLastResort ? [{ what: 'Take the next step only if none of this helps.', commands: [] }] : []),

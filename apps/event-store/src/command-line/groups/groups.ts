@@ -94,8 +94,8 @@ async function printStatus({ output }: CommandRun, status: GroupStatus, isJson: 
     await output.line(`  consumer ${printable(consumer)} at ${printable(node)}: ${counted(partitions, 'partition')}`)
   }
   // Show only partitions with something to report, because listing all partitions would fill the screen. In a group
-  // without consumers, every partition repeats the `why` of the summary line. That does not count as something to
-  // report.
+  // without consumers, every partition repeats the `why` of the summary line. That alone is no reason to show a
+  // partition.
   const known = status.consumers.length === 0 ? status.why : undefined
   for (const partition of status.partitions.filter(
     ({ inFlight = 0, parked, oldest, why }) => inFlight + parked > 0 || oldest !== undefined || (why !== undefined && why !== known),

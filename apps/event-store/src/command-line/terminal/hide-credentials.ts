@@ -11,13 +11,16 @@ export function hideCredentials(message: string): string {
       .replace(/((?:password|token) *= *)('(?:\\.|[^'\\])*'|"[^"]*"|\S*[^\s'".])/gi, hideSecondGroup)
       .replace(/(:\/\/[^\s?#]*[?#])(\S*[^\s'".])/g, hideSecondGroup)
       // A password may contain any character, so hide everything from the first argument up to the last `@`, except for
-      // a scheme. Commander repeats arguments in quotes, or after saying how many it got. An `@` at the start of the
-      // first argument does not count, because a package name may begin with one.
+      // a scheme. In commander's messages, the arguments begin after a quote, or after a count such as `got 3: `. An
+      // `@` at the start of the first argument does not count, because a package name may begin with one.
       .replace(/(?<=(?<!error: option|arguments for) '|\d: )(\w+:\/\/)?.+@/s, '$1…@')
   )
 }
 
-/** Keeps the `@` if the hidden text has one, because the text before an `@` still has to be hidden. */
+/**
+ * Replaces `hidden` with `…`. An `@` in it is kept, because the last step of `hideCredentials` looks for an `@` and
+ * hides the text before it.
+ */
 function hideSecondGroup(_match: string, kept: string, hidden: string): string {
   return `${kept}${hidden.includes('@') ? '…@…' : '…'}`
 }

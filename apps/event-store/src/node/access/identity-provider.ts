@@ -64,8 +64,9 @@ const keySetShape = z.looseObject({ keys: z.array(z.looseObject({ kty: z.string(
  */
 const algorithms = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256', 'ES384', 'ES512', 'EdDSA', 'Ed25519']
 /**
- * How long fetched keys are cached while the provider answers. A key that it no longer lists is still accepted for up
- * to this long. A token that has already been verified may be accepted until it expires (expiring-callers.ts).
+ * How long fetched keys are cached when the provider is reachable. A key that the provider no longer lists is still
+ * accepted for up to this long. A token that has already been verified may be accepted until it expires
+ * (expiring-callers.ts).
  */
 const keysMillisecondsMax = 600_000
 /** For how much longer the cached keys are used if they cannot be fetched again. */
@@ -138,7 +139,7 @@ export class IdentityProvider {
     // After each successful fetch, jose stores the keys in this object, and the time in `uat`.
     const cache: ExportedJWKSCache = { jwks: { keys: [] }, uat: 0 }
     const fetched = createRemoteJWKSet(url, { cacheMaxAge: keysMillisecondsMax + outageMillisecondsMax, [jwksCache]: cache })
-    // The `uat` of the keys that could not be replaced with newer ones.
+    // The value of `cache.uat` when a reload last failed. As long as the two are equal, the provider counts as down.
     let staleUat: number | undefined
     return async (header, token) => {
       if (fetched.fresh && Date.now() - cache.uat >= keysMillisecondsMax) {

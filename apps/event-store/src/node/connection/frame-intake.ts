@@ -46,8 +46,8 @@ export class FrameIntake {
   }
 
   /**
-   * Called with the length of each WebSocket ping or pong, without its header. Normally, its bytes do not count. They
-   * do count between the fragments of a frame, because each fragment keeps a whole chunk from the socket in memory,
+   * Called with the length of each WebSocket ping or pong, without its header. Its bytes count only if it arrives
+   * between the fragments of a frame. The reason is that each fragment keeps a whole chunk from the socket in memory,
    * including any pings and pongs in that chunk.
    */
   onPingOrPong(length: number): void {

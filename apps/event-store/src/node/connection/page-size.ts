@@ -10,8 +10,8 @@ import type { StoredRecord } from '@synod/event-record'
 const firstPageBytes = 256 * 1024
 const pageBytesMin = 64 * 1024
 /**
- * Only the records count towards a page's size. The stream names of 4,096 events can add a little more than 8 MiB, and
- * the whole page must fit into a frame of 16 MiB.
+ * The maximum size of a page's records. The whole page must fit into a frame of 16 MiB, and the stream names of its
+ * 4,096 events can add a little more than 8 MiB.
  */
 const recordBytesMax = 7 * 1024 * 1024
 const pageMilliseconds = 1000

@@ -11,7 +11,8 @@ export type AdmitAppend = (via: 'http' | 'connection') => void
 export function appendAdmission(node: Pick<NodeView, 'bottleneck'>, onRefused?: () => void): AdmitAppend {
   return (via) => {
     const bottleneck = node.bottleneck()
-    // Synod's client limits its own appends, so they may wait for a slow log. That is cheaper than sending them again.
+    // If only the log is slow, still accept appends on client connections, because Synod's client limits how many it
+    // sends. Letting them wait is cheaper than having the client send them again.
     if (bottleneck === undefined || (bottleneck === 'log' && via === 'connection')) return
     onRefused?.()
     throw busy('this node is too busy to check the append: nothing was written; try again in a moment')

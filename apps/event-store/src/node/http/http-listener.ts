@@ -200,7 +200,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   })
   app.addHook('onRequest', async (request, reply) => {
     const { url = 'none', schema: { isOpen = false, right } = {} } = request.routeOptions
-    // Fastify's `onResponse` hook would miss an answer whose client leaves, which is how most subscriptions end.
+    // Do not use fastify's `onResponse` hook. It is skipped if the client disconnects, and most subscriptions end that
+    // way.
     reply.raw.once('close', () => {
       if (reply.raw.headersSent) metrics.answered(request.method, url, reply.raw.statusCode)
     })

@@ -24,7 +24,7 @@ export class UnreadAnswers {
     const { sendBytesMax, subscriberStallMillisecondsMax } = this.#limits
     // Node.js closes the connection if no data is transferred for this long.
     response.setTimeout(subscriberStallMillisecondsMax)
-    // An answer that does not count needs no room, even if one large answer has already exceeded the limit.
+    // `bytes` is 0 if the answer is exempt from the limit. Close no connections for it, even if the limit is exceeded.
     if (bytes === 0) return
     for (const oldest of this.#sizes.keys()) {
       if (this.#bytes + bytes <= sendBytesMax) break

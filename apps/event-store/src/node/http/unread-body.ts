@@ -1,7 +1,7 @@
 /**
  * Ends a refused request whose body is still arriving. The rest of the body is read and discarded, so that the client
- * gets the answer instead of a broken connection. This has limits, because it costs CPU time for as long as the client
- * keeps sending.
+ * gets the answer instead of a broken connection. Discarding is limited in time and size, because it costs CPU time for
+ * as long as the client keeps sending.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
@@ -10,7 +10,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
  * as at least `chunkBytesMin` bytes, because a small chunk takes as long to handle as a larger one.
  */
 const unwanted = { bytesMax: 65_536, chunkBytesMin: 1_024, millisecondsMax: 1_000 }
-/** The limits for a body that a route has asked for. Many clients send the whole body before they read the answer. */
+/**
+ * The limits for a body that a route has asked for. They are higher, because many clients send the whole body before
+ * they read the answer.
+ */
 const wanted = { bytesMax: 67_108_864, chunkBytesMin: 0, millisecondsMax: 2_000 }
 
 export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean {
@@ -36,7 +39,8 @@ export function endUnread(request: IncomingMessage, response: ServerResponse, bo
   response.write(body)
   request.on('error', () => {}) // 'close' follows
   request.on('end', () => {
-    // The response may stay open for longer, because it waits for the answers to earlier requests on its connection.
+    // Stop the timer now, because the response may close much later. It has to wait for the answers to earlier requests
+    // on its connection.
     clearTimeout(cut)
     response.end()
   })

@@ -56,8 +56,8 @@ export function originRefusal(
         (host !== undefined && URL.parse(origin)?.host === host.toLowerCase()) ||
         node.members.some(({ url }) => URL.parse(url)?.origin === origin)
   const isRead = (method === 'GET' || method === 'HEAD') && headers.upgrade === undefined
-  // Loading a URL into an <iframe> or an <object> also counts as navigation. But the page sees when such an element has
-  // loaded, and an <object> even tells it whether the status was an error.
+  // Check the destination too, because loading an <iframe> or an <object> also counts as navigation. Those must be
+  // refused: the page sees when the element has loaded, and an <object> even reveals an error status.
   const isLink = headers['sec-fetch-mode'] === 'navigate' && headers['sec-fetch-dest'] === 'document'
   if (isOwn || (isRead && isLink)) return undefined
   const who = origin === undefined ? 'another site' : JSON.stringify(origin.slice(0, 128))

@@ -6,17 +6,17 @@ import { jsonProblem, membersOfObject, membersOfObjects, nameOf, outlineOf, type
 import { parseShape } from './json-shapes.ts'
 
 /**
- * The maximum total number of entries in all lists of a request. The largest append that a node accepts has fewer.
- * Without this limit, parsing and validating a huge list would take a lot of time and memory.
+ * The maximum total number of entries in all lists of a request. Even the largest valid append stays below it. Without
+ * this limit, parsing and validating a huge list would take a lot of time and memory.
  */
 const entriesMax = 131_072
 /** Like `entriesMax`, but for the keys in all objects of an append. */
 const appendKeysMax = 98_304
-/** The limit for all other requests. The largest stream metadata has fewer than half as many keys. */
+/** The maximum number of keys in any request other than an append. The largest stream metadata needs less than half. */
 const jsonKeysMax = 8192
 /**
- * A text this short cannot exceed `entriesMax` or `jsonKeysMax`, and parsing all of it is faster than removing its
- * payloads first.
+ * A text up to this size is parsed directly, which is faster than removing its payloads first. It is too short to
+ * exceed `entriesMax` or `jsonKeysMax`.
  */
 const shortBytesMax = 4096
 /** The keys that hold an event's payload. */
@@ -24,8 +24,8 @@ const payloadKeys: readonly string[] = ['data', 'metadata']
 
 /**
  * Parses the JSON of a request. `refuse` creates the error from a description of the problem, such as "is not UTF-8".
- * The payloads of an append are validated, but the result may have 0 in their place. They do not count towards
- * `entriesMax` and `appendKeysMax`.
+ * In an append, data and metadata are validated, but may be replaced with 0 in the result. Their contents do not count
+ * towards `entriesMax` and `appendKeysMax`.
  */
 export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError, kind?: 'append'): unknown {
   const problem = jsonProblem(bytes, depthMax)

@@ -45,7 +45,8 @@ const invalid = 2 ** 30
  */
 const numberLengthMax = 1_000
 /**
- * The maximum number of objects and arrays in a request. Even if they are empty, a million take half a second to parse.
+ * The maximum number of objects and arrays in a request. Parsing a million of them takes half a second, even if they
+ * are empty.
  */
 const partsMax = 524_288
 

@@ -2,10 +2,10 @@ import type { NodeView } from '../../node-view.ts'
 import type { BytesInFlight } from '../bytes-in-flight.ts'
 
 /**
- * How long a node may take between two slots while an append waits, in periods of `answerMillisecondsMax`. If the node
- * takes longer, or has applied no slot since the append arrived, it counts as stuck, even if it is serving. With the
- * default period, the limit is long enough to write the largest slot at 1 MB/s, and still leaves a client time to try
- * another node.
+ * How long a node may take to apply its next slot while an append waits, in periods of `answerMillisecondsMax`. A node
+ * that takes longer counts as stuck, even if it is serving. So does a node that has applied no slot since the append
+ * arrived. With the default period, the limit is long enough to write the largest slot at 1 MB/s, and still leaves a
+ * client time to try another node.
  */
 const idlePeriodsMax = 4
 
