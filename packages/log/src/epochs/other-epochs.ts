@@ -183,9 +183,9 @@ export class OtherEpochs {
     } finally {
       stopWaiting()
     }
-    // Ignore further answers once the epoch is known to have ended (`#over`). From then on, this node stores the
-    // epoch's remaining entries, so its votes no longer match those that the forced end took into account. That
-    // mismatch must not be mistaken for a split.
+    // Ignore further answers once the epoch is known to have ended (`#over`). This matters if it was ended by force.
+    // This node now stores the epoch's remaining entries, which changes the slots from which its votes are read. It
+    // would then seem to have voted again since the forced end, and would wrongly report a split.
     if (answer === undefined || current !== chain().current || current === this.#over) return
     // Ignore the seal until this node has compared histories with the peer and found no difference. The seal could
     // belong to another history, for example if the peer comes from a copy of the cluster.
