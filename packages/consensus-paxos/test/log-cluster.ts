@@ -83,6 +83,8 @@ export class LogCluster {
   readonly commandVersions = new Map<string, number>()
   /** The addresses that the transports refuse. */
   readonly invalidAddresses = new Set<string>()
+  /** The addresses in the config files, which a node reads when it starts. By default, a node's address is its id. */
+  readonly addresses = new Map<string, string>()
   /** The warnings that the nodes have given to their operator. */
   readonly warnings: string[] = []
   readonly #network = memoryNetwork({ scheduler: this.scheduler, faults: this.faults })
@@ -163,14 +165,15 @@ export class LogCluster {
     const configuration: Configuration = { cluster, epoch: 1, protocol: 'paxos', protocolOptions: mode, voters }
     if (incarnation !== undefined && founders.includes(id)) await store.writeGenesis({ node: id, incarnation, configuration })
     const machine = new ListMachine(flushed, this.commandVersions.get(id))
-    const transport = this.#transportOf(id, knows)
+    const addresses = new Map(knows.map((node) => [node, this.addresses.get(node) ?? node]))
+    const transport = await this.#transportOf(id, addresses)
     const failures: Error[] = []
     const log = await openVirtualLog<number>({
       self: id,
       store,
       cluster,
       peers: knows,
-      addresses: new Map(knows.map((node) => [node, node])),
+      addresses,
       transport,
       loadLoglet: async (name, options) => {
         if (this.loadMs.has(id)) await pause(this.scheduler, this.loadMs.get(id)!)
@@ -351,8 +354,8 @@ export class LogCluster {
     return { log: new MemoryDisk(pieceBytes === undefined ? {} : { pieceBytes }), machine: { slot: 0, list: [] }, incarnation }
   }
 
-  #transportOf(id: string, knows: readonly string[]): Transport {
-    const transport = this.#network.transport(id, knows)
+  async #transportOf(self: string, known: ReadonlyMap<string, string>): Promise<Transport> {
+    const transport = await this.#network.factory.open({ self, addresses: known })
     const connect = transport.connect.bind(transport)
     transport.connect = (peer, addresses) => {
       if (addresses.every((address) => this.invalidAddresses.has(address)))

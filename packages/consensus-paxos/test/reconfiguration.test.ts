@@ -47,11 +47,11 @@ describe('a node that has not heard of the previous change yet', () => {
     return cluster.wait(log.reconfigure(wanted))
   }
 
-  test('switches back', async () => {
+  test('can switch back to the earlier protocol', async () => {
     expect(await changeAfter(to('basic'), to('multi'))).toMatchObject({ epoch: 3, protocolOptions: 'multi' })
   })
 
-  test('removes the new member', async () => {
+  test('can remove the new member', async () => {
     const { voters } = await changeAfter(addition, { kind: 'remove', node: 'n4' })
     expect(voters.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3'])
   })
@@ -62,7 +62,7 @@ describe('a node that has not heard of the previous change yet', () => {
 })
 
 describe('switching the protocol', () => {
-  test('while commands are proposed, each is executed once and in order, and slots continue', async () => {
+  test('while commands are proposed executes each command once, in the same order everywhere, and leaves no gap in the slots', async () => {
     cluster = await LogCluster.open()
     const proposed: Promise<unknown>[] = []
     let sequence = 0
@@ -126,7 +126,7 @@ describe('switching the protocol', () => {
     expect(cluster.node('n1').log.configuration()).toMatchObject({ epoch: 1 })
   })
 
-  test('twice while a node is down: the node learns how its epoch ended, and votes again', async () => {
+  test('twice while a node is down still lets that node catch up and vote again', async () => {
     cluster = await LogCluster.open()
     await cluster.crash('n3')
     await cluster.proposeNumbers('n1', 1, 20)
@@ -166,7 +166,7 @@ describe('switching the protocol', () => {
     expect(cluster.node('n1').log.status().epoch).toBeGreaterThan(5)
   })
 
-  test('during a linearizable read: the read sees what the next epoch has acknowledged', async () => {
+  test('during a linearizable read does not hide what the next epoch has acknowledged', async () => {
     cluster = await LogCluster.open({ mode: 'basic' })
     for (let round = 1; round <= 10; round++) {
       const changed = change('n1', to(round % 2 === 0 ? 'basic' : 'multi'))
@@ -270,7 +270,7 @@ describe('changing the members', () => {
     expect(await cluster.propose('n6', '7')).toMatchObject({ kind: 'answered' })
   })
 
-  test.each(['n1', 'n3'])('adding a member again changes its address, and it remains one member, asked at %s', async (at) => {
+  test.each(['n1', 'n3'])('adding a member again changes its address and does not duplicate it (asked at %s)', async (at) => {
     cluster = await LogCluster.open()
     const moved: Change = { kind: 'add', node: 'n3', address: 'n3', url: 'http://elsewhere' }
     const { epoch, voters } = await change(at, moved)
@@ -294,6 +294,79 @@ describe('changing the members', () => {
     await cluster.crash(other!)
     await cluster.until(() => cluster.node(one!).log.status().state === 'serving', 5000)
     expect(await cluster.propose(one!, 'on')).toMatchObject({ kind: 'answered' })
+  })
+
+  describe('while a new address is being tried', () => {
+    const add = (node: string, address: string, signal?: AbortSignal): Promise<Configuration> => {
+      const changed = cluster.node('n1').log.reconfigure({ kind: 'add', node, address, url: `http://${address}` }, signal && { signal })
+      changed.catch(() => undefined)
+      return changed
+    }
+    const addressOf = (id: string): string | undefined =>
+      cluster
+        .node('n1')
+        .log.configuration()
+        ?.voters.find(({ node }) => node === id)?.address
+    const failToAdd = async (node: string, address: string): Promise<void> => {
+      const stop = new AbortController()
+      const changed = add(node, address, stop.signal)
+      stop.abort()
+      await expect(cluster.wait(changed)).rejects.toMatchObject({ code: 'unavailable' })
+    }
+
+    test.each([
+      ['another epoch begins', () => change('n2', to('basic'))],
+      ['a request for another node fails', () => failToAdd('n44', 'nowhere')],
+      ['another request for the same address is abandoned', () => failToAdd('n3', 'moved')],
+    ])('the moved member is found even if %s', async (_name, interfere) => {
+      cluster = await LogCluster.open()
+      await cluster.crash('n3')
+      cluster.addresses.set('n3', 'moved')
+      const changed = add('n3', 'moved')
+      await interfere()
+      await cluster.converge()
+      await cluster.start('n3')
+      await cluster.wait(changed)
+      expect(addressOf('n3')).toBe('moved')
+    })
+
+    test.each([
+      ['a request for another node fails', () => failToAdd('n44', 'elsewhere')],
+      ['another request for the same address is abandoned', () => failToAdd('n3', 'nowhere')],
+    ])('a wrong address is not recorded even if %s', async (_name, interfere) => {
+      cluster = await LogCluster.open()
+      const stop = new AbortController()
+      const changed = add('n3', 'nowhere', stop.signal)
+      await interfere()
+      await cluster.scheduler.run(5000)
+      stop.abort()
+      await expect(cluster.wait(changed)).rejects.toMatchObject({ code: 'unavailable' })
+      expect(addressOf('n3')).toBeUndefined()
+    })
+
+    test('a later request with another address wins, and the earlier request is refused', async () => {
+      cluster = await LogCluster.open()
+      await cluster.crash('n3')
+      const [mistyped, corrected] = [add('n3', 'nowhere'), add('n3', 'n3')]
+      await expect(cluster.wait(mistyped)).rejects.toMatchObject({
+        code: 'refused',
+        message: 'a later request gave n3 a different address, so nowhere was not recorded',
+      })
+      await cluster.start('n3')
+      await cluster.wait(corrected)
+      expect(addressOf('n3')).toBe('n3')
+    })
+
+    test('an earlier request does not record its address because the node answers at the address of a later one', async () => {
+      cluster = await LogCluster.open()
+      const stop = new AbortController()
+      const [mistyped, corrected] = [add('n3', 'nowhere', stop.signal), add('n3', 'n3')]
+      await cluster.wait(corrected)
+      await cluster.scheduler.run(5000)
+      stop.abort()
+      await expect(cluster.wait(mistyped)).rejects.toMatchObject({ code: 'refused' })
+      expect(addressOf('n3')).toBe('n3')
+    })
   })
 
   test('a node that never answered is no longer a peer after the last request to add it has ended', async () => {
@@ -428,7 +501,7 @@ describe('changing the members', () => {
     expect(await cluster.wait(cluster.node(leader).log.reconfigure({ kind: 'remove', node: removed! }), 900)).toMatchObject({ epoch: 4 })
   })
 
-  test('the last member cannot be removed, and a stranger cannot be replaced', async () => {
+  test('the last member cannot be removed, and a non-member cannot be replaced', async () => {
     cluster = await LogCluster.open()
     await expect(cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'replace', node: 'n9' }))).rejects.toMatchObject({
       code: 'refused',
@@ -470,7 +543,7 @@ describe('changing the members', () => {
     await expect(force({ without: ['n11'] })).rejects.toMatchObject(notForced('n11 has never been a member'))
   })
 
-  test('a majority that lost its stores is given up: the remaining node continues, and the others learn from it', async () => {
+  test('after a majority loses its stores, a forced end lets the remaining node continue and the others rejoin', async () => {
     cluster = await LogCluster.open()
     await cluster.proposeNumbers('n1', 1, 5)
     await cluster.converge()
@@ -500,7 +573,7 @@ describe('changing the members', () => {
     expect(await cluster.wait(forced)).toMatchObject({ epoch: 2, protocol: 'paxos', protocolOptions: 'multi' })
   })
 
-  test('no epoch is ended by force while a member that is not given up does not answer', async () => {
+  test('a forced end is refused while a member that it does not exclude is unreachable', async () => {
     cluster = await LogCluster.open()
     await cluster.crash('n3')
     await cluster.propose('n1', 'late')

@@ -112,7 +112,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
         ...node,
         accepts: (from, nodeStart) => this.#histories.accepts(from, nodeStart),
         sources: () => this.#sources(),
-        onOpening: ({ voters }) => connectNodes(options, peers.network, voters),
+        onOpening: (configuration) => this.#connectMembers(configuration),
         onOpened: () => this.#onEpoch(),
         onStatus: () => this.#onLogletStatus(),
       },
@@ -296,6 +296,11 @@ export class VirtualLog<O> implements OrderedLog<O> {
     }
   }
 
+  #connectMembers({ voters }: Configuration): void {
+    const members = voters.filter(({ node }) => /* @fault tried-address-replaced */ !this.#reconfiguration.isTryingAddressOf(node))
+    connectNodes(this.#options, this.#parts.network, members)
+  }
+
   #createReconfiguration(): Reconfiguration {
     const options = this.#options
     const { network } = this.#parts
@@ -306,7 +311,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
         options.transport.connect(node, [address])
         network.admit(node)
       },
-      connectMembers: () => connectNodes(options, network, this.configuration().voters),
+      connectMembers: () => this.#connectMembers(this.configuration()),
       disconnectStranger: (node) => {
         const isMember = this.configuration().voters.some((voter) => voter.node === node)
         if (isMember || options.peers.includes(node) || network.latestStart(node) !== undefined) return

@@ -31,12 +31,26 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
    * other members will use it too. If `node` is this node itself, only the format of the address is checked.
    */
   readonly connect: (node: NodeId, address: string) => void
-  /** Connects to every member at its known addresses. */
+  /** Connects to every member at its known addresses, unless a new address is being tried for it. */
   readonly connectMembers: () => void
   /**
    * Undoes `connect` if the node has never answered. Does nothing if the node is a member or is listed in the config.
    */
   readonly disconnectStranger: (node: NodeId) => void
+}
+
+/** A request that is waiting for a node to answer and catch up. */
+interface Admission {
+  readonly change: Extract<Change, { kind: 'add' | 'replace' }>
+  /** True once a later request has given the node a different address. Only the latest address is tried. */
+  isOverruled: boolean
+}
+
+/** Unlike other refusals, this one does not depend on the configuration, so the change is never tried again. */
+class OverruledError extends LogError {
+  constructor(node: NodeId, address: string) {
+    super('refused', `a later request gave ${node} a different address, so ${address} was not recorded`)
+  }
 }
 
 const pauseMs = 50
@@ -49,8 +63,7 @@ const nearSlots = 64
 export class Reconfiguration {
   readonly #options: ReconfigurationOptions
   readonly #forcedEnd: ForcedEnd
-  /** The nodes that are being admitted. A node appears once for each request that is admitting it. */
-  readonly #admitting: NodeId[] = []
+  readonly #admissions = new Set<Admission>()
 
   constructor(options: ReconfigurationOptions) {
     this.#options = options
@@ -73,12 +86,24 @@ export class Reconfiguration {
     try {
       return await this.#change(change, signal)
     } catch (error) {
-      if (!(error instanceof LogError && error.code === 'refused')) throw error
+      if (!(error instanceof LogError && error.code === 'refused') || error instanceof OverruledError) throw error
       // A refusal is final, so make sure that it is not based on an outdated configuration.
       await read(signal)
       if (epochs.running.record.configuration === configuration) throw error
       return this.#change(change, signal)
     }
+  }
+
+  /**
+   * Whether a request is waiting for `node` to answer at a given address. Until that request ends, the transport must
+   * try no other address. Otherwise, a moved node would not be found, or a wrong address would seem to work.
+   */
+  isTryingAddressOf(node: NodeId): boolean {
+    return this.#admissionsOf(node).some(({ change, isOverruled }) => change.kind === 'add' && !isOverruled)
+  }
+
+  #admissionsOf(node: NodeId): Admission[] {
+    return [...this.#admissions].filter(({ change }) => change.node === node)
   }
 
   async #change(change: Exclude<Change, { kind: 'force' }>, signal: AbortSignal | undefined): Promise<Configuration> {
@@ -92,20 +117,7 @@ export class Reconfiguration {
         (change.kind === 'add' || change.kind === 'replace') &&
         !configuration.voters.some((voter) => /* @fault vote-of-an-earlier-incarnation-admitted */ isSame(voter, admitted))
       ) {
-        this.#admitting.push(change.node)
-        try {
-          admitted = await this.#admit(change, signal)
-        } catch (error) {
-          // If the node is already a member, `connect` may have replaced its correct address with a wrong one. Restore
-          // the correct address.
-          this.#options.connectMembers()
-          throw error
-        } finally {
-          this.#admitting.splice(this.#admitting.indexOf(change.node), 1)
-          // Disconnect, in case the node's name was mistyped. Otherwise, the transport would keep dialling that node
-          // until a restart, and might keep the address reserved for it.
-          if (!this.#admitting.includes(change.node)) this.#options.disconnectStranger(change.node)
-        }
+        admitted = await this.#admit(change, signal)
         // In the meantime, another node may have changed the configuration, and may even have made a later incarnation
         // of the new member a voter. If so, start over with the current configuration.
         // @fault vote-of-an-earlier-incarnation-changed
@@ -238,13 +250,39 @@ export class Reconfiguration {
       )
   }
 
+  /** Connects to the node, and resolves when it is ready to become a voter. */
+  async #admit(change: Admission['change'], signal: AbortSignal | undefined): Promise<Voter> {
+    const { connect, connectMembers, disconnectStranger } = this.#options
+    const { node } = change
+    const admission: Admission = { change, isOverruled: false }
+    let voter: Voter | undefined
+    try {
+      if (change.kind === 'add') {
+        connect(node, change.address)
+        for (const earlier of this.#admissionsOf(node))
+          if (earlier.change.kind === 'add' && earlier.change.address !== change.address) earlier.isOverruled = true
+      }
+      this.#admissions.add(admission)
+      voter = await this.#catchUp(admission, signal)
+      return voter
+    } finally {
+      this.#admissions.delete(admission)
+      // If the node is already a member, `connect` may have replaced its correct address with a wrong one. Restore the
+      // correct address.
+      if (voter === undefined) connectMembers()
+      // Disconnect, in case the node's name was mistyped. Otherwise, the transport would keep dialling that node until
+      // a restart, and might keep the address reserved for it.
+      if (this.#admissionsOf(node).length === 0) disconnectStranger(node)
+    }
+  }
+
   /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
-  async #admit(change: Extract<Change, { kind: 'add' | 'replace' }>, signal: AbortSignal | undefined): Promise<Voter> {
-    const { self, epochs, exchange, scheduler, connect, addresses, state, hasEnded } = this.#options
+  async #catchUp(admission: Admission, signal: AbortSignal | undefined): Promise<Voter> {
+    const { self, epochs, exchange, scheduler, addresses, state, hasEnded } = this.#options
+    const { change } = admission
     const { node } = change
     const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     const place = change.kind === 'add' && { address: change.address, url: change.url }
-    if (change.kind === 'add') connect(node, change.address)
     // The node to admit may be this node itself. Since this node is serving, it is already a voter, unless it has just
     // been removed.
     if (node === self) {
@@ -254,13 +292,14 @@ export class Reconfiguration {
       if (place && place.address !== former.address && place.address !== addresses?.get(self))
         throw new LogError(
           'refused',
-          `${place.address} is not the address of ${self} in its own config: correct the address, or send the request to another member, which can try it`,
+          `${place.address} is not the address of ${self} in its own config: correct the address, or send the request to another member, which can test the address`,
         )
       return { ...former, ...place }
     }
     if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
     const question = encode(configurationShape, epochs.chain.first.configuration)
     for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
+      if (place && admission.isOverruled) throw new OverruledError(node, place.address)
       if (signal?.aborted === true || hasEnded()) throw new LogError('unavailable', problem)
       if (epochs.split?.members.includes(node) === true) {
         problem = `${node} has accepted different events since an epoch was ended by force: stop ${node}, give it an empty database and journal folder, and start it again`
@@ -297,7 +336,8 @@ export class Reconfiguration {
           problem = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
           continue
         }
-        return { ...former, ...place, node, incarnation: learner.incarnation }
+        // The node may have answered at the address of a later request.
+        if (!admission.isOverruled) return { ...former, ...place, node, incarnation: learner.incarnation }
       } catch (error) {
         if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
         if (!(error instanceof LogError && error.code === 'unavailable')) throw error
