@@ -17,8 +17,7 @@ const thisBuild = 'this build'
 /** The stores that can be compared between two builds, and how each is set up. */
 const clusters: Partial<Record<StoreKey, Omit<ComparedCluster, 'name'>>> = {
   synod: {},
-  // The HTTP target cannot list the nodes' processes, so borrow `nodes` from the target that uses Synod's client.
-  'synod-http': { prepare: ([client, http]) => ({ ...client!, ...http }) },
+  'synod-http': { prepare: ([_client, http]) => http! },
   'synod-nats': { store: { transport: 'nats' } },
 }
 

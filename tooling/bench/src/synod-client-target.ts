@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import type { Client, connect as connectClient } from '@synod/client'
 import { BenchError } from './bench-error.ts'
 import { eventBody, type EventBody } from './event-body.ts'
-import { synodCluster } from './synod-cluster.ts'
+import { nodesOf } from './synod-cluster.ts'
 import type { SynodProcess, SynodTransport } from './synod-process.ts'
 import { synodProtocolDriver } from './synod-protocol-driver.ts'
 import type { SynodProtocol } from './synod-protocols.ts'
-import { streamsCount, type ConditionalDriver, type LiveDriver, type NodeProcess, type ReplayDriver, type Target } from './target.ts'
+import { streamsCount, type ConditionalDriver, type LiveDriver, type ReplayDriver, type Target } from './target.ts'
 
 type Measured = { readonly type: 'Measured'; readonly data: EventBody }
 
@@ -53,14 +53,6 @@ export function synodClientTarget(
       await Promise.all([client.close(), subscriber.close()])
     },
   }
-}
-
-async function nodesOf(cluster: SynodProcess): Promise<NodeProcess[]> {
-  const { nodes } = await synodCluster(cluster)
-  return nodes.map((node) => {
-    const [postgresPid] = readFileSync(join(cluster.data, node.id, 'postgres', 'postmaster.pid'), 'utf8').split('\n')
-    return { ...node, postgresPid: Number(postgresPid) }
-  })
 }
 
 function measured(number = 0): Measured {

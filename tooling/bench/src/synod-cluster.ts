@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { request } from 'undici'
 import { BenchError } from './bench-error.ts'
@@ -33,6 +35,15 @@ export async function synodCluster({ urls, token }: Pick<SynodProcess, 'urls' | 
     if ((leaderUrl !== undefined || role === 'replica') && found.length === nodes.length) return { leaderUrl, nodes: found }
   }
   throw new BenchError(`after ${leaderMillisecondsMax / 1000} s, there is no leader, or not all nodes are serving`)
+}
+
+/** Returns the processes of the nodes and of their databases. */
+export async function nodesOf(cluster: SynodProcess): Promise<NodeProcess[]> {
+  const { nodes } = await synodCluster(cluster)
+  return nodes.map((node) => {
+    const [postgresPid] = readFileSync(join(cluster.data, node.id, 'postgres', 'postmaster.pid'), 'utf8').split('\n')
+    return { ...node, postgresPid: Number(postgresPid) }
+  })
 }
 
 interface ClusterBody {

@@ -36,7 +36,7 @@ export async function startSynodStore(signal: AbortSignal, options: SynodStoreOp
   const { leaderUrl } = await synodCluster(cluster, signal)
   const client = synodClientTarget(transport, protocol, cluster, leaderUrl, await connectOf(root))
   const hasHttp = client.key === 'synod' && leaderUrl !== undefined && cluster.token === undefined
-  const targets = hasHttp ? [client, synodHttpTarget(leaderUrl, cluster.pid)] : [client]
+  const targets = hasHttp ? [client, synodHttpTarget(leaderUrl, cluster)] : [client]
   for (const target of targets) starting.defer(() => target.close())
   const started = starting.move()
   return { targets, close: () => started.disposeAsync() }
