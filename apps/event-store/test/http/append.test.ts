@@ -289,7 +289,7 @@ describe('an append', () => {
     expect(JSON.stringify(body)).not.toContain('secret')
   })
 
-  test.each([['heeds the signal'], ['heeds nothing']])('ends in time when the store %s', async (how) => {
+  test.each([['heeds the signal'], ['heeds nothing']])('times out with 503 when the store %s', async (how) => {
     let aborted = false
     served.store.onAppend = (signal) =>
       new Promise((_, reject) => {
@@ -428,7 +428,10 @@ describe('an append', () => {
     expect(await raw(request, bounded.port)).toMatch(/^HTTP\/1\.1 201 /)
   })
 
-  test('nothing is appended for a client that disconnects while its credential is checked', async () => {
+  test.each([
+    ['an append', wholeRequest('[{"type":"A","data":1}]')],
+    ['a read', 'GET /streams/s HTTP/1.1\r\nhost: localhost\r\n\r\n'],
+  ])('%s is not run if its client disconnects while the credential is being checked', async (_name, request) => {
     const { promise: identified, resolve } = Promise.withResolvers<Caller>()
     const identify: Access['identify'] = ({ socket }) => {
       socket.once('close', () => setImmediate(resolve, anyone)).destroy()
@@ -437,10 +440,10 @@ describe('an append', () => {
     await using slow = await serve({}, { access: { identify, close: () => {} } })
     connect(slow.port, '127.0.0.1')
       .on('error', () => {}) // the server resets the connection
-      .write(wholeRequest('[{"type":"A","data":1}]'))
+      .write(request)
     await identified
     await sleep(50)
-    expect(slow.store.appends).toEqual([])
+    expect(slow.store).toMatchObject({ appends: [], reads: [] })
   })
 
   test('limits the bytes of bodies in flight', async () => {

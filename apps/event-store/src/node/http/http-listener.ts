@@ -212,6 +212,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     if (refusal !== undefined) throw refusal
     request.caller = isOpen ? anyone : await access.identify(request.raw)
     if (right !== undefined) request.caller.require(right)
+    // The client may have disconnected while its credential was being checked. If so, do not run the route: 'close' has
+    // already been emitted, so the route would never notice that its client has gone.
+    if (reply.raw.destroyed) return void reply.hijack()
     // Refuse a DELETE that has a body. If the body were ignored, a stream would be deleted without the check that the
     // body asks for. `hasBody` is not used here, because some proxies use chunked encoding even if there is no body.
     if (request.method === 'DELETE' && !request.is404 && Number(request.headers['content-length']) > 0)

@@ -49,7 +49,7 @@ export class BodyReader {
     }
     const announced = Number(request.headers['content-length'] ?? 0)
     // A small body usually arrives with the headers. It can then be read at once, without a timer or any listeners.
-    const hasArrived = announced > 0 && request.readable && request.readableLength === announced
+    const hasArrived = announced > 0 && request.readableLength === announced
     const earlyRefusal = hasArrived ? take(announced) : refusalOf(announced)
     if (earlyRefusal !== undefined) throw earlyRefusal
     try {

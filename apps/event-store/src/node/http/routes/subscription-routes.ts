@@ -55,9 +55,6 @@ const common = {
 /** `GET /streams/{stream}/subscription` and `GET /events/subscription`. */
 export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits, subscriptions: OpenSubscriptions): void {
   const follow = async (request: FastifyRequest, reply: FastifyReply, given: SubscribeOptions): Promise<void> => {
-    // The client may have disconnected while its credential was being checked. If so, stop now: 'close' has already
-    // been emitted, so the listener below would never be called.
-    if (reply.raw.destroyed) return
     // Ask for the store before the checkpoint is checked. A node without a store does not know its log's identity.
     const store = subscribedStore({ node, caller: request.caller })
     const { from: _from, ...followed } = given
