@@ -34,7 +34,7 @@ export async function operate(run: Run): Promise<void> {
 
 /**
  * Picks a random change that leaves a quorum of nodes with intact disks. If the change requires a node to lose its
- * disk, this function wipes that disk.
+ * disk or to move, this function does that first.
  */
 function drawChange(run: Run, random: Random): Change {
   const { voters } = run.latest.configuration
@@ -43,6 +43,8 @@ function drawChange(run: Run, random: Random): Change {
   const outside = random.shuffled(run.nodes.filter((node) => !node.hasVote))
   const [victim, away] = [serving[0]!, outside[0]]
   const isQuorumWithoutVictim = (of: number): boolean => (serving.length - 1) * 2 > of
+  const mayMove = run.plan.faults.move > 0 && away === undefined && isQuorumWithoutVictim(voters.length)
+  if (mayMove && random.chance(0.7)) return move(run, victim)
   if (away !== undefined && random.chance(0.7)) return admit(run, random, away)
   if (random.chance(0.4) && isQuorumWithoutVictim(voters.length)) {
     victim.wipe()
@@ -50,6 +52,19 @@ function drawChange(run: Run, random: Random): Change {
   }
   if (random.chance(0.4) && voters.length > 1 && isQuorumWithoutVictim(voters.length - 1)) return { kind: 'remove', node: victim.id }
   return drawSwitch(random)
+}
+
+/**
+ * Restarts the node at a new address, and returns the change that announces this address. The other nodes are not
+ * restarted, so they have to learn the address from the log (docs/operating.md, "Changing an address").
+ */
+function move(run: Run, node: SimNode): Change {
+  run.tally.add('movesAnnounced')
+  run.network.move(node.id)
+  node.crash('moved')
+  // Send the request to the other nodes, because the moved node cannot reach them yet.
+  run.asked.nodes = run.asked.nodes.filter((other) => other !== node)
+  return run.reconfigurer.addition(node.id)
 }
 
 /** Starts the node with its current disk, and returns a change that gives the node a vote. */

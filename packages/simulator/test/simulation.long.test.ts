@@ -73,6 +73,7 @@ describe('simulation', () => {
         for (const what of ['changes of retention answered', 'hidden events', 'pieces given back'])
           expect(of?.counts[what]).toBeGreaterThan(500)
         expect(of?.counts['changes after the healing']).toBeGreaterThan(150)
+        expect(of?.counts['movesAnnounced']).toBeGreaterThan(3)
         expect(of?.counts['upgrades finished']).toBeGreaterThan(20)
       }
     },
@@ -92,11 +93,11 @@ describe('simulation', () => {
   // CONTRIBUTING.md).
   test.each([
     ['fast', 9926, 'a node whose removal was under way when the others were healed need not serve'],
-    ['multi', 17532, 'a node that was stopping when it was healed is looked at when it is back'],
+    ['multi', 17532, 'a node that was stopping when it was healed is checked once it is back'],
     ['multi', 7003, 'a node without a vote that was paused during an upgrade still runs the old version, and stops'],
-    ['basic', 7750, 'a node with a new disk that was paused during an upgrade does the same'],
+    ['basic', 7750, 'a node with a new disk that was paused during an upgrade still runs the old version, and stops'],
     ['raft', 2465, 'a learner that rebuilds its read side is not held up by slow flushes after the healing'],
-    ['multi', 11285, 'the same with another protocol'],
+    ['multi', 11285, 'a learner that rebuilds its read side is not held up by slow flushes after the healing'],
     ['jetstream', 3729, 'a node forgets a key while the same keys arrive from a peer'],
     ['fast', 12518, 'an acknowledgement from an earlier generation does not answer the delivery of a later one'],
     ['fast', 17454, 'a store that was set back holds void entries after a seal that is missing from its chain'],

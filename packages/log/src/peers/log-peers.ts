@@ -60,7 +60,9 @@ export function connectNodes(
   nodes: readonly Pick<Voter, 'node' | 'address'>[],
 ): void {
   for (const { node, address } of nodes) {
-    const candidates = new Set([addresses?.get(node), address].filter((known) => known !== undefined))
+    const candidates = new Set(
+      [addresses?.get(node), /* @fault announced-address-ignored */ address].filter((known) => known !== undefined),
+    )
     try {
       if (node !== self && candidates.size > 0) transport.connect(node, [...candidates])
     } catch (error) {

@@ -66,6 +66,7 @@ const faults = {
   swizzle: 'nodes disconnected link by link',
   lag: 'nodes that lag',
   move: 'machines with new addresses',
+  movesAnnounced: 'new addresses that the others learned from the log',
   cuts: 'links cut',
   clogs: 'links clogged',
   frames: 'frames',

@@ -6,6 +6,7 @@ import type { Random } from './random.ts'
 import type { FaultRates } from './seed-plan.ts'
 import type { NodeEnvironment } from './node-environment.ts'
 import type { SimNode } from './sim-node.ts'
+import type { SimProcess } from './sim-process.ts'
 
 export interface FaultInjectorOptions extends Pick<NodeEnvironment, 'world' | 'plan' | 'network' | 'tally' | 'trace'> {
   readonly random: Random
@@ -14,6 +15,7 @@ export interface FaultInjectorOptions extends Pick<NodeEnvironment, 'world' | 'p
 
 export class FaultInjector {
   readonly #options: FaultInjectorOptions
+  readonly #withOldConfig = new Set<SimProcess>()
   #isOver = false
 
   constructor(options: FaultInjectorOptions) {
@@ -47,6 +49,7 @@ export class FaultInjector {
 
   end(): void {
     this.#isOver = true
+    this.#reloadConfigs()
     // Repair damaged slots here. A node would normally fetch an intact copy from a peer, but in the liveness phase, all
     // peers with an intact copy may be paused.
     for (const { disk } of this.#options.nodes) disk.content.clearDamage()
@@ -209,13 +212,22 @@ export class FaultInjector {
 
   /**
    * Moves one node, or all nodes, to new addresses, and restarts the moved nodes. The new addresses are in every
-   * config, but a node reads its config only when it starts. So the other nodes still know the old addresses.
+   * config, but a node reads its config only when it starts. So the other nodes cannot reach a moved node until they
+   * are restarted too, or until the new address is in the log.
    */
   #move(): void {
     const { random, network, nodes } = this.#options
     const moved = random.chance(0.5) ? nodes : [random.pick(nodes)]
     for (const { id } of moved) network.move(id)
     for (const node of moved) node.crash('moved')
+    for (const { simProcess } of nodes) if (simProcess !== undefined) this.#withOldConfig.add(simProcess)
+    this.#later(() => this.#reloadConfigs())
+  }
+
+  /** Restarts the nodes whose process began before the last move. */
+  #reloadConfigs(): void {
+    for (const node of this.#options.nodes)
+      if (node.simProcess !== undefined && this.#withOldConfig.has(node.simProcess)) node.crash('to read its new config')
   }
 
   /**

@@ -4,9 +4,9 @@
  * frames in order. A link can be cut, in one direction or both. It can also be clogged, which holds its frames back
  * until the link is reconnected.
  *
- * A frame is delivered to the receiver's current process, but only if the sender is one of that process's peers. Two
- * nodes are connected in both directions if at least one of them knows the address of the other. The TCP transport is
- * stricter: each node has to know the other's address.
+ * A frame is delivered to the receiver's current process, but only if the sender and the receiver both know each
+ * other's current address. The TCP transport has the same rule, because the receiver connects back to the sender to
+ * confirm who it is.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { type Transport, TransportError } from '@synod/transport'
@@ -161,8 +161,8 @@ export class Network {
     this.reconnect(from, to)
   }
 
-  #knows(peers: Endpoint['peers'] | undefined, peer: NodeId): boolean {
-    return peers?.get(peer)?.includes(this.#addresses.get(peer)!) === true
+  #knows(peers: Endpoint['peers'], peer: NodeId): boolean {
+    return peers.get(peer)?.includes(this.#addresses.get(peer)!) === true
   }
 
   #link(from: NodeId, to: NodeId): Link {
@@ -186,7 +186,7 @@ export class Network {
       this.#crossed.#carry(this.#crossed.#link(from, to), frame)
     }
     if (link.isCut) return this.#tally.add('framesCut')
-    if (!this.#knows(peers, to) && !this.#knows(this.#places.get(to)?.peers, from)) return this.#tally.add('framesToNobody')
+    if (!this.#knows(peers, to)) return this.#tally.add('framesToNobody')
     if (this.#random.chance(lossRate)) return this.#tally.add('framesLost')
     this.#carry(link, frame)
     if (!this.#random.chance(duplicateRate)) return
@@ -220,7 +220,7 @@ export class Network {
       return
     }
     const place = this.#places.get(link.to)
-    if (place === undefined || !place.simProcess.isAlive || !place.peers.has(link.from)) return
+    if (place === undefined || !place.simProcess.isAlive || !this.#knows(place.peers, link.from)) return
     this.#trace.number(this.#world.now)
     this.#trace.number(frame.length)
     const deliver = (): void => place.listener?.(link.from, frame)

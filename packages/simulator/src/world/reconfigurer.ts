@@ -1,8 +1,8 @@
 /**
  * Changes the cluster while it runs, like an operator who sends a request to any node, loses patience and tries another
- * node. The reconfigurer changes the protocol, gives a vote to a node that lost its disk, or removes such a node and
- * adds it again. It asks to remove only members that lost their disks, so the nodes with intact disks normally remain a
- * quorum. If they do not, `isBeyondRepair` in `liveness.ts` detects that.
+ * node. The reconfigurer changes the protocol, announces a member's new address, gives a vote to a node that lost its
+ * disk, or removes such a node and adds it again. It asks to remove only members that lost their disks, so the nodes
+ * with intact disks normally remain a quorum. If they do not, `isBeyondRepair` in `liveness.ts` detects that.
  */
 import type { NodeId } from '@synod/codec'
 import type { Change } from '@synod/log'
@@ -23,7 +23,10 @@ export function drawSwitch(random: Random): Change {
   return { kind: 'switch', protocol: core.package, protocolOptions: JSON.stringify(core.drawOptions(random)) }
 }
 
-export interface ReconfigurerOptions extends Pick<NodeEnvironment, 'world' | 'network' | 'plan' | 'trace' | 'tally' | 'onViolation'> {
+export interface ReconfigurerOptions extends Pick<
+  NodeEnvironment,
+  'world' | 'network' | 'latest' | 'plan' | 'trace' | 'tally' | 'onViolation'
+> {
   readonly random: Random
   readonly nodes: readonly SimNode[]
 }
@@ -100,7 +103,9 @@ export class Reconfigurer {
   }
 
   #draw(): Change {
-    const { random, nodes } = this.#options
+    const { random, nodes, network, latest } = this.#options
+    const moved = latest.configuration.voters.find(({ node, address = node }) => address !== network.addresses.get(node))
+    if (moved !== undefined && random.chance(0.5)) return this.addition(moved.node)
     const [wiped] = random.shuffled(nodes.filter(({ isWiped }) => isWiped))
     if (wiped === undefined || random.chance(0.3)) return drawSwitch(random)
     if (random.chance(0.3)) return { kind: 'remove', node: wiped.id }
