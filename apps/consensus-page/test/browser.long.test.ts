@@ -89,7 +89,7 @@ test('the keyboard plays, pauses and steps in both directions', async () => {
   await page.close()
 })
 
-test('the space bar opens the list of terms if its heading has the focus', async () => {
+test('the space bar opens the list of terms if its heading is focused', async () => {
   const page = await open('free-raft-3')
   await page.getByText('What do these words mean?').press('Space')
   expect(await page.locator('details[open]').count()).toBe(1)

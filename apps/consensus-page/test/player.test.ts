@@ -12,7 +12,7 @@ function run(player: Player, seconds: number): void {
   player.pause()
 }
 
-test('going back and forth gives the same cluster', () => {
+test('stepping back and then seeking forward restores the same cluster states', () => {
   const player = playerOf('free-multi-3')
   player.change((world) => propose(world, 'n2', 'tea'))
   run(player, 5)
@@ -28,7 +28,7 @@ test('going back and forth gives the same cluster', () => {
   }
 })
 
-test('a step plays up to the next change, and a second step before that ends it at once', () => {
+test('a step plays up to the next change, and a second step finishes the running one at once', () => {
   const player = playerOf('free-basic-3')
   player.change((world) => propose(world, 'n1', 'tea'))
   const { time } = player
@@ -44,7 +44,7 @@ test('a step plays up to the next change, and a second step before that ends it 
   expect(player.time).toBe(first)
 })
 
-test('a change in the past replaces what came after it, and the parts of the scene that had begun', () => {
+test('a change in the past discards everything after it, including parts of the scene that had already begun', () => {
   const player = playerOf('repair')
   player.next()
   const { time } = player
@@ -60,7 +60,7 @@ test('a change in the past replaces what came after it, and the parts of the sce
   expect(player.part).toBe(2)
 })
 
-test('a scene continues, whatever the visitor has done to the cluster', () => {
+test('a scene plays to its end even if the visitor has crashed every node', () => {
   const player = playerOf('repair')
   for (const id of player.world.members) player.change((world) => world.crash(id))
   while (player.hasNext) player.next()
@@ -88,7 +88,7 @@ test.for([
   expect(world.proposals.at(-1)).toMatchObject({ node, outcome: 'offered' })
 })
 
-test('the parts can be seen again', () => {
+test('earlier parts of a scene can be replayed', () => {
   const player = playerOf('leader-dies')
   player.next()
   for (let frames = 0; player.isPlaying && frames < 10_000; frames++) player.frame(16)
@@ -117,7 +117,7 @@ test('without motion, time jumps from change to change and stops where the part 
   expect(player.world.node('n3').knows(3)).toBe(true)
 })
 
-test('the suggested words take turns, also after all of them have been proposed', () => {
+test('the suggested words cycle, even after all of them have been proposed', () => {
   const player = playerOf('free-multi-3')
   for (const word of [...words, ...words, ...words]) {
     expect(nextWord(player.world.proposals)).toBe(word)

@@ -54,7 +54,7 @@ test.for(scenes.map((scene) => [scene.id, scene] as const))('%s: each part ends 
   if (ends[id] !== undefined) expect(all).toEqual(ends[id])
 })
 
-test('the repair: when n3 dies, n1 has missed plum, n2 has accepted it, and nobody else knows that it is decided', () => {
+test('the repair: when n3 dies, n1 has missed plum, n2 has accepted it, and neither knows that it is decided', () => {
   const player = new Player(sceneOf('repair')!)
   player.next()
   watch(player)
@@ -77,7 +77,7 @@ test('two leaders: for a moment, both nodes believe that they lead', () => {
   expect(leaders(player.world)).toContain('n1')
 })
 
-test('an address names a scene, or a protocol to try', () => {
+test('an address selects a scene, or a protocol to experiment with', () => {
   expect(sceneOf('free-raft-5')).toMatchObject({ protocol: 'raft', nodes: 5 })
   expect(sceneOf('free-constructor-3')).toBeUndefined()
   expect(sceneOf('free-raft-4')).toBeUndefined()

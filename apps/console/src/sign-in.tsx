@@ -18,7 +18,7 @@ export function SignIn({ problem }: { readonly problem: string | undefined }): J
           type="password"
           required
           pattern="\s*[\w.~+\-]+\s*"
-          title="a token has no spaces"
+          title="a token cannot contain spaces"
           autocomplete="off"
           autofocus
         />

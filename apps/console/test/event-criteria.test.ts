@@ -6,7 +6,7 @@ import { parsePlace } from '../src/place.ts'
 const everything = { types: [], tags: [], prefixes: [], categories: [], text: '' }
 const names = fc.uniqueArray(fc.string({ minLength: 1, unit: 'grapheme' }))
 
-test('a link shows the same events again', () => {
+test('a link preserves the criteria that select the events', () => {
   const anyCriteria = fc.record({
     types: names,
     tags: names,
@@ -35,7 +35,7 @@ test('a list of values can be edited as text', () => {
   expect(parseList('size:27", title:"Emma", "a, ""b"""')).toEqual(['size:27"', 'title:"Emma"', 'a, "b"'])
 })
 
-test('an address that somebody mistyped shows all events', () => {
+test('a mistyped address shows all events', () => {
   expect(parseEventCriteria(parsePlace('#/events?before=soon&position=1'))).toEqual(everything)
   expect(parsePlace('#/streams/100%')).toMatchObject({ path: ['streams', '100%'] })
 })

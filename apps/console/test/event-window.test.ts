@@ -12,7 +12,7 @@ function positionsOf(events: EventWindow): readonly (bigint | undefined)[] {
   return [events.at(0)?.position, events.oldest?.position]
 }
 
-test('the newest 10,000 events stay, whatever comes in', () => {
+test('a list keeps only the newest 10,000 events', () => {
   const events = new EventWindow()
   events.isComplete = true
   for (let position = 1; position <= 35_000; position++) events.addNewest(eventAt(position))
@@ -23,7 +23,7 @@ test('the newest 10,000 events stay, whatever comes in', () => {
   expect(events.indexOf(25_000n)).toBe(-1)
 })
 
-test('large events leave room for fewer', () => {
+test('a list holds fewer events if they are large', () => {
   const events = new EventWindow()
   const data = 'x'.repeat(1024 * 1024)
   for (let position = 1; position <= 100; position++) events.addNewest(eventAt(position, data))
@@ -51,7 +51,7 @@ test('an event that was dropped from the list takes no memory', async () => {
   expect(events.length).toBe(1)
 })
 
-test('older events go to the end, until there is no room', () => {
+test('older events are added at the end until the list is full', () => {
   const events = new EventWindow()
   events.addNewest(eventAt(20_000))
   const older = (from: number, count: number): StoredEvent[] => Array.from({ length: count }, (_, n) => eventAt(from - n))

@@ -9,7 +9,7 @@ import { sidebar } from '../src/sidebar.ts'
 const pages = globSync('**/*.md', { cwd: clone, exclude: ['**/node_modules', '**/dist', '**/CHANGELOG.md'] })
 const site = new Set(pages.filter(isPage).map((path) => `/${pageOf(path)}`))
 
-test('no link leads nowhere', async () => {
+test('no link is broken', async () => {
   const md = await createMarkdownRenderer(clone, {
     anchor: { slugify: anchorOf },
     config: (renderer) => repositoryLinks(renderer, () => {}),
@@ -45,7 +45,7 @@ test('every source file that ARCHITECTURE.md names exists', () => {
   expect(named.filter((name) => !sources.some((path) => path.endsWith(`/${name}`)))).toEqual([])
 })
 
-test('the sidebar has every page of docs/, and no other ones', () => {
+test('the sidebar lists exactly the pages in docs/', () => {
   const text = JSON.stringify(sidebar)
   const linked = [...text.matchAll(/"link":"(.*?)"/g)].map(([, link = '']) => link.replace(/\/$/, '/index') + '.md')
   expect(linked.filter((link) => !site.has(link))).toEqual([])

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { images, pictures } from '../src/pictures.ts'
 
-test.each(Object.entries(pictures()))('docs/images/%s shows the present figures', (name, picture) => {
+test.each(Object.entries(pictures()))('docs/images/%s shows the current figures', (name, picture) => {
   expect(readFileSync(join(images, name), 'utf8'), 'run npx -y pnpm@12 --filter @synod/docs-site draw').toBe(picture)
 })
 

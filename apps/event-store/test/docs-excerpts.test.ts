@@ -18,7 +18,7 @@ const run = ['docs/client.md', 'docs/projections.md', 'docs/tracing.md', 'README
 
 const blocks = pages.flatMap(blocksOf)
 
-test('no block evades the checks under another name of its language', () => {
+test('no code block evades the checks by using an alias of its language', () => {
   expect(blocks.length).toBeGreaterThan(100)
   const evading = /^(typescript|tsx|js|javascript|mjs|bash|shell|console|zsh|jsonc|json5)$/
   expect(blocks.filter(({ language, code }) => evading.test(language) || (language === '' && /^(npx|pnpm|synod) /m.test(code)))).toEqual([])
@@ -31,7 +31,7 @@ test.each(pages.filter((page) => !run.includes(page) && blocks.some((block) => b
   },
 )
 
-test('the commands exist, with their options', () => {
+test('all documented commands and their options exist', () => {
   const problems = blocks
     .filter(({ language }) => language === 'sh')
     .flatMap(({ page, code }) => commandProblems(code).map((each) => `${page}: ${each}`))

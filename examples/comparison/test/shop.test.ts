@@ -14,7 +14,7 @@ import { openSynodShop } from '../src/with-synod.ts'
 it.each<[string, OpenShop]>([
   ['Synod', openSynodShop],
   ['Emmett', openEmmettShop],
-])('sells each piece once, and thanks each customer, with %s', async (_, open) => {
+])('sells each item once, and thanks each customer, with %s', async (_, open) => {
   await using node = await startMemoryNode()
   await using database = await testDatabase()
   vi.spyOn(console, 'error').mockReturnValue() // the first mail fails

@@ -62,7 +62,7 @@ it('gives a student one seat, even if the student asks for one in every course a
   expect(elsewhere).toMatchObject({ status: 409, body: { code: 'seated_elsewhere' } })
 })
 
-it('soon shows in both catalogues what was acknowledged', { timeout: 60_000 }, async () => {
+it('soon shows acknowledged enrolments in both catalogues', { timeout: 60_000 }, async () => {
   const full = { seats: 3, taken: 3 }
   for (const { url } of services) {
     await vi.waitFor(
@@ -80,7 +80,7 @@ it('soon shows in both catalogues what was acknowledged', { timeout: 60_000 }, a
   }
 })
 
-it('writes to every student who got a seat, and to nobody else', { timeout: 60_000 }, async () => {
+it('sends a letter to every student who got a seat, and to nobody else', { timeout: 60_000 }, async () => {
   const seated = (await Promise.all(Array.from({ length: 10 }, (_, index) => enrolledIn(`c${index}`)))).flat()
   const written = (): string[] => letters.filter(({ text }) => / c\d$/.test(text)).map(({ to }) => to)
   // After a kill, some letters may have been sent twice.
@@ -103,7 +103,7 @@ it('continues its projection after the checkpoint, and handles every event exact
   expect(failures).toEqual([])
 })
 
-it('contains the first code of the README, which does what the README says', { timeout: 120_000 }, async () => {
+it("contains the README's first code example, which prints the expected output", { timeout: 120_000 }, async () => {
   const home = join(import.meta.dirname, '..')
   const code = readFileSync(join(home, 'src', 'first-steps.ts'), 'utf8')
   const readme = readFileSync(join(home, '..', '..', 'README.md'), 'utf8')

@@ -2,7 +2,7 @@ import type { Client } from 'pg'
 import { expect, test } from 'vitest'
 import { emmett, tableStore } from '../src/event-table.ts'
 
-test('the table is not searched while it is locked, because the old service cannot append meanwhile', async () => {
+test("the table is not queried while it is locked, because the lock blocks the old service's appends", async () => {
   const statements: string[] = []
   const query = (text: string): object => {
     statements.push(...text.split('; '))
@@ -12,7 +12,7 @@ test('the table is not searched while it is locked, because the old service cann
   expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'SET', 'LOCK', 'COMMIT', 'SELECT', 'SELECT', 'SELECT'])
 })
 
-test.each([null, Infinity])('an event whose time is %s stops the copy with its position', async (milliseconds) => {
+test.each([null, Infinity])('an event whose time is %s stops the copy with an error that gives its position', async (milliseconds) => {
   const query = (text: string): object => ({ rows: /HAVING|OVER/.test(text) ? [] : [{ position: '7', metadata: {}, milliseconds }] })
   const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
   await expect(reading).rejects.toThrow('the event at position 7 has no valid time')
@@ -25,7 +25,7 @@ test('events that share a position stop the copy before the first event, because
   await expect(events.next()).rejects.toThrow('several events have the position 7')
 })
 
-test('a user who may only read the table is told that the lock needs more', async () => {
+test('if the user may only read the table, the error says which privilege the lock needs', async () => {
   const query = async (text: string): Promise<object> => {
     if (text.includes('LOCK')) throw new Error('permission denied for table emt_messages')
     return { rows: [] }

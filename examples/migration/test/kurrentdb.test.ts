@@ -22,7 +22,7 @@ const client: KurrentClient = {
   },
 }
 
-test('events of users are copied with their data, and settings are left out', async () => {
+test('user events are copied with their data, and settings are left out', async () => {
   const events: unknown[] = []
   for await (const event of kurrentStore(client)(undefined)) events.push(event)
   const recordedAt = created.toISOString()

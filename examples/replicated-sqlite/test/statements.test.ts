@@ -91,7 +91,7 @@ it.each([
   ['INSERT INTO refused VALUES (?, 1)', /2 values/],
   ['INSERT INTO absent VALUES (1)', /no such table/],
   ['', /./],
-])('%s: is refused on every node, and all nodes continue', async (sql, message) => {
+])('the statement "%s" is refused on every node, and all nodes continue', async (sql, message) => {
   const [n1, n2] = nodes as [ReplicatedDatabase, ReplicatedDatabase]
   await n1.execute('CREATE TABLE IF NOT EXISTS refused (value NOT NULL)')
   // These three statements share a slot, because they are sent in the same turn of the event loop. Only the invalid one

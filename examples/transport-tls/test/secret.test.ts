@@ -2,7 +2,7 @@ import { transport } from '@synod/example-transport-tls'
 import { expect, test, vi } from 'vitest'
 import { freeAddresses } from './free-addresses.ts'
 
-test('a node with another secret can neither send to the others nor hear them, and the operator is told once', async () => {
+test('a node with a different secret can neither send to nor receive from the others, and one warning is logged', async () => {
   const [one = '', other = ''] = await freeAddresses(2)
   const addresses = new Map([
     ['n1', one],

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { freeAddresses } from './free-addresses.ts'
 
 test(
-  'a peer that falls silent without closing its connection is given up, and is reached again when it is back',
+  'a peer that falls silent without closing its connection is disconnected, and reconnected when it is back',
   { timeout: 60_000 },
   async () => {
     const [one = '', other = ''] = await freeAddresses(2)

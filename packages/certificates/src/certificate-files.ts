@@ -131,7 +131,7 @@ export class CertificateFiles implements Credentials {
         `${certificate} has more than ${chainMax} certificates: keep only the node's certificate and its intermediate authorities`,
       )
     if (/^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(key))
-      throw new CertificateError(`${keyFile} has an encrypted key, and a node takes no passphrase: decrypt the key with "openssl pkey"`)
+      throw new CertificateError(`${keyFile} has an encrypted key, but a node cannot use a passphrase: decrypt the key with "openssl pkey"`)
     const secret = orExplain(keyFile, () => createPrivateKey(key))
     if (signatureAlgorithm(secret) === undefined)
       throw new CertificateError(
@@ -157,7 +157,7 @@ export class CertificateFiles implements Credentials {
     const usages = path.map(({ keyUsage }): readonly string[] | undefined => keyUsage)
     if (neededUsages.some((needed) => usages.some((given) => given?.includes(needed) === false)))
       throw new CertificateError(
-        `${certificate}, or its authority, is not for both servers and clients: get a certificate with the extended key usages serverAuth and clientAuth`,
+        `${certificate}, or its authority, does not allow both server and client authentication: get a certificate with the extended key usages serverAuth and clientAuth`,
       )
     const expiresAt = new Date(Math.min(...path.map(({ validTo }) => Date.parse(validTo))))
     if (expiresAt.getTime() < Date.now())

@@ -108,7 +108,7 @@ test('an existing authority is not replaced, and the authority of another cluste
   await expect(other.issue('n1', 1)).rejects.toThrow(/authority.pem is the authority of URI:synod:\/\/5e5e/)
 })
 
-test('users who have their own authority are sent to it, and are not told to replace it', async () => {
+test('errors refer users to their own authority if they have one, instead of suggesting that they replace it', async () => {
   const root = readFileSync(certificates.authority, 'utf8')
   writeFileSync(certificates.authority, await changed(root, (copy) => copy.extensions?.splice(1, 1)))
   rmSync(certificates.authorityKey)
@@ -159,7 +159,7 @@ test('a file that ends in the middle of its last certificate is not used', () =>
 })
 
 // On Linux, reading the beginning of this file always fails with EIO.
-test.skipIf(process.platform !== 'linux')('an error of the system is not blamed on the file or its permissions', () => {
+test.skipIf(process.platform !== 'linux')('a system error is not blamed on the file or its permissions', () => {
   expect(() => open({ authority: '/proc/self/mem' })).toThrow(/cannot be used \(EIO\): EIO: i\/o error, read$/)
 })
 
@@ -216,7 +216,7 @@ test('an expired authority issues no certificates', async () => {
   await expect(certificates.issue('n1', 40)).rejects.toThrow(/authority.pem expired on 20.*replace the authority/)
 })
 
-test('a certificate that comes with its issuer must still lead to the authority', async () => {
+test('a certificate that is bundled with its issuer must still chain to the authority', async () => {
   const between = await createIntermediate()
   const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
   writeFileSync(certificates.pathOf('n1'), own.certificate + between.certificate + own.key)
@@ -249,7 +249,7 @@ test('an intermediate authority is refused without its root, because TLS would a
 test.each<[string, (copy: Certificate) => void]>([
   ['has expired', (copy) => (copy.notAfter.value = new Date(copy.notBefore.value.getTime() + 1000))],
   ['was issued by an unknown authority', (copy) => (copy.issuer = new RelativeDistinguishedNames())],
-])('an authority counts although the file begins with another certificate for its key that %s', async (_, change) => {
+])('an authority is accepted even if the file begins with another certificate for its key that %s', async (_, change) => {
   const root = readFileSync(certificates.authority, 'utf8')
   writeFileSync(certificates.authority, (await changed(root, change)) + root)
   expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
@@ -340,7 +340,7 @@ test('an encrypted key is refused with the command that decrypts it', () => {
   }
 })
 
-test('a key that TLS or the passes of a node cannot use is refused, and the error lists the keys that work', () => {
+test('a key of an unsupported type is refused, and the error lists the supported types', () => {
   const own = new X509Certificate(readFileSync(certificates.pathOf('n1'))).toString()
   for (const { privateKey } of [generateKeyPairSync('ec', { namedCurve: 'secp256k1' }), generateKeyPairSync('ed448')]) {
     writeFileSync(certificates.pathOf('n1'), own + privateKey.export({ type: 'pkcs8', format: 'pem' }).toString())

@@ -25,7 +25,7 @@ test('a certificate is trusted if the authority has issued it, as long as both a
   expect(isTrusted([read(between)], [read(root)])).toBe(false)
 })
 
-test('a certificate in the middle of a chain must be that of an authority', () => {
+test('a certificate in the middle of a chain must belong to an authority', () => {
   expect(isTrusted([read(own), read(between)], [read(root)])).toBe(false)
   // `synod certificates` creates no intermediate authorities, so the test declares this certificate to be one.
   const authority = Object.defineProperty(read(between), 'ca', { value: true })
@@ -33,7 +33,7 @@ test('a certificate in the middle of a chain must be that of an authority', () =
   expect(isTrusted([read(own)], [read(root)])).toBe(false)
 })
 
-test('untrusted keys are never used, because whoever sends a chain can choose keys that take long', async () => {
+test('untrusted keys are never used, because the sender of a chain could choose keys that make verification slow', async () => {
   const strangers = await createAuthority('c', 10)
   const [one, other] = [await issue(strangers, 'between'), await issue(strangers, 'between')]
   const chain = [await issue(one, 'n1'), other, one, strangers].map(read)

@@ -150,7 +150,7 @@ function nodeFrame(messages: readonly NodeMessage[]): Bytes {
 }
 
 describe('a frame', () => {
-  test('of a client is decoded as it was encoded', () => {
+  test('from a client survives a round trip', () => {
     fc.assert(
       fc.property(fc.array(clientMessage, { minLength: 1, maxLength: 6 }), (messages) => {
         expect(readClientFrame(clientFrame(messages))).toEqual(messages)
@@ -159,7 +159,7 @@ describe('a frame', () => {
     )
   })
 
-  test('of a node is decoded as it was encoded', () => {
+  test('from a node survives a round trip', () => {
     fc.assert(
       fc.property(fc.array(nodeMessage, { minLength: 1, maxLength: 6 }), (messages) => {
         expect(readNodeFrame(nodeFrame(messages))).toEqual(messages)
@@ -182,8 +182,8 @@ describe('a frame', () => {
   })
 })
 
-describe('a writer of frames', () => {
-  test('begins an empty frame after each one, and never changes a frame that was taken', () => {
+describe('a frame writer', () => {
+  test('starts a new frame after each take, and never changes a frame that was taken', () => {
     const writer = clientFrameWriter()
     writer.add({ kind: 'cancel', request: 1 })
     const first = writer.take()
@@ -265,14 +265,14 @@ describe('malformed frames', () => {
     ['an append', { kind: 'append', request: 0, writes: [{ stream: 's', expected: 'any', records: [new Uint8Array(1)] }] }],
     ['a read', { kind: 'read', request: 0, direction: 'forward', limit: 1, consistency: 'local' }],
     ['an answer', { kind: 'appended', request: 0, position: 1, revisions: [0] }],
-    ['an end', { kind: 'refused', request: 0, code: '', message: '', details: '' }],
+    ['a refusal', { kind: 'refused', request: 0, code: '', message: '', details: '' }],
   ])('%s with request number 0, which stands for the connection', (_, message) => {
     const isNode = message.kind === 'appended' || message.kind === 'refused'
     const read = isNode ? () => readNodeFrame(nodeFrame([message])) : () => readClientFrame(clientFrame([message as ClientMessage]))
     expect(read).toThrow(MalformedError)
   })
 
-  test('any message of a request with the request number 0', () => {
+  test('any request-specific message with request number 0', () => {
     const zero = (frame: Bytes): Bytes => frame.fill(0, 1, 5)
     for (const message of client)
       if (message.kind !== 'ping') expect(() => readClientFrame(zero(clientFrame([message])))).toThrow(MalformedError)
@@ -282,12 +282,12 @@ describe('malformed frames', () => {
   })
 
   test.each([
-    ['a ping of a request', clientFrame([{ kind: 'ping' }]).with(4, 1), readClientFrame],
-    ['a pong of a request', nodeFrame([{ kind: 'pong' }]).with(4, 1), readNodeFrame],
-    ['a client’s message to a client', clientFrame([{ kind: 'ping' }]), readNodeFrame],
-    ['a node’s message to a node', nodeFrame([{ kind: 'pong' }]), readClientFrame],
+    ['a ping with a request number', clientFrame([{ kind: 'ping' }]).with(4, 1), readClientFrame],
+    ['a pong with a request number', nodeFrame([{ kind: 'pong' }]).with(4, 1), readNodeFrame],
+    ['a client message that is sent to a client', clientFrame([{ kind: 'ping' }]), readNodeFrame],
+    ['a node message that is sent to a node', nodeFrame([{ kind: 'pong' }]), readClientFrame],
     [
-      'an event of a stream that is not named',
+      'an event whose stream is not listed in its message',
       nodeFrame([{ kind: 'page', request: 1, events: [stored('s', 1)], isEnd: false }]).with(9 + 4 + 5 + 4 + 3, 1),
       readNodeFrame,
     ],
@@ -311,7 +311,7 @@ describe('malformed frames', () => {
       readClientFrame,
     ],
     [
-      'a rejection that there is not',
+      'an unknown kind of rejection',
       clientFrame([{ kind: 'reject', request: 1, generation: 1, position: 1, rejection: 'skip', reason: '' }]).with(9 + 16, 3),
       readClientFrame,
     ],
@@ -334,24 +334,21 @@ describe('malformed frames', () => {
   test.each([
     ['of a client', client.map((message) => clientFrame([message])).concat(clientFrame(client)), readClientFrame, clientFrame, 200_000, 21],
     ['of a node', node.map((message) => nodeFrame([message])).concat(nodeFrame(node)), readNodeFrame, nodeFrame, 150_000, 22],
-  ] as const)(
-    'hostile frames %s are refused or can be encoded again, and leave no memory in use',
-    (_, samples, read, write, count, seed) => {
-      const decode = (frame: Bytes): void => {
-        const messages = read(frame)
-        const again = (write as (all: readonly (ClientMessage | NodeMessage)[]) => Bytes)(messages)
-        // Re-encoding must never make a frame longer. It may make it shorter, because unused or repeated names are left
-        // out.
-        if (again.length > frame.length) throw new Error('a frame that grew')
-      }
-      const { accepted, refused, grownBytesMax } = fuzzDecoder({ samples, count, seed, decode, memory: process.memoryUsage })
-      expect(accepted).toBeGreaterThan(5_000)
-      expect(refused).toBeGreaterThan(count / 2)
-      expect(grownBytesMax).toBeLessThan(100_000_000)
-    },
-  )
+  ] as const)('hostile frames %s are refused or can be encoded again, and leak no memory', (_, samples, read, write, count, seed) => {
+    const decode = (frame: Bytes): void => {
+      const messages = read(frame)
+      const again = (write as (all: readonly (ClientMessage | NodeMessage)[]) => Bytes)(messages)
+      // Re-encoding must never make a frame longer. It may make it shorter, because unused or repeated names are left
+      // out.
+      if (again.length > frame.length) throw new Error('a frame that grew')
+    }
+    const { accepted, refused, grownBytesMax } = fuzzDecoder({ samples, count, seed, decode, memory: process.memoryUsage })
+    expect(accepted).toBeGreaterThan(5_000)
+    expect(refused).toBeGreaterThan(count / 2)
+    expect(grownBytesMax).toBeLessThan(100_000_000)
+  })
 
-  test('more entries in all lists together than a message may have', () => {
+  test('a message whose lists together have too many entries', () => {
     const many = <T>(of: T, count = entriesMax + 1): T[] => Array.from({ length: count }, () => of)
     const [item, check, empty] = [{}, { stream: 's', expected: 'any' as const }, new Uint8Array(0)]
     const write = { ...check, records: [empty] }

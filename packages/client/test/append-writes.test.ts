@@ -49,7 +49,7 @@ describe('an append to several streams', { concurrent: true }, () => {
     expect(client.status().counters.appended).toBe(2)
   })
 
-  it('throws an error for each refusal, and another one for an invalid refusal', async ({ world }) => {
+  it('throws the matching error for each refusal, and ProtocolViolationError for an invalid refusal', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes)
     const refuseWith = async (code: string, details?: string): Promise<unknown> => {
@@ -89,7 +89,7 @@ describe('an append to several streams', { concurrent: true }, () => {
     expect(nodes[0].store.stream('a')).toHaveLength(1)
   })
 
-  it('reports a refusal after an attempt in doubt only if no append can change it', async ({ world }) => {
+  it('reports a refusal after an attempt with an unknown outcome only if no append can change the refusal', async ({ world }) => {
     const refused = async (violations: readonly object[]): Promise<unknown> => {
       const nodes = await world.nodes(1)
       const client = world.client(nodes)

@@ -33,7 +33,7 @@ describe('append', () => {
     ])
   })
 
-  it('puts the appends of one turn into one frame, and those that follow their answers into another', async ({ world }) => {
+  it('sends the appends of one event loop turn in one frame, and the appends that follow their answers in another', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes)
     await client.append('first', { type: 'T', data: 0 })
@@ -165,7 +165,7 @@ describe('append', () => {
     await narrow.append('b', { type: 'T', data: 'x'.repeat(10_000) })
   })
 
-  it('is busy when too many appends wait', async ({ world }) => {
+  it('fails as busy if too many appends are waiting', async ({ world }) => {
     const nodes = await world.nodes(1)
     nodes[0].intercept = (message) => message.kind === 'append'
     const client = world.client(nodes, { appendsInFlightMax: 2, appendsWaitingMax: 3 })
@@ -264,7 +264,7 @@ describe('connect', () => {
   })
 })
 
-it("an undefined value in an event's metadata does not erase the added one", async ({ world }) => {
+it("an undefined value in an event's metadata does not erase the value from withMetadata", async ({ world }) => {
   const client = world.client(await world.nodes(1))
   await withMetadata({ a: 1, b: 2 }, () => client.append('a', { type: 'T', data: 1, metadata: { a: undefined, b: null } }))
   expect(await all(client.readStream('a'))).toMatchObject([{ metadata: { a: 1, b: null } }])

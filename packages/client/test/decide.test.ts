@@ -30,7 +30,7 @@ function take(by: string) {
 }
 
 describe('decisions on a stream', { concurrent: true }, () => {
-  it('are based on what was read, and start again if somebody else was faster', async ({ world }) => {
+  it('are based on what was read, and are retried if another append got there first', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes) as Client<SeatEvent>
     const opened = await client.decide('s', { ...seats, decide: () => [{ type: 'Opened', data: { seats: 2 } }] })
@@ -59,7 +59,7 @@ describe('decisions on a stream', { concurrent: true }, () => {
     expect(asked.map(({ visible }) => visible)).toEqual([undefined, [first], [first]])
   })
 
-  it('may lead to no events, or to an error of the caller', async ({ world }) => {
+  it("may append nothing, or fail with the decider's own error", async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes) as Client<SeatEvent>
     expect(await client.decide('s', { ...seats, decide: () => undefined })).toEqual({

@@ -35,7 +35,7 @@ describe('filters', { concurrent: true }, () => {
     expect(await read(tagged, { from: 1000n })).toEqual([])
   })
 
-  it('are answered by a query, which says how far it has looked', async ({ world }) => {
+  it('can be passed to query, which also returns the position up to which it searched', async ({ world }) => {
     const client = world.client(await world.nodes(1))
     const filter = { items: [{ tags: ['ten'] }] }
     expect(await client.query(filter)).toEqual({ events: [], position: 0n, isEnd: true })

@@ -183,7 +183,7 @@ describe('calls', { concurrent: true }, () => {
     expect(nodes[0].handshakes).toBe(0)
   })
 
-  it('throw an error for each refusal', async ({ world }) => {
+  it('throw the matching error for each refusal', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes)
     let code = ''
@@ -432,7 +432,7 @@ describe('consuming', { concurrent: true }, () => {
     expect(kinds.indexOf('cancel')).toBeGreaterThan(kinds.indexOf('acknowledge'))
   })
 
-  it('leaves even if it is told twice while it waits for the outcome of an acknowledgement', async ({ world }) => {
+  it('leaves even if return() is called twice while an acknowledgement is pending', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
     dispatcher.settles = false
@@ -460,7 +460,7 @@ describe('consuming', { concurrent: true }, () => {
     expect(taken.map(({ value }) => `${value?.event.position}${value?.event.type}`)).toEqual(['1A', '1B', '2A', '2B'])
   })
 
-  it('tells the node which event has begun before it returns the event, and nothing about waiting events', async ({ world }) => {
+  it('reports an event as begun before returning it, and does not report waiting events', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
     const client = world.client(nodes)
@@ -568,7 +568,7 @@ describe('handling', { concurrent: true }, () => {
     await until(() => expect(dispatcher.acknowledged).toEqual([257]))
   })
 
-  it('handles another partition, however many events earlier generations have left behind handlers that hang', async ({ world }) => {
+  it('handles another partition, however many events from earlier generations wait behind hung handlers', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
     const hang = new Promise<void>(() => {})
@@ -816,7 +816,7 @@ describe('handling', { concurrent: true }, () => {
     await expect(handling).rejects.toThrow('enough')
   })
 
-  it('handles an event that has taken the position of a lost one, whose acknowledgement came too late', async ({ world }) => {
+  it('handles a new event at the position of a lost event whose acknowledgement came too late', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
     dispatcher.settles = false

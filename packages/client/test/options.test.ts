@@ -69,7 +69,7 @@ describe('the client refuses', () => {
   })
 })
 
-it('connect does not repeat a connection string, which may contain a password', () => {
+it('connect does not quote a connection string in its error, because it may contain a password', () => {
   expect(() => connect('esdb://admin:secret@host' as never)).toThrow(/^(?!.*secret).*nodes/)
   for (const node of [
     'esdb://admin:secret@host',

@@ -10,7 +10,7 @@ function fill(node: ScriptedNode, stream: string, count: number): void {
 }
 
 describe('reading', { concurrent: true }, () => {
-  it('requires every event that it has received for later pages, because a node that lags may answer them', async ({ world }) => {
+  it('raises atLeast for later pages to cover the events received, because a lagging node may answer', async ({ world }) => {
     const nodes = await world.nodes(1)
     fill(nodes[0], 'a', 300)
     await all(world.client(nodes).readStream('a', { direction: 'backward', consistency: 'local', atLeast: 7n }))
@@ -96,7 +96,7 @@ describe('reading', { concurrent: true }, () => {
   it.for([
     { options: {}, isEnd: false },
     { options: { filter: {} }, isEnd: true },
-  ])('does not use a page that lacks the position considered: %j', async ({ options, isEnd }, { world }) => {
+  ])('discards a page that does not say which position was last considered: %j', async ({ options, isEnd }, { world }) => {
     const nodes = await world.nodes(1)
     nodes[0].intercept = (message, connection) => {
       if (message.kind === 'read') connection.send({ kind: 'page', request: message.request, events: [], isEnd })

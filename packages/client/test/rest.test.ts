@@ -63,7 +63,7 @@ it('a load balancer is dialled again if it has chosen a node that does not serve
   expect(await appended).toMatchObject({ position: 1n })
 })
 
-it('a node is not mistaken for a load balancer if it spells its URL differently', async ({ world }) => {
+it('a node is not mistaken for a load balancer if it reports its URL in a different case', async ({ world }) => {
   const [node] = await world.nodes(1)
   node.isServing = false
   node.members = [

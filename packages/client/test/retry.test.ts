@@ -61,7 +61,7 @@ it('does not let another server take the port of a scripted node that was killed
 })
 
 describe('finding nodes', { concurrent: true }, () => {
-  it('finds the leader, whichever node was named', async ({ world }) => {
+  it('finds the leader, whichever node the client was given', async ({ world }) => {
     const nodes = await world.nodes(3)
     const client = world.client([nodes[2]!])
     await client.append('a', event)
@@ -253,7 +253,7 @@ describe('retrying', { concurrent: true }, () => {
     expect(follower!.messages('append')).toHaveLength(1)
   })
 
-  it('avoids a leader that has lost a request, even if it greets on a new connection', async ({ world }) => {
+  it('avoids a leader that has lost a request, even after reconnecting to it', async ({ world }) => {
     const [leader] = await world.nodes(2)
     leader.intercept = (message, connection) => {
       if (message.kind === 'append') connection.socket.close(1013)
@@ -375,7 +375,7 @@ describe('when the time is up', { concurrent: true }, () => {
     expect(node.messages('cancel')).toHaveLength(1)
   })
 
-  it('is unknown if one attempt was in doubt, although the nodes were busy afterwards', async ({ world }) => {
+  it('says that the outcome is unknown if one attempt may have succeeded, even if the nodes were busy afterwards', async ({ world }) => {
     const [node] = await world.nodes(1)
     const client = world.client([node], { appendTimeout: 600 })
     let tries = 0
@@ -387,7 +387,7 @@ describe('when the time is up', { concurrent: true }, () => {
     expect(tries).toBeGreaterThan(2)
   })
 
-  it('reports a refusal after an attempt in doubt only if the refusal is final', async ({ world }) => {
+  it('reports a refusal after an attempt with an unknown outcome only if the refusal is final', async ({ world }) => {
     const [node] = await world.nodes(1)
     const client = world.client([node])
     await client.append('a', [event, event, event])

@@ -15,7 +15,7 @@ function withSchemas<S extends EventSchemas>(nodes: readonly ScriptedNode[], opt
 }
 
 describe('events declared as a union', () => {
-  it('have their types', async ({ world }) => {
+  it('are typed in appends and reads', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes) as Client<CourseEvent>
     await client.append('c', { type: 'CourseOpened', data: { seats: 2 } })
@@ -41,7 +41,7 @@ describe('events declared as a union', () => {
     expectTypeOf(() => connect<CourseEvent>({ nodes: [] })).returns.toEqualTypeOf<Client<CourseEvent>>()
   })
 
-  it('can only have data that is the same when it is read', () => {
+  it('can only have data that survives a round trip', () => {
     interface Tree {
       readonly name: string
       readonly parts?: readonly Tree[]
@@ -89,7 +89,7 @@ describe('events declared as a union', () => {
     await client.query({ items: [{ types: ['CourseClosed'] }] })
   })
 
-  it('have their types in decisions, appends to several streams and groups', async ({ world }) => {
+  it('are typed in decisions, appends to several streams and groups', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes) as Client<CourseEvent>
     const evolve = (free: number, event: RecordedEvent<CourseEvent>): number =>
@@ -197,7 +197,7 @@ describe('events declared as schemas', () => {
     expect(await all(reviving.readStream('t'))).toMatchObject([{ data: at }])
   })
 
-  it('are checked when they are read, and the error contains the place of the event', async ({ world }) => {
+  it('are checked when they are read, and the error says which event failed', async ({ world }) => {
     const nodes = await world.nodes(1)
     const open = world.client(nodes)
     await open.append('c', [
@@ -308,7 +308,7 @@ describe('events of older releases', () => {
     }
   })
 
-  it('are not requested one by one if they are left out', async ({ world }) => {
+  it('are not fetched one at a time if upcasting drops them', async ({ world }) => {
     const nodes = await world.nodes(1)
     const viewed = Array.from({ length: 300 }, () => ({ type: 'PageViewed', data: null }))
     const left = ['ada', 'alan', 'grace'].map((data) => ({ type: 'StudentLeft', data }))
@@ -322,7 +322,7 @@ describe('events of older releases', () => {
     expect((await client.query({}, { from: position + 1n })).events).toMatchObject([{ data: 'grace' }])
   })
 
-  it('are not repeated in part after a notice of a node that does not have the split event yet', async ({ world }) => {
+  it('do not repeat a part of a split event after a notice from a node that does not have the event yet', async ({ world }) => {
     const nodes = await world.nodes(1)
     const old = world.client(nodes)
     await old.append('s', { type: 'T', data: null })
@@ -337,7 +337,7 @@ describe('events of older releases', () => {
     expect(await first(notice.checkpoint)).toMatchObject({ event: { type: 'Second' } })
   })
 
-  it('still show that a decision was made, even if they are left out', async ({ world }) => {
+  it('still show that a decision was made, even if the client drops or skips them', async ({ world }) => {
     const nodes = await world.nodes(1)
     await using dropping = connect({ nodes: [nodes[0].url], upcast: { Paid: {} } })
     await using skipping = withSchemas(nodes, { events: { Opened: z.null() }, undeclared: 'skip' })
@@ -354,7 +354,7 @@ describe('events of older releases', () => {
     }
   })
 
-  it('can only become current events', () => {
+  it('can only be upcast to declared types', () => {
     const nodes = ['http://127.0.0.1:1']
     // The compiler refuses each of these functions, except the last.
     const wrong = [

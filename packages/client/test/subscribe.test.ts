@@ -138,7 +138,7 @@ describe('subscribing', { concurrent: true }, () => {
     await iterator.return?.()
   })
 
-  it('says in each message where to resume, and names the log and the event', async ({ world }) => {
+  it('gives each message a checkpoint with the identity of the log and the fingerprint of the event', async ({ world }) => {
     const nodes = await world.nodes(1)
     fill(nodes[0], 'a', 3)
     const client = world.client(nodes)
@@ -354,7 +354,7 @@ describe('subscribing', { concurrent: true }, () => {
     expect(nodes.every((node) => node.messages('subscribe').length > 0)).toBe(true)
   })
 
-  it('delivers the events that were in order, and then reports a node that goes back', async ({ world }) => {
+  it('delivers the events that were in order, and then reports a node that sends an earlier position', async ({ world }) => {
     const nodes = await world.nodes(1)
     fill(nodes[0], 'a', 10)
     const wrong: ((node: ScriptedNode, request: number, connection: ScriptedConnection) => void)[] = [

@@ -42,7 +42,7 @@ describe('a token', { concurrent: true }, () => {
     }
   })
 
-  it('that is refused makes requests fail even if a firewall keeps all other addresses silent', async ({ world }) => {
+  it('that is refused makes requests fail even if all other nodes are silent, as behind a firewall', async ({ world }) => {
     const nodes = await world.nodes(5)
     nodes[0].tokens = ['good']
     for (const node of nodes.slice(1)) node.greets = false
@@ -50,7 +50,7 @@ describe('a token', { concurrent: true }, () => {
     expect(await rejection(client.append('a', event))).toBeInstanceOf(UnauthenticatedError)
   })
 
-  it('that one node refuses is enough if another node, which has failed before, is slow to accept it', async ({ world }) => {
+  it('that one node refuses still works if another node, which has failed before, is slow to accept it', async ({ world }) => {
     const [refusing, slow] = await world.nodes(2)
     refusing.tokens = ['other']
     slow!.greets = false
@@ -65,7 +65,7 @@ describe('a token', { concurrent: true }, () => {
     await appended
   })
 
-  it('that only some nodes accept is enough', async ({ world }) => {
+  it('that only some nodes accept still works', async ({ world }) => {
     const nodes = await world.nodes(3)
     nodes[0].tokens = nodes[1]!.tokens = ['other']
     await world.client(nodes, { token: 'good' }).append('a', event)
@@ -83,7 +83,7 @@ describe('a token', { concurrent: true }, () => {
     expect(error).toMatchObject({ outcomeUnknown: true, cause: expect.any(UnauthenticatedError) })
   })
 
-  it('that a function cannot provide is reported like any other problem', async ({ world }) => {
+  it('function that fails is reported in the error of the request', async ({ world }) => {
     const [node] = await world.nodes(1)
     for (const reason of [new Error('the vault is sealed'), 'the vault is sealed', undefined]) {
       const client = world.client([node], { token: () => Promise.reject(reason as Error), appendTimeout: 1000 })
@@ -118,13 +118,13 @@ describe('a token', { concurrent: true }, () => {
   })
 })
 
-it('an address with a password is refused, and the error does not repeat it', () => {
+it('an address with a password is refused, and the error does not reveal the password', () => {
   const connecting = (): unknown => connect({ nodes: ['https://ada:lovelace@proxy.example'] })
   expect(connecting).toThrow(/proxy\.example contains a user name or a password.*pass a token/)
   expect(connecting).not.toThrow(/lovelace/)
 })
 
-it('a client that only got encrypted addresses uses no others', () => {
+it('a client that was given only https addresses ignores http addresses', () => {
   const members = [
     { id: 'n1', url: 'http://10.0.0.1:2113' },
     { id: 'n2', url: 'https://10.0.0.2:2113' },

@@ -90,7 +90,7 @@ describe('values are decoded as they were encoded', () => {
     },
   )
 
-  test('name returns the same text as string, whatever names were read before', () => {
+  test('`name` returns the same text as `string`, regardless of which names were read before', () => {
     // There are more names than the cache can hold. The UTF-8 bytes of `é` equal the character codes of `Ã©`, so the
     // cache could confuse the two.
     const names = Array.from({ length: 20_000 }, (_, number) => [`s-${number}`, `é${number}`, `Ã©${number}`]).flat()
@@ -140,7 +140,7 @@ describe('values that cannot be encoded are refused', () => {
     expect(new ByteWriter()[kind](max).length).toBeGreaterThan(0)
   })
 
-  test('text with a lone surrogate, of which nothing is written', () => {
+  test('text with a lone surrogate, before any of it is written', () => {
     for (const text of ['\uD800', 'a\uDC00b', '\uDC00\uD800']) {
       const writer = new ByteWriter().u8(7)
       expect(() => writer.string(text)).toThrow(RangeError)
@@ -150,7 +150,7 @@ describe('values that cannot be encoded are refused', () => {
 })
 
 describe('hostile bytes only cause a MalformedError', () => {
-  test('every incomplete sequence', () => {
+  test('input that is truncated at any byte', () => {
     fc.assert(
       fc.property(fc.array(field, { minLength: 1, maxLength: 12 }), (fields) => {
         const bytes = encode(fields)

@@ -13,7 +13,7 @@ test('hostile bytes depend only on the seed, and are of many kinds', () => {
   expect(new Set(hexes(1)).size).toBeGreaterThan(400)
 })
 
-test('hostile bytes do not change the samples, which may be empty, or a Buffer', () => {
+test('generating hostile bytes leaves the samples unchanged, even if a sample is empty or a Buffer', () => {
   const before = bytesToHex(sample)
   const buffer = Buffer.from(sample)
   for (const _ of hostileBytes([sample, buffer, new Uint8Array(0)], 2000, 3));
@@ -29,7 +29,7 @@ describe('a decoder', () => {
     reader.end()
   }
 
-  test('that refuses what it should passes the test', () => {
+  test('that refuses malformed input passes the test', () => {
     const { accepted, refused, grownBytesMax } = fuzzDecoder({
       samples: [sample],
       count: 20_000,
@@ -52,7 +52,7 @@ describe('a decoder', () => {
     )
   })
 
-  test('that keeps its input is revealed by its memory', () => {
+  test('that leaks memory is detected by its memory growth', () => {
     const kept: Uint8Array[] = []
     const keeping = (): void => void kept.push(new Uint8Array(20_000))
     const { grownBytesMax } = fuzzDecoder({ samples: [sample], count: 10_000, seed: 6, decode: keeping, memory: process.memoryUsage })

@@ -39,7 +39,7 @@ test('every message is decoded as it was encoded', () => {
   )
 })
 
-test('hostile bytes are refused as malformed, or decode to a possible message', () => {
+test('hostile bytes are refused as malformed, or decode to a valid message', () => {
   const samples = fc.sample(message, { numRuns: 60, seed: 1 }).map((sent) => codec.encode(sent))
   const report = fuzzDecoder({
     samples,
@@ -52,7 +52,7 @@ test('hostile bytes are refused as malformed, or decode to a possible message', 
   expect(report.accepted).toBeGreaterThan(1_000)
 })
 
-test('a missing ballot, a ballot of a stranger, and index 0 are malformed', () => {
+test('a missing ballot, a non-member’s ballot, and index 0 are malformed', () => {
   const at = { round: 1, node: 'n3', boot: 1 }
   const bytes = codec.encode({ kind: 'accepted', ballot: at, index: 2 }).slice()
   expect(codec.decode(bytes)).toBeDefined()

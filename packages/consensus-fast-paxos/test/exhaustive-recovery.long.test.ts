@@ -18,7 +18,7 @@ test('bug 24: with five members, one fast and one classic round never choose two
   expect(states).toBeGreaterThan(5_000)
 }, 1_200_000)
 
-test('bug 24: a recovery that chooses freely too soon is found', () => {
+test('bug 24: the search finds a violation if recovery ignores earlier votes', () => {
   const isFreeTooSoon = { recover: () => undefined }
   expect(searchRecovery(3, isFreeTooSoon).violation).toBeDefined()
   expect(searchRecovery(4, isFreeTooSoon).violation).toBeDefined()

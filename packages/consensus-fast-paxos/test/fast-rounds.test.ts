@@ -121,7 +121,7 @@ test('abandoned offers that may still be decided count towards the limit, so the
   expect(proposed.size).toBe(5)
 })
 
-test('an untouched slot is closed with a no-op, and the slot of a dead node with the entry that was decided', () => {
+test('after a node dies, its decided entry is kept, and a slot in which only it voted is closed with a no-op', () => {
   const lab = new FastLab()
   lab.node('n3').offer(value('a'))
   lab.flow(({ message }) => message.kind === 'accept' || message.kind === 'accepted')

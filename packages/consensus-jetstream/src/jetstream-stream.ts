@@ -162,8 +162,8 @@ export class JetstreamStream {
       const servers =
         this.#replicas === 1
           ? 'a NATS server with JetStream'
-          : `${this.#replicas} NATS servers in one cluster, with JetStream and enough storage`
-      throw asSequencerError(error, `the stream ${this.name} with ${this.#replicas} replicas cannot be created: it needs ${servers}`)
+          : `${this.#replicas} NATS servers in one cluster (one for each replica), with JetStream and enough storage`
+      throw asSequencerError(error, `the stream ${this.name} cannot be created: it needs ${servers}`)
     })
   }
 }

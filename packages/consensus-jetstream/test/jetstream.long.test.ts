@@ -83,7 +83,7 @@ describe('three NATS servers', () => {
       for (const entry of large) expect(delivered.some((one) => Buffer.from(one.entry).equals(entry))).toBe(true)
   })
 
-  test('continues with a node down, which catches up when it is back', async () => {
+  test('the cluster continues while a node is down, and the node catches up when it is back', async () => {
     await open()
     await nodes.decide('n1', '0')
     await nodes.crash('n3')
@@ -119,7 +119,7 @@ describe('three NATS servers', () => {
     await nodes.agree(texts)
   }, 180_000)
 
-  test('the nodes notice a stopped server and leave it', async () => {
+  test('the nodes notice a stopped server and switch to another', async () => {
     await open()
     // n1 is connected to the first server.
     nats.signal(0, 'SIGSTOP')
@@ -189,7 +189,7 @@ describe('the stream', () => {
     await nodes.agree(['a'])
   })
 
-  test('is not used if somebody has changed its limits', async () => {
+  test('is not used if its limits have been changed', async () => {
     await open()
     const { manager, close } = await connected()
     const name = streamName(nodes.configuration)
@@ -202,7 +202,7 @@ describe('the stream', () => {
   })
 })
 
-describe('a NATS server that does not speak for the stream', () => {
+describe('a NATS server that is not authoritative for the stream', () => {
   useThreeServers()
   beforeEach(async () => {
     await open()
@@ -231,7 +231,7 @@ describe('a NATS server that does not speak for the stream', () => {
     await nodes.agree(['a', 'b', 'c'])
   }, 180_000)
 
-  test('a replica that is cut off and cannot open its copy does not break the epoch, and the node leaves it', async () => {
+  test('a replica that is cut off and cannot open its copy does not break the epoch, and the node switches servers', async () => {
     const damaged = (await followers())[0]!
     const name = streamName(nodes.configuration)
     await nats.kill(damaged)
@@ -249,7 +249,7 @@ describe('a NATS server that does not speak for the stream', () => {
     await nodes.agree(['a', 'b'])
   }, 180_000)
 
-  test('a leader that has lost its majority is not believed if it reports too few messages', async () => {
+  test('a leader that has lost its majority is not trusted if it reports too few messages', async () => {
     const name = streamName(nodes.configuration)
     const others = await followers()
     await using connection = await connect({ servers: nats.servers.filter((_, at) => !others.includes(at)) })
@@ -290,7 +290,7 @@ describe('one NATS server', () => {
     await nodes.agree(['a', 'b'])
   })
 
-  test('that has had no leader for a while still gets time for a short outage before the stream is created', async () => {
+  test('that has had no leader for a while can still have a short outage without failing the creation of the stream', async () => {
     const [port, routePort] = [await freePort(), await freePort()]
     const cluster = { name: 'synod', port: routePort, routes: [`nats://127.0.0.1:${routePort}`] }
     await using leaderless = await startNats({ port, jetstream: true, cluster })
@@ -303,7 +303,7 @@ describe('one NATS server', () => {
     expect(await outcome).toBe('created')
   })
 
-  test('that runs without JetStream is left for the next server', async () => {
+  test('that runs without JetStream is skipped in favour of the next server', async () => {
     await using plain = await startNats()
     vi.stubEnv('NATS_URL', `${plain.url},nats://${one.servers[0]}`)
     nodes = new LogletNodes(loglet({ replicas: 1 }), 1)
@@ -400,7 +400,7 @@ describe('one NATS server', () => {
       .toMatch(/the stream refuses messages: Permissions Violation for Publish to "synod-/)
   })
 
-  test('that grants the permission for answers while the node is connected has its refusals reported', async () => {
+  test('can grant the permission for answers to a connected node, which then reports refused messages', async () => {
     const credentials = { user: 'u', password: 'p', subjects: ['$JS.>', '*'] }
     await using strict = await startNats({ name: 'strict', jetstream: true, credentials })
     vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)

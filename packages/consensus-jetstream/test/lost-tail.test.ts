@@ -98,7 +98,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await cluster.until(() => cluster.members.every((id) => /not the one that was read before/.test(why(id) ?? '')))
   })
 
-  test('nodes notice that it was created again', async () => {
+  test('nodes notice that the stream was recreated', async () => {
     await open(durability)
     await decide('n1', 'a')
     await everywhere(1)
@@ -108,7 +108,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     )
   })
 
-  test('a node that was away notices that it was purged', async () => {
+  test('a node that was away notices that the stream was purged', async () => {
     await open(durability)
     await cluster.crash('n3')
     await decide('n1', 'a', 'b', 'c')
@@ -136,7 +136,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await decide('n3', 'e')
   })
 
-  test('if every replica lacks a message, the node is unavailable until it gives up, and keeps what came before', async () => {
+  test('if every replica lacks a message, the node is unavailable until it gives up, and keeps the earlier entries', async () => {
     await open(durability)
     await cluster.crash('n3')
     await decide('n1', 'a', 'b', 'c')

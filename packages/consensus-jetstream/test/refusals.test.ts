@@ -13,7 +13,7 @@ test.each([
   ['{"stream":"synod","seq":7}', undefined],
   ['{"error":null}', undefined],
   ['{"error":"unknown request"}', undefined],
-])('only an error of JetStream counts as a refusal of a published message: %s', (text, why) => {
+])('only a JetStream error counts as a refusal of a published message: %s', (text, why) => {
   expect(refusalIn({ json: (): unknown => JSON.parse(text) } as Msg)).toBe(why)
 })
 

@@ -45,7 +45,7 @@ export function parseSettings(options: unknown): Settings {
   if (settings.heldBytesMax < settings.windowBytesMax) throw new RangeError('paxos option heldBytesMax must be at least windowBytesMax')
   if (mode === 'multi' && settings.heldBytesMax > heldMebibytesMax * 2 ** 20)
     throw new RangeError(
-      `paxos option heldBytesMax (${settings.heldBytesMax}) must be at most ${heldMebibytesMax} MiB, because more could block every election`,
+      `paxos option heldBytesMax (${settings.heldBytesMax}) must be at most ${heldMebibytesMax} MiB, because a larger value could block every election`,
     )
   return { ...settings, mode }
 }

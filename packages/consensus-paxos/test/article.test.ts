@@ -128,7 +128,7 @@ test('a read repairs up to the highest index that a quorum has seen accepted', (
   expect(lab.decided(101)).toBe('v101')
 })
 
-test('an entry that was accepted but not decided is decided in the end, even if nobody asks', () => {
+test('an entry that was accepted but not decided is eventually decided, even without a read', () => {
   const lab = article()
   lab.flow()
   lab.node('n3').offer(value('v101'))

@@ -87,7 +87,7 @@ test('an incomplete message, or one with additional bytes, is malformed', () => 
   )
 })
 
-test('any other bytes that can be decoded are a possible message', () => {
+test('arbitrary bytes are either refused or decode to a valid message', () => {
   const mutated = fc.tuple(message, fc.nat(), fc.nat({ max: 255 })).map(([sent, at, byte]) => {
     const bytes = codec.encode(sent).slice()
     bytes[at % bytes.length] = byte
@@ -102,7 +102,7 @@ test('any other bytes that can be decoded are a possible message', () => {
   )
 })
 
-test('a stranger’s ballot, index 0, and indexes out of order are malformed', () => {
+test('a non-member’s ballot, index 0, and indexes out of order are malformed', () => {
   const bytes = codec.encode({
     kind: 'accept',
     ballot: { round: 1, node: 'n3', boot: 1 },

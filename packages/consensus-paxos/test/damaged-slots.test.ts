@@ -75,7 +75,7 @@ test('a node that has to apply damaged slots when it starts repairs them, and me
   for (const id of cluster.members) expect(await cluster.wait(read(id))).toEqual(right)
 })
 
-test('a slot that no peer can provide is refused, and can be read once a peer is back', async () => {
+test('reading a damaged slot fails while no peer can provide it, and succeeds once a peer is back', async () => {
   await filled()
   const right = await cluster.wait(read('n1'))
   await cluster.crash('n2')
@@ -288,7 +288,7 @@ test('a slot that no peer could provide is forgotten once it is reclaimed, so th
 })
 
 // The snapshot's state may be older than the peer's, so it may still need parts that the peer has already dropped.
-test('a snapshot is given up if kept parts were fetched from a peer while it was taken, and the next one succeeds', async () => {
+test('a snapshot fails if kept parts are fetched from a peer while it is being taken, and the next one succeeds', async () => {
   await filled({ pieceBytes: 1024 })
   await reclaim('n2')
   damage('n2', [4])

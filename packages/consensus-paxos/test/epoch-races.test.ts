@@ -44,7 +44,7 @@ describe('a node seals an epoch, begins the next one, and dies before any other 
     [4, true],
     [5, true],
     [300, false],
-  ])('after %i ms, answers arrive: %s', async (hearingMs, answers) => {
+  ])('the others reach the next epoch (crash after %i ms, answers arrive: %s)', async (hearingMs, answers) => {
     const { others } = await sealedByOne(hearingMs, answers)
     await cluster.until(() => others.every((id) => cluster.node(id).log.status().epoch === 2), 5000)
     expect(await cluster.propose(others[0]!, 'on')).toMatchObject({ kind: 'answered', output: 1 })
@@ -188,7 +188,7 @@ test('a node that has applied abandoned entries reports this, and does not get i
   await cluster.until(() => cluster.node('n2').list.join() === 'on')
 })
 
-test('if the last survivor was restarted, it ends the epoch after everything that it has, including what it had applied', async () => {
+test('a restarted last survivor keeps all its entries when it ends the epoch, including those that it had applied', async () => {
   cluster = await LogCluster.open()
   const bodies = numbers(9)
   for (const body of bodies) await cluster.propose('n2', body)
@@ -202,7 +202,7 @@ test('if the last survivor was restarted, it ends the epoch after everything tha
   expect(await cluster.propose('n1', '10')).toMatchObject({ kind: 'answered', output: 10 })
 })
 
-test('if the last survivor had begun a round without an answer, an entry that it only promised is not in the log', async () => {
+test('if the last survivor only got as far as a promise, its pending command is executed once after the forced end', async () => {
   cluster = await LogCluster.open({ mode: 'basic' })
   await cluster.converge()
   for (const id of ['n2', 'n3']) await cluster.crash(id)
@@ -243,7 +243,7 @@ test('a node with a slow disk can end an epoch by force, and no other node begin
   await cluster.converge()
 })
 
-test('a forced end is refused if another change ends the epoch first, and keeps the members that were named', async () => {
+test('a forced end is refused, and removes no members, if another change ends the epoch first', async () => {
   cluster = await LogCluster.open()
   await cluster.converge()
   const leader = cluster.node('n1').log.status().leader!

@@ -53,7 +53,7 @@ async function loseMajority(undecided: number): Promise<Survivors> {
   return { former, voter: voter!, lost }
 }
 
-test('forced at the voter that was not the leader', async () => {
+test('an end forced at the voter that was not the leader keeps the acknowledged entry', async () => {
   const { former, voter, lost } = await loseMajority(1)
   await force(voter, [...lost, former])
   await cluster.until(() => cluster.node(voter).list.length > 0)
@@ -65,7 +65,7 @@ test.each([
   ['former', 2],
   ['voter', 1],
   ['voter', 2],
-] as const)('forced at the %s, where the previous leader has %i undecided slots', async (asked, undecided) => {
+] as const)('an end forced at the %s keeps acknowledged data (old leader: %i undecided slots)', async (asked, undecided) => {
   const survivors = await loseMajority(undecided)
   const { former, voter, lost } = survivors
   await force(survivors[asked], lost)
@@ -74,7 +74,7 @@ test.each([
   for (const id of [former, voter]) expect(cluster.node(id).list[0]).toBe('acknowledged')
 })
 
-test.each(['n1', 'n2'])('all survivors were restarted, and only n2 has the last entry: forced at %s', async (asked) => {
+test.each(['n1', 'n2'])('an end forced at %s keeps an entry that only n2 has, after all survivors restarted', async (asked) => {
   cluster = await LogCluster.openFive()
   await cluster.converge()
   await cluster.crash('n1')
@@ -88,7 +88,7 @@ test.each(['n1', 'n2'])('all survivors were restarted, and only n2 has the last 
 })
 
 test.each(['n1', 'n3'])(
-  'after a restart, the last entry cannot be applied, and nobody knows what was acknowledged last: forced at %s',
+  'an end forced at %s keeps the last acknowledged entry, although no restarted node knows that it was decided',
   async (asked) => {
     cluster = await LogCluster.open()
     for (const body of ['1', '2', '3']) await cluster.propose('n1', body)

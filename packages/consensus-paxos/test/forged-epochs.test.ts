@@ -59,7 +59,7 @@ test('a node ignores frames of an earlier epoch from a node that only its transp
   expect(await cluster.propose('n1', 'on')).toMatchObject({ kind: 'answered' })
 })
 
-test('a node that was told of an epoch that does not exist still follows the others into the real one', async () => {
+test('a node that has heard of a forged epoch still follows the others into the real one', async () => {
   await cluster.crash('n3')
   await cluster.change('n1', { kind: 'switch', protocol: 'paxos', protocolOptions: 'basic' })
   await cluster.start('n3')

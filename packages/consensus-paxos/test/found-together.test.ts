@@ -44,7 +44,7 @@ describe('founding together', () => {
     await serving()
   })
 
-  test('nothing is founded while a member is missing', async () => {
+  test('no cluster is founded while a member is missing', async () => {
     cluster = new LogCluster({ foundsTogether: true })
     await startAll('n1', 'n2')
     await cluster.scheduler.run(60_000)
@@ -55,7 +55,7 @@ describe('founding together', () => {
     await serving()
   })
 
-  test('nothing is founded while the configs differ', async () => {
+  test('no cluster is founded while the configs differ', async () => {
     cluster = new LogCluster({ foundsTogether: true })
     for (const id of ['n1', 'n2', 'n3']) await cluster.wait(cluster.startEmpty(id, id === 'n2' ? ['n1', 'n2'] : undefined))
     await cluster.scheduler.run(60_000)
@@ -63,7 +63,7 @@ describe('founding together', () => {
     expect(why('n1')).toMatch(/n2 says: its config has a different list of peers: n1,n2 instead of n1,n2,n3/)
   })
 
-  test('nothing is founded if a member knows that its store was not always empty', async () => {
+  test('no cluster is founded if a member detects that it has lost its store', async () => {
     cluster = new LogCluster({ foundsTogether: true })
     await startAll('n3')
     await cluster.crash('n3')

@@ -62,7 +62,7 @@ describe('bug 16: a command that is offered again is executed once, in whichever
   })
 })
 
-test.each(modes)('bug 18: a snapshot and the log fit together, wherever around the boundary a node was left behind (%s)', async (mode) => {
+test.each(modes)('bug 18: a node catches up whether it stopped before, at or after the last reclaimed slot (%s)', async (mode) => {
   const distances = new Set<number>()
   for (let first = 8; first < 20; first++) {
     cluster = await LogCluster.open({ mode, pieceBytes })
@@ -119,7 +119,7 @@ test.each(modes)(
 
 describe('bug 20: changes to the members', () => {
   test.each([0, 1, 2, 3, 5, 8, 13])(
-    'bug 20: two at once, the second %i ms later, while the leader crashes, both take effect',
+    'bug 20: two concurrent changes, %i ms apart, both take effect although the leader crashes',
     async (ms) => {
       cluster = await LogCluster.open()
       await cluster.propose('n1', '1')
@@ -159,7 +159,7 @@ describe('bug 20: changes to the members', () => {
   )
 
   test.each(modes.flatMap((mode) => [0, 1, 2, 3, 5].map((ms) => ({ mode, ms }))))(
-    'bug 20: two that are asked for $ms ms apart: the one that comes second keeps what the first one made ($mode)',
+    'bug 20: if two changes are requested $ms ms apart, the second does not undo the first ($mode)',
     async ({ mode, ms }) => {
       cluster = await LogCluster.open({ mode })
       const changed = cluster.change('n1', { ...add('n2'), url: 'http://elsewhere/2' })

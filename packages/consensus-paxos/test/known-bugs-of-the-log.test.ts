@@ -87,7 +87,7 @@ describe('bug 16: a command is executed at most once', () => {
   const moments = [0, 1, 2, 3, 4, 5, 8, 40]
   const cases = moments.flatMap((ms) => (['multi', 'basic'] as const).map((mode) => ({ mode, ms })))
 
-  test.each(cases)('bug 16: $mode, offered again because the leader crashed $ms ms later', async ({ mode, ms }) => {
+  test.each(cases)('bug 16: $mode, when the leader crashes after $ms ms and it is offered again', async ({ mode, ms }) => {
     cluster = await LogCluster.open({ mode })
     await cluster.propose('n1', 'before')
     const leader = cluster.node('n1').log.status().leader ?? 'n1'
@@ -101,7 +101,7 @@ describe('bug 16: a command is executed at most once', () => {
     for (const id of cluster.members) expect(cluster.node(id).list).toEqual(['before', 'again'])
   })
 
-  test.each(cases)('bug 16: $mode, its own node crashed $ms ms later, and continues with other commands', async ({ mode, ms }) => {
+  test.each(cases)('bug 16: $mode, when its proposer crashes after $ms ms and then proposes other commands', async ({ mode, ms }) => {
     cluster = await LogCluster.open({ mode })
     const proposer = cluster.node('n1').log.status().leader ?? 'n1'
     for (const body of ['1', '2', '3']) await cluster.propose(proposer, body)
@@ -119,7 +119,7 @@ describe('bug 16: a command is executed at most once', () => {
   })
 })
 
-describe('bug 17: the log determines what was executed before, not a clock', () => {
+describe('bug 17: the log, not a clock, determines whether a command was already executed', () => {
   /** The clock of n2 is a day ahead and runs a tenth too fast. The clock of n3 runs a tenth too slow. */
   const clocks = { n1: { rate: 1, offsetMs: 0 }, n2: { rate: 1.1, offsetMs: 86_400_000 }, n3: { rate: 0.9, offsetMs: 0 } }
 

@@ -39,7 +39,7 @@ test('bug 1: the next leader fills a gap that a leader left behind, and then the
 })
 
 describe('bug 2: a promise', () => {
-  test('reports decided slots and accepted entries, and no slot below them as free', () => {
+  test('reports the decided prefix and the accepted entries, so that no decided slot appears free', () => {
     const lab = new Lab({}, ['n1', 'n2', 'n3'], 3)
     lab.inject('n1', 'n2', { kind: 'accept', ballot: ballot(5, 'n1'), commit: 3, slots: [{ index: 5, entry: value('five') }] })
     lab.sync()
@@ -109,7 +109,7 @@ test.each(['multi', 'basic'])('bug 4: %s, accepting raises the promise, even aft
   }
 })
 
-test.each(['multi', 'basic'])('bug 5: %s, nothing that a crash can undo was sent', (mode) => {
+test.each(['multi', 'basic'])('bug 5: %s, a node sends nothing that a crash can undo', (mode) => {
   const lab = new Lab({ mode })
   const scope = mode === 'multi' ? 'suffix' : 'slot'
   lab.pool = []
@@ -267,7 +267,7 @@ test('bug 14: a new leader confirms no read until everything that phase 1 report
   expect(lab.node('n3').delivered).toBe(1)
 })
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8])('bug 21: proposers that meet at every step do not duel forever (%i)', (seed) => {
+test.each([1, 2, 3, 4, 5, 6, 7, 8])('bug 21: proposers that run in lockstep do not duel forever (%i)', (seed) => {
   const lab = new Lab({ mode: 'basic' })
   for (const node of lab.nodes.values()) {
     node.crash()
@@ -366,7 +366,7 @@ describe('bug 22: partial connectivity', () => {
     expect(world.node(old).role?.role).not.toBe('leader')
   })
 
-  test('a node that was cut off deposes nobody when it comes back', () => {
+  test('a node that was cut off does not depose the leader when it comes back', () => {
     const world = new PaxosWorld(6, {})
     world.run(5_000, () => world.leader !== undefined)
     world.run(500)

@@ -61,7 +61,7 @@ async function setBackBehindTheEnd(last: number): Promise<void> {
   cluster.disks('n2').log.setBack(copy, 'a copy was restored')
 }
 
-test('the last slot of the machine is the end of an epoch', async () => {
+test('a node catches up if the last slot of the machine is the end of an epoch', async () => {
   await setBackBehindTheEnd(11)
   await cluster.wait(cluster.start('n2'))
   await expectAll(11)
@@ -72,7 +72,7 @@ test.each([
   ['void entries follow the seal', 14, 2, [newIncarnation]],
   ['void entries follow the seal, and reach beyond the last slot of the machine', 14, 8, [newIncarnation]],
   ['nothing else shows that the store is an older copy', 11, 0, []],
-])('the node died after it had stored a seal, and before it had saved its chain of epochs: %s', async (_, last, voidEntries, marks) => {
+])('a node recovers from a crash between storing a seal and saving its chain of epochs: %s', async (_, last, voidEntries, marks) => {
   await setBackBehindTheEnd(last)
   const { log } = cluster.disks('n2')
   const { boot, epochs } = log.takeOver('n2', undefined)
@@ -90,7 +90,7 @@ test.each([
   expect(cluster.node('n2').log.status().epoch, 'the node has got a new vote').toBe(3)
 })
 
-test('the machine has applied slots that a forced end has discarded, so the node starts again from a snapshot', async () => {
+test('a node starts again from a snapshot if its machine has applied slots that a forced end has discarded', async () => {
   await open()
   await cluster.proposeNumbers('n1', 1, 5)
   await cluster.converge()
@@ -251,7 +251,7 @@ async function expectRefusedSnapshot(): Promise<void> {
   await expect(cluster.wait(cluster.start('n2'))).rejects.toMatchObject(refusal)
 }
 
-test('a snapshot does not hide that the log of a node differs too', async () => {
+test('a node refuses a snapshot if its log, not just its machine, differs from that of the cluster', async () => {
   await open(200)
   await cluster.proposeNumbers('n1', 1, 5)
   await cluster.converge()
@@ -273,7 +273,7 @@ test('a snapshot does not hide that the log of a node differs too', async () => 
   await expectRefusedSnapshot()
 })
 
-test('a snapshot is not added to slots that a forced end has discarded', async () => {
+test('a snapshot is not installed on top of slots that a forced end has discarded', async () => {
   await open(200)
   await cluster.proposeNumbers('n1', 1, 25)
   await cluster.converge()
@@ -308,7 +308,9 @@ test('a voter stops if the state of its machine was built from another log', asy
   Object.assign(cluster.disks('n2').machine, foreign)
   await cluster.wait(cluster.start('n2'))
   await cluster.scheduler.run(1000)
-  expect(cluster.node('n2').failures).toMatchObject([{ code: 'invalid_configuration', message: /was built from another log/ }])
+  expect(cluster.node('n2').failures).toMatchObject([
+    { code: 'invalid_configuration', message: expect.stringMatching(/was built from another log/) as string },
+  ])
 })
 
 test.each([
@@ -347,7 +349,7 @@ test.each(['only a promise', 'a vote for another entry'])(
   },
 )
 
-test('the log is closed while the node waits for the slots', async () => {
+test('the log closes cleanly while the node waits for missing slots', async () => {
   await open()
   const copy = cluster.disks('n2').log.copy()
   await cluster.proposeNumbers('n1', 1, 20)
@@ -426,7 +428,7 @@ test.each(['next', 'later'])(
   },
 )
 
-test('a node that has diverged says so, although it cannot fetch the slots of its machine', async () => {
+test('a node reports that it has diverged, although it cannot fetch the slots that its machine has applied', async () => {
   await open()
   await cluster.proposeNumbers('n1', 1, 8)
   await cluster.converge()

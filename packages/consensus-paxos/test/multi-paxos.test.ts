@@ -96,7 +96,7 @@ describe('a new entry', () => {
     expect(lab.packets('accepted')).toEqual([])
   })
 
-  test('goes to everybody if the quorum is silent, and those who answer are asked first from then on', () => {
+  test('goes to all nodes if the quorum is silent, and the nodes that answer are asked first from then on', () => {
     const lab = afterOne()
     const id = lab.node('n1').offer(value('b'))
     lab.pool = []
@@ -108,7 +108,7 @@ describe('a new entry', () => {
     expect(askedFor(lab, 3)).toEqual(['n3'])
   })
 
-  test('goes to everybody if the node that needs it for its client would get it later', () => {
+  test('goes to all nodes if the node that forwarded it is not in the quickest quorum', () => {
     const lab = afterOne()
     lab.node('n3').offer(value('b'))
     lab.flow(({ message }) => message.kind === 'offer')
@@ -203,7 +203,7 @@ test('a leader that learns a decision other than its own proposal sends nothing 
   expect(lab.pool.filter(({ from, message }) => from === 'n1' && ['commit', 'accept', 'heartbeat'].includes(message.kind))).toEqual([])
 })
 
-test('a candidate that is too far behind gets no pre-vote, and is told how far it is behind', () => {
+test('a candidate that is too far behind gets no pre-vote, and learns how far behind it is', () => {
   const lab = new Lab({ farBehindMax: 5 }, ['n1', 'n2', 'n3'], 20)
   for (const decidedThrough of [14, 15]) lab.inject('n1', 'n2', { kind: 'preVote', boot: 1, attempt: decidedThrough, decidedThrough })
   expect(lab.packets('preVoteReply').map(({ message }) => [message.attempt, message.granted, message.decidedThrough])).toEqual([

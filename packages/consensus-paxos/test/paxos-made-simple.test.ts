@@ -19,7 +19,7 @@ describe('2.2 choosing a value', () => {
   })
 
   test.each(modes)(
-    'P1a, $mode: it accepts number n if and only if it has not answered a prepare with a number above n',
+    'P1a, $mode: an acceptor accepts number n if and only if it has not answered a prepare with a number above n',
     ({ mode, scope }) => {
       for (const [number, isAccepted] of [
         [ballot(4, 'n3'), false],
@@ -113,10 +113,10 @@ describe('2.2 the algorithm', () => {
   )
 
   test.each([
-    ['the value of the highest-numbered among the responses', ['n4', 'n5'], 'from n5'],
-    ['the same, whoever answers first', ['n5', 'n4'], 'from n5'],
-    ['any value, its own, where none reported a proposal', ['n2', 'n3'], 'own'],
-  ])('phase 2 (a): when a majority has answered, it proposes %s', (_, answering, expected) => {
+    ['the value of the highest-numbered proposal among the responses', ['n4', 'n5'], 'from n5'],
+    ['that value regardless of the order of the responses', ['n5', 'n4'], 'from n5'],
+    ['its own value if no response reports a proposal', ['n2', 'n3'], 'own'],
+  ])('phase 2 (a): when a majority has answered, the proposer proposes %s', (_, answering, expected) => {
     const lab = new Lab({ mode: 'basic' }, ['n1', 'n2', 'n3', 'n4', 'n5'])
     lab.flow()
     answer(lab, 'n5', 'n4', accept(ballot(2, 'n5'), 'from n4'))

@@ -12,7 +12,7 @@ afterEach(async () => {
 })
 
 for (const mode of ['multi', 'basic'] as const) {
-  test(`${mode}: it does not vote on what it has forgotten, catches up, and gets its vote back automatically`, async () => {
+  test(`${mode}: a set-back node does not vote on forgotten slots, catches up, and gets its vote back automatically`, async () => {
     cluster = await LogCluster.open({ mode })
     await cluster.proposeNumbers('n1', 1, 10)
     const copy = cluster.disks('n2').log.copy()
@@ -87,7 +87,7 @@ test('an operator can vouch for a store that has already regained its vote once'
   expect(cluster.node('n2').list).toEqual(numbers(3))
 })
 
-test('an operator who vouches for a new store does not give it the vote of the store that it is to replace', async () => {
+test('vouching for a new store does not give it the vote of the store that it replaces', async () => {
   cluster = await LogCluster.open()
   await cluster.proposeNumbers('n1', 1, 1)
   await cluster.converge()
@@ -109,7 +109,7 @@ test('an operator who vouches for a new store does not give it the vote of the s
   expect(cluster.node('n2').log.status().state).toBe('unavailable')
 })
 
-test('if nothing on the node reveals it, the members know of later starts', async () => {
+test('a set-back store that looks intact is detected because its peers remember a later boot', async () => {
   cluster = await LogCluster.open()
   await cluster.proposeNumbers('n1', 1, 10)
   const copy = cluster.disks('n2').log.copy()
@@ -127,7 +127,7 @@ test('if nothing on the node reveals it, the members know of later starts', asyn
   expect(cluster.node('n2').list).toEqual(numbers(30))
 })
 
-test('if nothing reveals it, the different histories are found, and that of the majority continues', async () => {
+test('if a set-back store goes unnoticed, the diverging histories are detected, and the majority continues', async () => {
   cluster = await LogCluster.open()
   await cluster.proposeNumbers('n1', 1, 10)
   const copy = cluster.disks('n2').log.copy()
@@ -181,7 +181,7 @@ async function startSlowCopy(copies: LogCluster, readMs: number): Promise<void> 
   await cluster.wait(cluster.start('n3'))
 }
 
-test('a member of a copy that has continued separately gives none of its history to this cluster', async () => {
+test('a member of a cloned cluster that has continued separately gives none of its history to this cluster', async () => {
   const copies = await openWithCopies({ shared: 10, other: 30 })
   // n3 gets the disk of its copy. Together with n2, which has fewer entries, it would be a quorum.
   for (const id of ['n1', 'n3']) await cluster.crash(id)
@@ -215,7 +215,7 @@ test('a damaged slot is not repaired from a member whose history is known to dif
   expect(await cluster.wait(reading)).toEqual(right)
 })
 
-test('a node without a vote does not catch up from a member of a copy', async () => {
+test('a node without a vote does not catch up from a member of a cloned cluster', async () => {
   const copies = await openWithCopies({ shared: 4, other: 30 })
   await cluster.proposeNumbers('n1', 7, 12)
   await cluster.converge()
@@ -233,7 +233,7 @@ test('a node without a vote does not catch up from a member of a copy', async ()
   await cluster.until(() => cluster.node('n3').log.status().state === 'diverged')
 })
 
-test('the history of a member of a copy is not compared until that member has replayed its log', async () => {
+test('the history of a member of a cloned cluster is not compared until that member has replayed its log', async () => {
   // The state machine of the copy has flushed three slots, but its log has not saved a state yet.
   const copies = await openWithCopies({ shared: 1, other: 4 })
   await startSlowCopy(copies, 20)
@@ -241,7 +241,7 @@ test('the history of a member of a copy is not compared until that member has re
   expect(cluster.node('n2').list).toEqual(numbers(3))
 })
 
-test('the comparison with a member of a copy also covers decided slots that its machine had not flushed', async () => {
+test('the comparison with a member of a cloned cluster also covers decided slots that its machine had not flushed', async () => {
   // Both state machines have flushed only the three shared slots.
   const copies = await openWithCopies({ shared: 3, other: 2 })
   await startSlowCopy(copies, 400)
@@ -251,7 +251,7 @@ test('the comparison with a member of a copy also covers decided slots that its 
   expect(cluster.warnings.join()).toMatch(/n2 ignores n3 until/)
 })
 
-test.each([0, 5])('the majority does not follow a member of a copy into the epoch that it began after %i entries', async (other) => {
+test.each([0, 5])('the majority does not follow a cloned member into an epoch that it began after %i entries', async (other) => {
   const copies = await openWithCopies({ shared: 4, other, seals: true })
   await cluster.crash('n3')
   cluster.takeDisks('n3', copies)
@@ -285,7 +285,7 @@ test('after a member with a different history gets its own disk back, the histor
   expect(send.mock.calls.filter(([, frame]) => epochOf(frame) === 0).length).toBe(0)
 })
 
-test('a member counts for a history only if it has confirmed the slots that differ', async () => {
+test('a member counts towards the majority for a history only if it has confirmed the slots that differ', async () => {
   cluster = await LogCluster.open()
   await cluster.proposeNumbers('n1', 1, 2)
   await cluster.converge()

@@ -7,7 +7,7 @@ const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
 const rows = [...read('packages/consensus-paxos/spec/README.md').matchAll(/^\| .* \| `(\w+\.tla)`: `(\w+)` \| `(\S+)`: `(\S+)` \|$/gm)]
 
 test.each(rows.map(([, module = '', action = '', file = '', name = '']) => ({ module, action, file, name })))(
-  '$module has $action, and $name of $file names it',
+  '$module defines $action, and the comment on $name in $file refers to it',
   ({ module, action, file, name }) => {
     expect(read(`packages/consensus-paxos/spec/${module}`)).toMatch(new RegExp(`^${action}(\\(.*\\))? ==`, 'm'))
     const [, after = ''] = read(file).split(`Specified: ${module}, ${action}.`)

@@ -72,7 +72,7 @@ test('the other branch repairs only the slots that were decided before the log s
   expect(await read(applied)).toEqual(right)
 })
 
-test('if two nodes were forced together, the majority names a command for each of them', async () => {
+test('if two nodes are on the forced branch, the majority suggests a replace command for each of them', async () => {
   await cluster.close()
   cluster = await LogCluster.openFive()
   await cluster.converge()
@@ -96,7 +96,7 @@ test('a change that waits for a node of the other branch ends when the log is cl
   await expect(cluster.wait(replaced, 1000)).rejects.toMatchObject({ code: 'unavailable' })
 })
 
-test('if the forced node comes back with an empty store, it learns what the majority has', async () => {
+test('if the forced node comes back with an empty store, it catches up with the majority', async () => {
   await forceTheOneThatWasCutOff()
   cluster.faults.heal()
   await bothSidesTell()
@@ -148,7 +148,7 @@ test('two epochs with the same number never mix', async () => {
   expect(status('n1').state).toBe('unavailable')
 })
 
-test('members that find each other while one of them ends the epoch by force keep what they acknowledge meanwhile', async () => {
+test('members that reconnect while one of them ends the epoch by force keep what they acknowledge meanwhile', async () => {
   cluster.faults.set({ kind: '1' }, { cut: true })
   await cluster.until(() => cluster.members.every((id) => status(id).state === 'unavailable'))
   // Slow down n1's writes, so that the seal is not yet durable after the other nodes have reported their entries.
@@ -281,7 +281,7 @@ test('a learner that has fetched only some of the forced slots drops them, and f
 test.each([
   { when: 'in the epoch that was ended by force', hasMovedOn: false },
   { when: 'in a later epoch', hasMovedOn: true },
-])('a lagging voter with a proof from the forced branch and entries from the majority votes there $when', async ({ hasMovedOn }) => {
+])('a lagging voter that got a proof from the forced branch still joins the majority $when', async ({ hasMovedOn }) => {
   await cluster.close()
   cluster = await LogCluster.openFive()
   await cluster.converge()

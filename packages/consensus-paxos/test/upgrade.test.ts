@@ -21,7 +21,7 @@ async function upgrade(id: string): Promise<void> {
 
 const proposeNew = (id: string): Promise<Outcome<number>> => cluster.wait(cluster.node(id).log.propose(command('new', 2)))
 
-test('a new version of commands is used when every voter knows it, and not before', async () => {
+test('a new command format is used only once every voter supports it', async () => {
   cluster = await LogCluster.open()
   for (const id of ['n1', 'n2']) {
     await upgrade(id)

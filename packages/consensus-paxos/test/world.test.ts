@@ -49,7 +49,7 @@ test('the first leader leads, and another one takes over after its crash', () =>
   expect(led.node('n2').core).toBeUndefined()
 })
 
-test('a letter is lost if the link is cut before the letter has passed the middle', () => {
+test('a message is lost if the link is cut before the message is halfway across', () => {
   const sent = later(start(), 100).offer('n1', value('a'))
   const prepare = sent.flights.find(({ to, payload }) => to === 'n2' && payload.kind === 'message' && payload.message.kind === 'prepare')!
   const half = (prepare.sentAt + prepare.arrivesAt) / 2

@@ -29,7 +29,7 @@ export function parseSettings(options: unknown): Settings {
   const settings = numericOptions('raft', defaults, options)
   if (settings.messageBytesMax > messageMebibytesMax * 2 ** 20)
     throw new RangeError(
-      `raft option messageBytesMax (${settings.messageBytesMax}) must be at most ${messageMebibytesMax} MiB, because more could keep a follower from catching up`,
+      `raft option messageBytesMax (${settings.messageBytesMax}) must be at most ${messageMebibytesMax} MiB, because a larger value could keep a follower from catching up`,
     )
   return settings
 }

@@ -56,7 +56,7 @@ test('every message is decoded as it was encoded, and incomplete or longer ones 
   )
 })
 
-test('hostile bytes are refused, or decode to a possible message', () => {
+test('hostile bytes are refused, or decode to a valid message', () => {
   const samples = fc.sample(message, { numRuns: 200, seed: 1 }).map((sent) => codec.encode(sent))
   const { accepted, refused, grownBytesMax } = fuzzDecoder({
     samples,

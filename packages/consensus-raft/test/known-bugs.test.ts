@@ -289,7 +289,7 @@ describe('bug 22: partial connectivity', () => {
     expect(world.node(leader).role?.role).not.toBe('leader')
   })
 
-  test('a node that was cut off deposes nobody when it comes back', () => {
+  test('a node that was cut off does not depose the leader when it comes back', () => {
     const { world, leader, others } = led(6)
     for (const id of world.nodes.keys()) world.cut(others[0]!, id)
     world.run(30_000)

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { among, Lab, name, noop, value, type Packet } from './lab.ts'
 import { Oracle } from './oracle.ts'
 
-test('options are checked, by name', () => {
+test('invalid options are refused, and the error names them', () => {
   expect(() => protocol({ windowMax: 0 })).toThrow(RangeError)
   expect(() => protocol({ windowMax: 0 })).toThrow('raft option windowMax must be a whole number of at least 1, not 0')
   expect(() => protocol({ mode: 'multi' })).toThrow('raft has no option "mode"')
@@ -33,7 +33,7 @@ test('a messageBytesMax that could keep a lagging follower from ever catching up
   expect(() => protocol({ windowBytesMax: 2 ** 28, messageBytesMax: 2 ** 24 })).not.toThrow()
 })
 
-describe('the member that is to lead first', () => {
+describe('the designated first leader', () => {
   const members = ['n1', 'n2', 'n3']
   const open = (self: string): Protocol<RaftMessage> => {
     const definition = protocol({})
@@ -44,7 +44,7 @@ describe('the member that is to lead first', () => {
   const asks = (effects: readonly Effect<RaftMessage>[]): RaftMessage[] =>
     effects.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === 'requestVote' ? [effect.message] : []))
 
-  test('stands for election at once, and soon asks the nodes again that had not opened the epoch yet', () => {
+  test('stands for election at once, and soon retries the nodes that had not opened the epoch yet', () => {
     const first = open('n1')
     const [asked] = asks(first.step({ kind: 'tick', now: 1_000 }))
     expect(asked).toMatchObject({ isPreVote: true, term: 1 })
@@ -145,7 +145,7 @@ describe('a follower', () => {
   })
 })
 
-test('a follower that does not answer takes up at most one window, and only gets questions until it answers', () => {
+test('a silent follower is sent at most one window of entries, and then only empty appends until it answers', () => {
   const lab = new Lab({ windowMax: 8 })
   lab.elect('n1')
   lab.flow()
@@ -163,7 +163,7 @@ test('a follower that does not answer takes up at most one window, and only gets
   expect(entries()).toBe(0)
 })
 
-test('an offer after a pause is sent at once, and no follower is asked about an append that was just sent', () => {
+test('an offer after a pause is sent at once, and no follower is probed right after an append', () => {
   const lab = new Lab()
   lab.elect('n1')
   lab.flow()

@@ -15,7 +15,7 @@ const log = (...terms: readonly number[]) =>
       .finish(),
   }))
 
-test('a forced end continues with the log that has the highest last term, and with the longest one of these', () => {
+test('a forced end continues with the log that has the highest last term, or the longest one if there is a tie', () => {
   const stored = new Map([
     ['n1', log(1, 1, 1, 1)],
     ['n2', log(1, 2)],

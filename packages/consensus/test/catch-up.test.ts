@@ -254,7 +254,7 @@ describe('catch-up', () => {
     expect(rig.requests).toEqual(['n2', 'n3', 'n2'])
   })
 
-  it('asks a peer again only when a probe shows that its answer is not still on the link', async () => {
+  it('asks a peer again only when a probe shows that its answer is no longer in flight', async () => {
     const rig = new Rig()
     const sentToN2 = (): Request[] => rig.sent.filter(({ peer }) => peer === 'n2')
     const askAgain = async (): Promise<Request> => {

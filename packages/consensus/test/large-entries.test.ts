@@ -226,7 +226,7 @@ describe('a disk', () => {
   it.each([
     { bytes: 100, stalledAfterMs: 1_000 },
     { bytes: large.length, stalledAfterMs: 9_000 },
-  ])('that writes $bytes bytes is stuck after $stalledAfterMs ms', ({ bytes: length, stalledAfterMs }) => {
+  ])('that writes $bytes bytes counts as stuck after $stalledAfterMs ms', ({ bytes: length, stalledAfterMs }) => {
     const clock = { now: 0 }
     const outbox = new Outbox<never>(options, startOutbox(options), clock)
     outbox.persist([{ op: 'slot', epoch: 1, index: 1, header: new Uint8Array(1), entry: new Uint8Array(length) }], 0)

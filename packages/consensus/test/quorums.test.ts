@@ -36,7 +36,7 @@ function isAccepted(quorums: Quorums): boolean {
   }
 }
 
-test.each([1, 2, 3, 4, 5, 6, 7])('majorities of %i members intersect, and need every one of their members', (count) => {
+test.each([1, 2, 3, 4, 5, 6, 7])('majorities of %i members intersect, and one node fewer is not a quorum', (count) => {
   const quorums = majority(names(count))
   quorums.check()
   expect(meets(quorums)).toBe(true)
@@ -68,7 +68,7 @@ describe('by size', () => {
     expect(() => bySize(names(4), 1.5, 2).check()).toThrow(QuorumError)
   })
 
-  test('strangers do not count, and no member counts twice', () => {
+  test('non-members do not count, and no member counts twice', () => {
     const quorums = majority(['a', 'b', 'c'])
     expect(quorums.phase1(new Set(['a', 'x', 'y', 'z']))).toBe(false)
     expect(quorums.phase1(new Set(['a', 'b']))).toBe(true)

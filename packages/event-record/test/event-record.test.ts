@@ -42,7 +42,7 @@ describe('a record', () => {
     )
   })
 
-  test('can also name who appends it, but only once', () => {
+  test('can be given a principal, but only once', () => {
     fc.assert(
       fc.property(event, uuid, text, (given, id, principal) => {
         const named = withPrincipal(encodeRecord(given, id, 5), principal)
@@ -105,7 +105,7 @@ describe('a record', () => {
     expect([data.buffer, metadata?.buffer]).toEqual([record.buffer, record.buffer])
   })
 
-  test('gets its time in place, and nothing else changes, wherever it is in its buffer', () => {
+  test('is timestamped in place at any offset of a buffer, and no other byte changes', () => {
     fc.assert(
       fc.property(event, uuid, fc.maxSafeNat(), fc.nat(20), (given, id, recordedAt, offset) => {
         const record = encodeRecord(given, id, 0)
@@ -120,17 +120,17 @@ describe('a record', () => {
   })
 })
 
-describe('bytes that are not a record', () => {
+describe('a malformed record', () => {
   const record = encodeRecord({ type: 'A', data: Uint8Array.of(1, 2), metadata: Uint8Array.of(3), tags: ['x', 'yy'] }, drawUuid(), 5)
 
   test.each<[string, Uint8Array]>([
     ['of another version', record.with(0, 2)],
     ['with a flag that does not exist', record.with(25, 16)],
-    ['with the type of metadata that is not there', record.with(25, 4)],
-    ['with data that should have a type', record.with(25, 3)],
-    ['without the metadata that it holds', record.with(25, 0)],
+    ['with a content type for missing metadata', record.with(25, 4)],
+    ['with a flag for a missing content type', record.with(25, 3)],
+    ['with metadata but no metadata flag', record.with(25, 0)],
     ['with a byte too many', Uint8Array.of(...record, 0)],
-  ])('is refused: %s', (_, bytesOf) => {
+  ])('%s is refused', (_, bytesOf) => {
     expect(isRecord(bytesOf)).toBe(false)
     expect(() => decodeRecord(bytesOf)).toThrow(MalformedError)
     expect(() => decodeRecordBody(bytesOf)).toThrow(MalformedError)

@@ -43,7 +43,7 @@ export async function takeSnapshot(
   // Copying a table may take arbitrarily long, so the timeout applies to each page and not to each query.
   const startTimer = (): NodeJS.Timeout =>
     setTimeout(
-      () => client.cut(new Error(`no page of the snapshot came within ${statementTimeoutMs} ms (statementTimeoutMs)`)),
+      () => client.cut(new Error(`no page of the snapshot arrived within ${statementTimeoutMs} ms (statementTimeoutMs)`)),
       statementTimeoutMs,
     )
   let timer = startTimer()

@@ -59,7 +59,7 @@ test('a read side that has lost all rows of a table takes no snapshot', async ()
   await expect(side.takeSnapshot(async () => {})).rejects.toMatchObject(damageIn('slots'))
 })
 
-test('a restoration ends known damage, and counting begins again afterwards', async () => {
+test('restoring a snapshot clears known damage, and rows that are lost later are detected again', async () => {
   const { side, open, sql, connectionString } = await filled()
   const pages: Uint8Array[] = []
   const { header } = await side.takeSnapshot(async (page) => void pages.push(page))
@@ -77,7 +77,7 @@ test('a restoration ends known damage, and counting begins again afterwards', as
   await expect(open()).rejects.toMatchObject(damageIn('cells'))
 })
 
-test('a read side that has lost its mark is damaged, and the advice can be undone if the log was reclaimed', async () => {
+test('a read side that has lost its mark is damaged, and the error advises renaming it, which can be undone', async () => {
   const { open, sql } = await filled()
   await sql('delete from synod_events.mark')
   await expect(open()).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('rename its read side') as string })
@@ -129,7 +129,7 @@ test('a large table is counted only after the start, unless it is known to be da
 
 // In the following tests, new rows fill the zeroed page, so the index entries of the lost rows point to them.
 
-test('a stream is not answered with the events of the stream that has taken its place', async () => {
+test('reading a lost stream does not return the events of the stream that has taken its place', async () => {
   const { open, zero } = await filled()
   await zero('runs')
   await expect(open()).rejects.toMatchObject(damageIn('runs'))
@@ -147,7 +147,7 @@ test('a stream is not answered with the events of the stream that has taken its 
   await expect(side.streamsNamed(['one'])).rejects.toMatchObject(damageIn('runs'))
 })
 
-test('a term is not answered with the positions of the term that has taken its place', async () => {
+test('looking up a lost term does not return the positions of the term that has taken its place', async () => {
   const { open, zero } = await filled()
   await zero('postings')
   await expect(open()).rejects.toMatchObject(damageIn('postings'))

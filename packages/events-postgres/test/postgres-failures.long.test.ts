@@ -170,7 +170,7 @@ describe('a Postgres read side', () => {
   test.each([
     ['a flush', 'commit', (side: ReadSide) => side.flush(flush(1))],
     ['a read', 'cells', (side: ReadSide) => side.cells('', '', 1)],
-  ])('repeats %s whose connection is only found to be lost after the statement timeout', async (_, statement, run) => {
+  ])('retries %s if its lost connection is only detected after the statement timeout', async (_, statement, run) => {
     const { connectionString } = await testDatabase()
     await using proxy = await answerEatingProxy(connectionString)
     const side = postgresReadSide({ connectionString: proxy.connectionString })
@@ -304,7 +304,7 @@ describe('a Postgres read side', () => {
     }
   })
 
-  test('finds positions that are far apart, and a few of very many', async () => {
+  test('finds positions that are far apart, and reads only the rows it needs for a common term', async () => {
     const { side, sql } = await opening()
     const positions = [1, 2, 130, 2 ** 31, 2 ** 32 + 5, 2 ** 53 - 2]
     const far = termOf('tag', 'far')

@@ -64,7 +64,7 @@ async function setUp(statementTimeoutMs = 30_000) {
   }
 }
 
-test.each(['reads', 'flushes'])('a read side that %s closes, and leaves no socket that keeps the process running', async (kind) => {
+test.each(['reads', 'flushes'])('a read side that %s can close over silent connections, and leaves no socket open', async (kind) => {
   const { side, silenceAll, proxyPort } = await setUp()
   const connecting = vi.spyOn(Socket.prototype, 'connect')
   onTestFinished(() => connecting.mockRestore())
@@ -88,7 +88,7 @@ test('a snapshot that fails reports its error, although its connection is silent
   await expect(taking).rejects.toThrow('given up')
 })
 
-test('a restoration closes', async () => {
+test('a restoration can be closed while its connection is silent', async () => {
   const { side, header, silenceAll } = await setUp()
   const restoration = await side.restore(name, await header(), 's')
   silenceAll()

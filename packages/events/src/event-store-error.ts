@@ -60,10 +60,7 @@ export class UnfinishedReadError extends EventStoreError {
   readonly considered: number
   constructor(considered: number, isBackward: boolean) {
     const [side, from] = isBackward ? ['down', considered - 1] : ['up', considered + 1]
-    super(
-      'aborted',
-      `the read found no event ${side} to position ${considered}, and had no time to look further: continue with from=${from}`,
-    )
+    super('aborted', `the read found no event ${side} to position ${considered}, and ran out of time: continue with from=${from}`)
     this.name = 'UnfinishedReadError'
     this.considered = considered
   }

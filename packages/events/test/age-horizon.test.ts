@@ -48,7 +48,7 @@ const gapsMs = fc.oneof(
 /** A number of ticks, and the time between them. */
 const row = fc.tuple(gapsMs, fc.oneof(fc.constant(1), fc.integer({ min: 1, max: 1500 })))
 
-test('the position of a moment is exact to a thousandth of its age, and never decreases', () => {
+test('the position for a point in time is accurate to a thousandth of its age, and never decreases', () => {
   fc.assert(
     fc.property(
       fc.array(row, { minLength: 1, maxLength: 12, size: 'max' }),

@@ -34,7 +34,7 @@ describe('records that the caller encoded', () => {
     expect(read?.record.subarray(9)).toEqual(before.subarray(9))
   })
 
-  test('with the same ids are the same append', async () => {
+  test('are treated as a retry if they repeat the ids of an earlier append', async () => {
     const { store } = await openNode()
     const append = (...ids: readonly number[]): Promise<unknown> =>
       store.append({ writes: [{ stream: 's', expected: 'noStream', records: ids.map((id) => record({}, idOf(id))) }] })
@@ -119,8 +119,8 @@ test.each<[string, (bytes: Uint8Array) => Uint8Array]>([
   ['a byte too many', (bytes) => Uint8Array.of(...bytes, 0)],
   ['another version', (bytes) => bytes.with(0, 2)],
   ['another content', (bytes) => bytes.with(recordTypeAt - 1, 8)],
-  ['a type that is no UTF-8', (bytes) => bytes.with(recordTypeAt + 4, 0xff)],
-])('no record: %s', async (_, spoil) => {
+  ['a type that is not UTF-8', (bytes) => bytes.with(recordTypeAt + 4, 0xff)],
+])('an invalid record is refused: %s', async (_, spoil) => {
   const { store, machine } = await openNode()
   const records = [record(), spoil(record())]
   expect(await refusal(store.append({ writes: [{ stream: 's', records }] }))).toMatchObject({

@@ -124,10 +124,10 @@ describe('a condition', () => {
     ['every tag of an item', { failIfEventsMatch: { items: [{ tags: ['x', 'y'] }] } }, 2],
     ['any type of an item', { failIfEventsMatch: { items: [{ types: ['None', 'A', 'B'] }] } }, 3],
     ['a type and a tag', { failIfEventsMatch: { items: [{ types: ['A'], tags: ['x'] }] } }, 1],
-    ['any item, the newest match told', { failIfEventsMatch: { items: [{ types: ['A'] }, { types: ['B'] }] } }, 3],
+    ['any item, and reports the newest match', { failIfEventsMatch: { items: [{ types: ['A'] }, { types: ['B'] }] } }, 3],
     ['every event, when an item asks for nothing', { failIfEventsMatch: { items: [{}] } }, 4],
     ['events after a position', { failIfEventsMatch: { items: [{ tags: ['x'] }] }, after: 2 }, 3],
-    ['nothing at or below it', { failIfEventsMatch: { items: [{ tags: ['x'] }] }, after: 3 }, 0],
+    ['nothing at or below that position', { failIfEventsMatch: { items: [{ tags: ['x'] }] }, after: 3 }, 0],
     ['nothing when an item has no match', { failIfEventsMatch: { items: [{ types: ['A'], tags: ['y'] }] } }, 0],
   ])('sees %s, in memory and flushed', async (_, condition, position) => {
     for (const isFlushed of [false, true]) {
@@ -151,7 +151,7 @@ describe('a condition', () => {
     }
   })
 
-  test('sees the commands before it in its own slot: of a hundred at once one wins', async () => {
+  test('sees the commands before it in its own slot, so only one of 100 concurrent appends succeeds', async () => {
     const { store } = await openNode()
     const requests = Array.from({ length: 100 }, (_, at) => ({
       writes: [write(`user-${at}`, {}, ['name:bob'])],
@@ -162,7 +162,7 @@ describe('a condition', () => {
     expect(store.position()).toBe(1)
   })
 
-  test('is too broad if the lookup has to end before it finds a match or the end', async () => {
+  test('is too broad if the lookup reaches its scan limit before it finds a match or finishes', async () => {
     const { store, machine } = await openNode({ limits: { scanEventsMax: 100 } })
     await appendEvents(store, { stream: 's', events: alternating })
     await machine.flush()
@@ -231,7 +231,7 @@ describe('a condition', () => {
   })
 })
 
-describe('after a condition was looked up', () => {
+describe('a condition is still evaluated correctly if, after its lookup,', () => {
   test('a matching event is appended', async () => {
     const { store } = await openNode()
     const [first, second] = await Promise.allSettled([
@@ -270,7 +270,7 @@ describe('after a condition was looked up', () => {
 })
 
 describe('the order of verdicts', () => {
-  test('a retry of an append whose own events now match its condition and violate its revisions answers as before', async () => {
+  test('a retry gets the original answer, even if its own events now violate its condition and expected revisions', async () => {
     const { store } = await openNode()
     const request = {
       writes: [write('a', { expected: 'noStream' }, ['t']), write('b', { expected: 'noStream' })],
@@ -283,7 +283,7 @@ describe('the order of verdicts', () => {
     expect(store.position()).toBe(3)
   })
 
-  test('an idempotency key is checked before ids, also for refusals, and refuses another request', async () => {
+  test('an idempotency key is checked before ids, repeats refusals too, and cannot be reused for another request', async () => {
     const { store } = await openNode()
     const events = (): TestWrite => ({ stream: 'a', events: [event('Taken', 1, { tags: ['t'] })] })
     const request = { writes: [events()], condition: unless('t'), idempotencyKey: 'k' }
@@ -306,7 +306,7 @@ describe('the order of verdicts', () => {
     })
   })
 
-  test('ids are checked before tombstones, and these before revisions and the condition', async () => {
+  test('ids are checked first, then tombstones, then revisions and the condition', async () => {
     const { store } = await openNode()
     const writes = [write('a', {}, ['t']), write('b')]
     const first = await store.append(toRequest({ writes }))
@@ -363,8 +363,8 @@ describe('invalid requests are refused before they are proposed', () => {
     ['no writes', { writes: [] }, 'invalid_argument'],
     ['a write without events', { writes: [{ stream: 'a', events: [] }] }, 'invalid_argument'],
     ['a reserved stream', { writes: [write('$a')] }, 'invalid_argument'],
-    ['a stream that no URL can name', { writes: [write('..')] }, 'invalid_argument'],
-    ['a subject that no URL can name', { writes: [write('a', { events: [event('A', 1, { subject: '..' })] })] }, 'invalid_argument'],
+    ['a stream name that cannot appear in a URL', { writes: [write('..')] }, 'invalid_argument'],
+    ['a subject that cannot appear in a URL', { writes: [write('a', { events: [event('A', 1, { subject: '..' })] })] }, 'invalid_argument'],
     ['an invalid expectation', { checks: [{ stream: 'b', expected: -1 }] }, 'invalid_argument'],
     [
       'the same id twice for one stream',
@@ -374,9 +374,9 @@ describe('invalid requests are refused before they are proposed', () => {
     ['an empty key', { idempotencyKey: '' }, 'invalid_argument'],
     ['a condition without items', { condition: condition([]) }, 'invalid_argument'],
     ['a condition without a query', { condition: {} as AppendCondition }, 'invalid_argument'],
-    ['items that are none', { condition: condition([1]) }, 'invalid_argument'],
+    ['an item that is not an object', { condition: condition([1]) }, 'invalid_argument'],
     ['an empty tag', { condition: condition([{ tags: [''] }]) }, 'invalid_argument'],
-    ['types that are no list', { condition: condition([{ types: 'A' }]) }, 'invalid_argument'],
+    ['types that are not a list', { condition: condition([{ types: 'A' }]) }, 'invalid_argument'],
     ['an invalid after', { condition: condition([{}], -1) }, 'invalid_argument'],
     ['too many items', { condition: condition(Array.from({ length: 65 }, () => ({}))) }, 'too_large'],
     ['too many terms', { condition: condition([{ types: Array.from({ length: 257 }, (_, at) => `T${at}`) }]) }, 'too_large'],

@@ -27,7 +27,7 @@ test('after thousands of ids have come and gone, each id in the window is still 
   })
 })
 
-test('one id in a thousand streams is a thousand events, each with retries of its own', async () => {
+test('one id in a thousand streams creates a thousand events, and each append can be retried', async () => {
   const { store } = await openNode()
   const events = [event('T', {}, { id: crypto.randomUUID() })]
   const append = (_: unknown, at: number) => appendEvents(store, { stream: `s${at}`, events, expected: 'noStream' })

@@ -27,7 +27,7 @@ function applyOne(
 }
 
 describe('the machine', () => {
-  test('halts at a command version that it does not know', async () => {
+  test('halts at an unknown command version', async () => {
     const machine = createEventMachine({ readSide: memoryReadSide() })
     await machine.open()
     expect(() => applyOne(machine, 1, { version: 2 })).toThrow(/version 2/)
@@ -36,11 +36,11 @@ describe('the machine', () => {
 
   test.each([
     ['no body after the kind', Uint8Array.of(1), []],
-    ['a part that is not known', Uint8Array.of(1, 16, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1), [nothing]],
+    ['an unknown part', Uint8Array.of(1, 16, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1), [nothing]],
     ['an empty list of checks', Uint8Array.of(1, 1, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1, 0, 0), [nothing]],
     ['a body cut short', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 9, 97), []],
     ['no writes', Uint8Array.of(1, 0, 0, 0), []],
-    ['an expectation of a kind that is not', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 9, 0, 0, 0, 1), [nothing]],
+    ['an unknown kind of expectation', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 9, 0, 0, 0, 1), [nothing]],
     ['more events than blobs', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 2), [nothing]],
     ['an invalid event', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1), [new Uint8Array(60)]],
   ])('answers %s with a verdict of malformed, and continues', async (_, body, blobs) => {

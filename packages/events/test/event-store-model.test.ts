@@ -61,7 +61,7 @@ const machine = fc.record({
   flushDelayMs: fc.constantFrom(0, 1_000_000),
 })
 
-test('the store does what the model says', async () => {
+test('the store behaves like the model', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(step, { minLength: 5, maxLength: 60 }),

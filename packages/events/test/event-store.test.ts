@@ -34,7 +34,7 @@ describe('append', () => {
     expect(store.position()).toBe(1)
   })
 
-  test('the same event ids are the same append, whatever the expected revision', async () => {
+  test('treats repeated event ids as a retry, regardless of the expected revision', async () => {
     const { store } = await openNode()
     const events = [event('x', 1, { id: uuid(1) }), event('y', 2, { id: uuid(2).toUpperCase() })]
     const first = await appendEvents(store, { stream: 'a', events, expected: 'noStream' })
@@ -88,7 +88,7 @@ describe('append', () => {
     expect(store.position()).toBe(1)
   })
 
-  test('an idempotency key keeps the answer, also a refusal, for one request of one principal', async () => {
+  test('an idempotency key stores the answer, even a refusal, for one request of one principal', async () => {
     const { store } = await openNode()
     const request: TestAppend = { stream: 'a', events: [event('x')], expected: 'noStream', idempotencyKey: 'k' }
     const first = await appendEvents(store, request)
@@ -152,7 +152,7 @@ describe('invalid arguments', () => {
     ['a request too large', { events: Array.from({ length: 9 }, () => event('x', 'y'.repeat(1_000_000))) }, 'too_large'],
     ['an unknown expectation', { expected: 'none' }, 'invalid_argument'],
     ['a negative revision', { expected: -1 }, 'invalid_argument'],
-    ['half a revision', { expected: 0.5 }, 'invalid_argument'],
+    ['a fractional revision', { expected: 0.5 }, 'invalid_argument'],
     ['an empty key', { idempotencyKey: '' }, 'invalid_argument'],
     ['a key too long', { idempotencyKey: 'k'.repeat(257) }, 'too_large'],
   ]
@@ -170,10 +170,10 @@ describe('invalid arguments', () => {
     ['a limit of 0', { limit: 0 }],
     ['a limit of 4097', { limit: 4097 }],
     ['a negative from', { from: -1 }],
-    ['half a from', { from: 1.5 }],
-    ['a direction', { direction: 'up' }],
-    ['a consistency', { consistency: 'eventual' }],
-  ])('a read with an invalid %s is refused', async (_, part) => {
+    ['a fractional from', { from: 1.5 }],
+    ['an invalid direction', { direction: 'up' }],
+    ['an invalid consistency', { consistency: 'eventual' }],
+  ])('a read with %s is refused', async (_, part) => {
     const { store } = await openNode()
     await appendEvents(store, good)
     await expect(store.readAll({ ...local, ...(part as object) })).rejects.toMatchObject({ code: 'invalid_argument' })

@@ -107,7 +107,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 )
 
-test('what is read is what the model says', async () => {
+test('reads return the same events as the model', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(step, { minLength: 5, maxLength: 40 }),
@@ -273,15 +273,15 @@ describe('a filter', () => {
   test.each<[string, unknown, string]>([
     ['nothing', null, 'invalid_argument'],
     ['an empty tag', { items: [{ tags: [''] }] }, 'invalid_argument'],
-    ['a type that is no text', { items: [{ types: [7] }] }, 'invalid_argument'],
+    ['a type that is not a string', { items: [{ types: [7] }] }, 'invalid_argument'],
     ['an invalid item', { items: ['x'] }, 'invalid_argument'],
-    ['prefixes that are no list', { prefixes: 'a' }, 'invalid_argument'],
+    ['prefixes that are not a list', { prefixes: 'a' }, 'invalid_argument'],
     ['an empty prefix', { prefixes: [''] }, 'invalid_argument'],
     ['half a surrogate pair', { categories: ['\ud800'] }, 'invalid_argument'],
     ['a long tag', { items: [{ tags: ['x'.repeat(257)] }] }, 'too_large'],
     ['many items', { items: many(33).map((type) => ({ types: [type] })) }, 'too_large'],
     ['many types', { items: [{ types: many(200) }], prefixes: many(57) }, 'too_large'],
-  ])('of %s is refused', async (_, filter, code) => {
+  ])('with %s is refused', async (_, filter, code) => {
     const { store } = await openNode()
     await expect(store.query({ filter: filter as EventFilter, limit: 1, consistency: local })).rejects.toMatchObject({ code })
     expect(() => store.subscribe({ filter: filter as EventFilter })).toThrow(expect.objectContaining({ code }))
@@ -312,7 +312,7 @@ describe('a filter', () => {
 })
 
 describe('the work of a read is limited', () => {
-  test('a common type costs no more than the page, and a filter without matches ends in steps', async () => {
+  test('a common type loads few postings per page, and a filter without matches scans in several pages', async () => {
     const it = await world({ machine: { tailBytesMax: 1, flushDelayMs: 0 } })
     const count = 20_000
     const events = Array.from({ length: count }, (_, at) =>
@@ -477,7 +477,7 @@ describe('an event that is reclaimed while it is read', () => {
 })
 
 describe('a read that waits for a position', () => {
-  test('is answered as soon as it is applied here, whatever the consistency', async () => {
+  test('is answered as soon as the node has applied that position, at either consistency level', async () => {
     const it = await world({})
     const { log } = it.node
     const look = log.read.bind(log)

@@ -97,7 +97,7 @@ class Reader {
   }
 }
 
-test('a filtered subscription delivers what the model says, whatever happens on the way', async () => {
+test('a filtered subscription delivers the same events as the model under random operations', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(step, { minLength: 5, maxLength: 40 }),

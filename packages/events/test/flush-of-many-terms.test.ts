@@ -3,7 +3,7 @@ import { appendEvents, event, openNode, uuid } from './node.ts'
 
 const ownTags = (at: number) => Array.from({ length: 64 }, (_, tag) => `own:${at}/${tag}`)
 
-test('tags that no other event has count like events towards the limit of unflushed events', async () => {
+test('unique tags count as events towards the limit of unflushed events', async () => {
   const { store, machine } = await openNode({ machine: { flushDelayMs: 1_000_000, unflushedEventsMax: 4000, flushEventsMax: 2000 } })
   const append = (at: number, tags: readonly string[]) =>
     appendEvents(store, { stream: 'a-1', events: [event('x', at, { id: uuid(at), tags })], expected: 'any' })

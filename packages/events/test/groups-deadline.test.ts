@@ -118,7 +118,7 @@ class SlowConsumer {
 const streams = (count: number): string[] => Array.from({ length: count }, (_, at) => `s-${at}`)
 const range = (from: number, to: number): string[] => Array.from({ length: to - from + 1 }, (_, at) => `${from + at}`)
 
-test('events that wait behind a slow handler have no deadline: each is told once, and none is parked', async () => {
+test('events that wait behind a slow handler have no deadline: each is delivered once, and none is parked', async () => {
   const world = await World.open({ ackDeadlineMs: 1000, attemptsMax: 1 }, streams(300))
   const consumer = new SlowConsumer(world, () => world.sleep(900))
   await world.scheduler.run(20_000)
@@ -140,7 +140,7 @@ test('a consumer gets few events at first, and more as it answers', async () => 
   expect(consumer.told.length - consumer.handled.length).toBe(256)
 })
 
-test('an acknowledgement after the deadline counts: while it is retried, and when it was parked', async () => {
+test('an acknowledgement after the deadline counts, even if the event is being retried or was parked', async () => {
   const world = await World.open({ ackDeadlineMs: 1000, attemptsMax: 3 }, ['a', 'b', 'c', 'd'])
   // Event 2 is redelivered once, but not handled again. The deadline of event 3 expires just as its handler ends.
   const times = new Map([
@@ -182,7 +182,7 @@ test('an acknowledgement after the deadline counts: while it is retried, and whe
   expect(await world.ask(world.groups.get('g'))).toMatchObject({ lag: 0, parked: 1 })
 })
 
-test('a consumer that goes away has failed the event that it had begun, and none that waited', async () => {
+test('a consumer that goes away causes a failed attempt for the event it had begun, but not for waiting events', async () => {
   const world = await World.open({ attemptsMax: 3 }, ['a', 'b', 'b'])
   const seen: string[] = []
   for (let life = 0; life < 4; life++) {

@@ -76,7 +76,7 @@ test('a partition continues after an event that was never delivered, could not b
   second.end()
 })
 
-test('nothing follows a parked event that is hidden', async () => {
+test('a hidden parked event does not cause later events of its key to be parked', async () => {
   const { store } = await openNode({ limits: { groupProgressMs: 1_000_000 } })
   await store.groups.put('g', { partitions: 1 })
   await append(store, 'a')
@@ -178,7 +178,7 @@ test('events that became hidden after they were read are neither retried nor del
   end()
 })
 
-test('nothing follows an event that became hidden while its failing handler ran', async () => {
+test('an event that became hidden while its failing handler ran does not cause later events to be parked', async () => {
   const { store } = await openNode({ limits: { groupProgressMs: 1_000_000 } })
   await store.retention.setMetadata('a', { maxCount: 1 })
   await store.groups.put('g', { partitions: 1 })

@@ -4,7 +4,7 @@ import type { GroupMessage } from '@synod/events'
 import { expect, test } from 'vitest'
 import { appendEvents, event, openNode } from './node.ts'
 
-test('an acknowledgement of an earlier delivery says nothing of the present one', async () => {
+test('an acknowledgement of an earlier delivery does not settle the current one', async () => {
   const { store } = await openNode()
   await store.groups.put('g', { partitions: 2 })
   for (let at = 0; at < 20; at++) await appendEvents(store, { stream: `s-${at}`, events: [event('x')], expected: 'any' })
@@ -40,7 +40,7 @@ test('an acknowledgement of an earlier delivery says nothing of the present one'
 
 // A node that is busy for a moment reads a client's `cancel` and its next `consume` together. If the join came before the
 // leave, the leave would end the new consumer's first generation, and its first events would be delivered twice.
-test.for(['abort', 'return'])('after %s, a consumer leaves before a successor of the same tick joins', async (ending) => {
+test.for(['abort', 'return'])('after %s, a consumer leaves before a successor that was created in the same tick joins', async (ending) => {
   const { store } = await openNode()
   await store.groups.put('g', { partitions: 2 })
   const leaving = new AbortController()

@@ -227,7 +227,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('restart' as const) }) },
 )
 
-test('groups say what the model says, through every command, repetition, flush and restart', async () => {
+test('groups match the model after every command, repetition, flush and restart', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
       const replica = new Replica()

@@ -245,7 +245,7 @@ describe('a group', () => {
     [{ from: 2 }],
     [{ partitions: 3 }],
     [{ partitionBy: { tagPrefix: 'x:' } }],
-  ])('whose %o differs is another one', async (definition) => {
+  ])('cannot be redefined with %o', async (definition) => {
     const { store } = await open()
     await append(store, 'a')
     const refused = store.groups.put('g', { partitions: 4, ...definition })
@@ -265,7 +265,7 @@ describe('a group', () => {
     ['g', { parkedMax: 10_001 }],
     ['g', { partitionBy: { tagPrefix: '' } }],
     ['g', { filter: { prefixes: [''] } }],
-  ])('named %o defined by %o is refused', async (group, definition) => {
+  ])('named %o with the definition %o is refused', async (group, definition) => {
     const { store } = await openNode()
     await expect(store.groups.put(group, definition)).rejects.toMatchObject({ code: 'invalid_argument' })
   })
@@ -365,7 +365,7 @@ describe('a consumer', () => {
     await reader.end()
   })
 
-  test('records a reason for an event that it parks with an empty one', async () => {
+  test('records a default reason if it parks an event with an empty reason', async () => {
     const { store } = await open()
     await append(store, 'a')
     const reader = new Reader(store)
@@ -376,7 +376,7 @@ describe('a consumer', () => {
     await reader.end()
   })
 
-  test('parks and skips at once, and is notified of answers without effect', async () => {
+  test('can park or skip an event immediately, and is notified of answers that have no effect', async () => {
     const { store } = await open()
     await append(store, 'a', 'b')
     const reader = new Reader(store, { room: () => 9999 })
@@ -631,7 +631,7 @@ describe('a consumer', () => {
     await reader.end()
   })
 
-  test('has not failed an attempt if it is aborted because its node stops', async () => {
+  test('is not charged a failed attempt if it is aborted because its node stops', async () => {
     const { store } = await open({ attemptsMax: 1 })
     await append(store, 'a')
     const stopping = new AbortController()
@@ -688,7 +688,7 @@ describe('a consumer', () => {
     expect(await next).toMatchObject({ code: 'group_not_found' })
   })
 
-  test('that cannot say that it leaves keeps no read waiting while the store closes', async () => {
+  test('that cannot announce its departure does not keep reads waiting while the store closes', async () => {
     const { store, log, machine } = await open()
     const reader = new Reader(store)
     await reader.next()

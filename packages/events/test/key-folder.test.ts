@@ -111,7 +111,7 @@ test('content that is damaged after it was saved or loaded is not returned', asy
   expect(() => contents[0]!.subarray(0, 41)).toThrow(damaged)
 })
 
-test.for(['saved', 'loaded'])('a node stops if keys that it has %s get damaged, instead of taking them for forgotten', async (when) => {
+test.for(['saved', 'loaded'])('a node stops if keys that it has %s get damaged, instead of treating them as forgotten', async (when) => {
   const folder = await temporaryFolder()
   const onFailure = vi.fn<(error: Error) => void>()
   const create = () => new NodeKeys({ store: keyFolder(folder), forgotten: new Map(), scheduler: systemScheduler, onFailure })
@@ -166,7 +166,7 @@ test('a file that the disk cannot read counts as damaged', async () => {
 })
 
 test.for([' copy', ' (1)', '.old'])(
-  'a copy of a file that ends in "%s.keys" is refused, because it keeps forgotten keys',
+  'a copy of a key file, named with "%s.keys", is refused because it would preserve forgotten keys',
   async (addition) => {
     const folder = await temporaryFolder()
     const create = () => new NodeKeys({ store: keyFolder(folder), forgotten: new Map(), scheduler: systemScheduler, onFailure() {} })
@@ -201,7 +201,7 @@ test('a read that returns only a part of its bytes is not mistaken for damage', 
   expect(Buffer.from(saved.subarray()).toString()).toBe('secret')
 })
 
-test('files that somebody else has put into the folder are left alone', async () => {
+test('unrelated files in the folder are left alone', async () => {
   const folder = await temporaryFolder()
   await keyFolder(folder).load()
   await writeFile(join(folder, 'keys.tar.gz'), 'the only copy')

@@ -95,7 +95,7 @@ test('a part is not read as a whole until it is saved, so that forgetting many k
   for (const gone of leaves) expect(saved.key(gone)).toBeUndefined()
 })
 
-test('a tree is not whole if the disk has swapped the contents of two parts', () => {
+test('a tree is incomplete if the disk has swapped the contents of two parts', () => {
   const tree = KeyTree.fromRoot(randomBytes(32))
   tree.forgetAll([0n, 2n ** 56n])
   const contents = contentsOf(tree)

@@ -162,7 +162,7 @@ test('a node that is started with the journal folder of another cluster leaves t
   expect([...disk.keys()]).toEqual([`${foreign}-0`, `${own}-0`])
 })
 
-test('keys from a node that lags behind are forgotten again', async () => {
+test('forgotten keys stay forgotten when the tree is fetched from a node that lags behind', async () => {
   const members = new Members()
   const a = await members.open('a')
   const tree = await a.keys.offer(['a'])
@@ -185,7 +185,7 @@ test('a node that stores no keys offers none, but uses those of the others', asy
   expect(b.keys.key('x', 0)).toHaveLength(32)
 })
 
-test('a node whose files are damaged gets the keys of the others, instead of taking them for forgotten', async () => {
+test('a node whose files are damaged fetches the keys from its peers, instead of treating them as forgotten', async () => {
   const members = new Members()
   const [a, disk] = [await members.open('a'), new Map<string, Bytes>()]
   const tree = await a.keys.offer(['a'])

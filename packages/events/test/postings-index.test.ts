@@ -27,7 +27,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ flush: fc.nat(20), during: fc.nat(3) }) },
 )
 
-test('flushed postings and those in memory together are those that were added, each once', async () => {
+test('every added posting is either flushed or in memory, exactly once', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 80 }), async (steps) => {
       const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5))
@@ -89,7 +89,7 @@ test('bytes and text have the same term', () => {
   expect(Buffer.from(termOf('type', 'A'), 'latin1').toString('hex')).toBe('acfa6b0e008d0208f16026b4d17a4c07')
 })
 
-test('questions that come while two calls of the read side run share the next call', async () => {
+test('lookups that arrive while two calls to the read side are running share the next call', async () => {
   const gate = Promise.withResolvers<void>()
   const calls: number[] = []
   const postingsOf: ReadSide['postingsOf'] = async (questions) => {

@@ -87,7 +87,7 @@ describe('a place beyond the log', () => {
       await expect(ask()).rejects.toThrow(/^(position|revision) 999 /)
   })
 
-  test('in a stream that does not exist', async () => {
+  test('in a stream that does not exist is refused', async () => {
     const { store } = await openWith(4)
     const message = expect.stringMatching(/revision 7 of stream "none" does not exist, because the stream has no events/)
     const answer = Promise.race([firstMessage(store, { stream: 'none', from: 7 }), turns().then(() => 'still waiting')])

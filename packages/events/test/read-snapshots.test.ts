@@ -95,7 +95,7 @@ test('a page has no gap if only some of its hidden events are reclaimed during t
   expect(page.map(({ revision }) => revision)).toEqual([38, 39, 40])
 })
 
-test('the history forgets old changes, and then answers with a later state', () => {
+test('the history of hidden events drops old changes, and then returns a later state', () => {
   const history = new HiddenHistory(2)
   for (const [belowRevision, stream] of ['a', 'b', 'a', 'c', 'a'].entries()) history.add(stream, { belowRevision, throughPosition: 0 })
   expect([0, 2, 3, 4, 5].map((version) => history.at('a', version)?.belowRevision)).toEqual([2, 2, 4, 4, undefined])

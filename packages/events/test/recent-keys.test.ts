@@ -17,7 +17,7 @@ const key = fc.record({
 })
 const step = fc.record({ kind: fc.constantFrom('add' as const, 'addBefore' as const, 'setRevision' as const), key })
 
-test('the keys of the last numbers are found, whether they were added in front or at the end', () => {
+test('the most recent keys are found, whether they were added at the front or at the end', () => {
   fc.assert(
     fc.property(fc.array(step, { size: 'max', maxLength: 400 }), fc.integer({ min: 1, max: 150 }), fc.integer({ min: 1, max: 200 }), run),
     { numRuns: 200 },

@@ -6,9 +6,9 @@ import { appendEvents, event, openNode } from './node.ts'
 
 test.each([
   { what: 'some voter has not flushed', voters: 5, log: 90, machine: 100 },
-  { what: 'a start of this node reads again', voters: 90, log: 5, machine: 100 },
+  { what: 'this node would reread after a restart', voters: 90, log: 5, machine: 100 },
   { what: 'this node has not flushed', voters: 90, log: 100, machine: 5 },
-])('nothing is given back that $what', async ({ voters, log, machine }) => {
+])('nothing is reclaimed that $what', async ({ voters, log, machine }) => {
   const node = await openNode()
   await node.store.retention.setMetadata('s', { maxCount: 1 })
   const asked: number[] = []

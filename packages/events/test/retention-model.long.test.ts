@@ -64,7 +64,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 3, arbitrary: fc.record({ kind: fc.constantFrom('flush' as const, 'crowd' as const) }) },
 )
 
-test('what is visible, the last revision and the metadata are as the model says, however often the node restarts', async () => {
+test('visible events, the last revision and the metadata match the model across restarts', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(step, { minLength: 10, maxLength: 50, size: 'max' }),

@@ -28,7 +28,7 @@ function slow(readSide: ReadSide, random: (sides: number) => number): ReadSide {
   return Object.assign(readSide, { streamsNamed: late(streamsNamed), cellsNamed: late(cellsNamed) })
 }
 
-test('an answer about a stream is never older than the question', async () => {
+test('a lookup of a stream sees every retention change that was applied before it began', async () => {
   const random = seededIntegers(7)
   const { store, machine } = await openNode({
     readSide: slow(memoryReadSide(), random),

@@ -38,7 +38,7 @@ test('metadata is replaced as a whole, has a version, and can be set before the 
   expect(await hidden(node, 's'), 'what maxCount hid stays hidden').toEqual({ belowRevision: 3, throughPosition: 0 })
 })
 
-test('a larger maxCount brings nothing back; a smaller one hides at once; truncateBefore may be ahead', async () => {
+test('a larger maxCount brings nothing back, a smaller one hides events at once, and truncateBefore may be past the end', async () => {
   const node = await openNode()
   await appended(node, 's', 10)
   const { retention } = node.store
@@ -79,7 +79,7 @@ test('a deleted stream has no last revision until it is used again, and its revi
   expect(await retention.metadata('s', local)).toMatchObject({ state: 'open', version: 2 })
 })
 
-test('a deleted stream may be expected at its last revision or as noStream, and not otherwise', async () => {
+test('a deleted stream accepts its last revision as the expected revision, but no other revision or streamExists', async () => {
   const node = await openNode()
   const { store } = node
   const events = [event('E')]
@@ -97,7 +97,7 @@ test('a deleted stream may be expected at its last revision or as noStream, and 
   expect(await store.retention.delete('u', { isHard: true, expected: 2 })).toMatchObject({ state: 'tombstoned' })
 })
 
-test('deleting again is the same after a restart, too', async () => {
+test('deleting a stream again changes nothing, even after a restart', async () => {
   const storage = memoryReadSideStorage()
   const node = await openNode({ storage })
   await appended(node, 's', 1)
@@ -128,7 +128,7 @@ test('a tombstone is permanent', async () => {
   expect(await hidden(node, 's')).toEqual({ belowRevision: 2, throughPosition: 0 })
 })
 
-test('the shortest age counts as long as some stream has one, across restarts', async () => {
+test('the shortest maxAgeSeconds is kept across restarts, until no stream has a maximum age', async () => {
   const storage = memoryReadSideStorage()
   let node = await openNode({ storage })
   const restarted = async (): Promise<number> => {
@@ -190,7 +190,7 @@ test('linearizable metadata needs a quorum, local metadata does not', async () =
   expect(await store.retention.metadata('s', local)).toMatchObject({ version: 0 })
 })
 
-test('one clock that is years wrong moves nothing; what every voter has flushed is known once each has ticked', async () => {
+test('one clock that is off by years does not move retention time, and reclaiming waits until every voter has ticked', async () => {
   const node = await openNode()
   const ticks = new TickProposer(node)
   const year = 365 * 86_400_000

@@ -71,7 +71,7 @@ describe('the list of streams', () => {
     expect(await names(store, { order: 'name', limit: 1, cursor: first.cursor! })).toEqual(['z'])
   })
 
-  test('a rarely used stream below many events of another one is found after some pages', async () => {
+  test('a rarely used stream is found on a later page if another stream has many newer events', async () => {
     const { store, machine } = await openNode({ machine: { tailBytesMax: 1 } })
     await append(store, 'rare')
     await append(store, 'busy')

@@ -37,7 +37,7 @@ test('the log has the data only encrypted, and readers get it as it was', async 
   expect(stored).not.toContain('Lovelace')
 })
 
-test('a forgotten subject has no data on any way out of the store, and a new key afterwards', async () => {
+test('no read or subscription returns the data of a forgotten subject, and later events get a new key', async () => {
   const node = await openNode()
   const { store } = node
   await appendEvents(store, { stream: 's', events: [personal('Ada'), event('Seen', 1)] })
@@ -142,7 +142,7 @@ test('a snapshot has the keys, without the forgotten ones', async () => {
   expect(await read(moved)).toEqual(['gone', 'Bob', { name: 'new' }])
 })
 
-test('keys that have forgotten more than the state of their node do no harm', async () => {
+test('a node still works if its key store has forgotten a subject that its log has not', async () => {
   const keys = memoryKeyStore()
   const { store, machine, log } = await openNode({ keys })
   await appendEvents(store, { stream: 's', events: [personal('Ada')] })

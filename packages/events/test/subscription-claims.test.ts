@@ -20,7 +20,7 @@ async function until({ store }: TestNode, stream: string, last: number): Promise
   return told
 }
 
-test('an event that comes while the end of its stream is looked up is not claimed before it is delivered', async () => {
+test('no checkpoint or caughtUp skips an event that arrives while the end of its stream is looked up', async () => {
   const node = await openNode({ machine: { streamCacheMax: 1, tailBytesMax: 1, flushDelayMs: 0 } })
   await append(node, 's')
   // Uses other streams until `s` has dropped out of the cache and has to be read from the read side.

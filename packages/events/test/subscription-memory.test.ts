@@ -89,7 +89,7 @@ async function stored(limits: NodeOptions['limits'], dataBytes = 6400): Promise<
 describe('the memory of all subscriptions is limited', () => {
   test.each([
     ['room for both: each page is read once', 10_000_000, 6],
-    ['room for one: the page of the stalled reader is let go and read again', 100_000, 7],
+    ['room for one: the page of the stalled reader is evicted and read again', 100_000, 7],
   ])('%s', async (_, subscriptionBytesMax, least) => {
     const { node, pages } = await stored({ subscriptionBytesMax })
     const stalled = node.store.subscribe({})[Symbol.asyncIterator]()
@@ -130,7 +130,7 @@ describe('the memory of all subscriptions is limited', () => {
     for (const messages of [...stalled, other]) await messages.return?.()
   })
 
-  test('a page that was read ahead does not take the place of the rest of a page that was let go', async () => {
+  test('a page that was read ahead does not take the place of the rest of an evicted page', async () => {
     const { node } = await stored({ subscriptionBytesMax: 900_000 }, 32_000)
     const stalled = node.store.subscribe({})[Symbol.asyncIterator]()
     const first = (await stalled.next()) as IteratorYieldResult<SubscriptionMessage>
@@ -148,7 +148,7 @@ describe('the memory of all subscriptions is limited', () => {
   test.each([
     ['the page that is being delivered', 0],
     ['the page that was read ahead', 1],
-  ])('%s leaves memory when it is let go', async (_, page) => {
+  ])('%s is freed when it is evicted', async (_, page) => {
     const { node } = await stored({ subscriptionBytesMax: 900_000 }, 40_000)
     const pages: WeakRef<ArrayBufferLike>[][] = []
     const slices = node.log.slices.bind(node.log)

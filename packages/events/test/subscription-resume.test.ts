@@ -50,7 +50,7 @@ describe('a subscription that resumes at a node that lags behind', () => {
     expect((await words).map((word) => Number(word.split(':')[1])).every((position) => position >= 6)).toBe(true)
   })
 
-  test('has caught up as soon as the node has, where nothing happens in the stream too', async () => {
+  test('catches up as soon as the node does, even if its stream has no new events', async () => {
     const node = await openBehind(3)
     await append(node, 's', 1)
     const words = said(node, { stream: 's', after: { position: 3 } }, 'caughtUp', 0)

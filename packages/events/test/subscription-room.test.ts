@@ -15,8 +15,8 @@ async function nodeWith(count: number, more: Parameters<typeof openNode>[0] = {}
 
 describe('a reader that limits the size of messages', () => {
   test.each([
-    ['as much as there is: a page a message', 1e9, [7, 7, 6]],
-    ['a byte: an event a message', 1, Array.from({ length: 20 }, () => 1)],
+    ['gets one page per message if it has plenty of room', 1e9, [7, 7, 6]],
+    ['gets one event per message if it has room for one byte', 1, Array.from({ length: 20 }, () => 1)],
   ])('%s', async (_, bytes, sizes) => {
     const node = await nodeWith(20, { limits: { subscriptionPageEventsMax: 7 } })
     const messages = await take(node.store.subscribe({ room: () => bytes }), isCaughtUp)

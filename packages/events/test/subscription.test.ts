@@ -108,7 +108,7 @@ describe('a subscription', () => {
     expect(eventsOf(await take(node.store.subscribe({ stream: 'a', from: 1 }), isCaughtUp)).map(({ revision }) => revision)).toEqual([1, 2])
   })
 
-  test('to a stream that is or becomes a tombstone ends with the error of a read', async () => {
+  test('to a stream that is or becomes tombstoned ends with stream_tombstoned', async () => {
     const node = await openNode()
     await append(node, 'a')
     const seen: string[] = []

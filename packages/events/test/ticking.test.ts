@@ -78,7 +78,7 @@ for (const [what, offsetMs] of [
   ['ten years behind', -10 * 365 * 86_400_000],
   ['well', 0],
 ] as const) {
-  test(`a store into which nobody appends expires, not early and not late; one clock is ${what}`, async () => {
+  test(`events in an idle store expire on time if one clock is ${what}`, async () => {
     const node = await ticked([0, 0, offsetMs])
     await appendEvents(node.store, { stream: 's', events: [event('E')], expected: 'any' })
     await node.store.retention.setMetadata('s', { maxAgeSeconds: 100 })

@@ -118,7 +118,7 @@ class Clocks {
   }
 }
 
-test('no event is hidden before its age has passed, whoever ticks when, and a majority suffices', async () => {
+test('no event is hidden before its age has passed, in any order of ticks, and a majority is enough to expire it', async () => {
   await fc.assert(
     fc.asyncProperty(steps, async (drawn) => {
       const node = await openNode()

@@ -28,7 +28,7 @@ const ways: readonly (readonly [name: string, hide: (node: TestNode) => Promise<
     'a deletion, though the stream has begun anew',
     ({ store }) => store.retention.delete('s', {}).then(() => append({ store } as TestNode, 's', 3)),
   ],
-  ['a cut', ({ store }) => store.retention.setMetadata('s', { truncateBefore: 1 })],
+  ['a truncation', ({ store }) => store.retention.setMetadata('s', { truncateBefore: 1 })],
   ['a smaller maxCount', ({ store }) => store.retention.setMetadata('s', { maxCount: 2 })],
   [
     'an append where maxCount is reached',
@@ -53,7 +53,7 @@ const ways: readonly (readonly [name: string, hide: (node: TestNode) => Promise<
 ]
 
 describe('events that must be visible', () => {
-  test.each(ways)('hidden by %s', async (_name, hide) => {
+  test.each(ways)('make the append fail if they were hidden by %s', async (_name, hide) => {
     const node = await openNode({ machine: { streamCacheMax: 1, tailBytesMax: 1, flushDelayMs: 0 } })
     await append(node, 's', 3)
     await append(node, 'other', 2)
@@ -78,7 +78,7 @@ describe('events that must be visible', () => {
     expect(refused).toMatchObject({ status: 'rejected', reason: { code: 'event_hidden' } })
   })
 
-  test('at a position that the log has not reached are from another log', async () => {
+  test('are refused if their position is beyond the end of the log', async () => {
     const node = await openNode()
     await append(node, 's')
     const elsewhere = { stream: 's', revision: 0, position: 7 }
@@ -98,7 +98,7 @@ describe('events that must be visible', () => {
     await expect(store.append(toRequest({ ...decision(), ...given } as TestRequest))).rejects.toMatchObject({ code })
   })
 
-  test('are part of the request of an idempotency key', async () => {
+  test('must be the same when an idempotency key is repeated', async () => {
     const node = await openNode()
     await append(node, 's')
     const request = { ...decision(await firstOf(node, 's')), idempotencyKey: 'k' }

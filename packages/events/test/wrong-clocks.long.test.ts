@@ -45,7 +45,7 @@ test('wall clocks that were wrong from the beginning and are corrected have no e
   expect(await cluster.shows('days', 0.2 * day)).toEqual([])
 })
 
-test('wall clocks that are put right while one node after the other restarts change no age', async () => {
+test('wall clocks that are corrected during a rolling restart do not change the age of events', async () => {
   const cluster = await open(-30 * day, -30 * day, -30 * day)
   await cluster.run(hour)
   for (const node of [0, 1, 2]) {
@@ -187,7 +187,7 @@ test('clocks that were never set before a restart of all nodes do not count as a
   expect(await cluster.shows('days', 2.9 * day)).toEqual([0])
 })
 
-test('an event after a long time without ticks is not as old as that time', async () => {
+test('a long period without ticks is not added to the age of an event that is appended after it', async () => {
   const cluster = new TickingCluster(await openNode(), [0, 0, 0])
   onTestFinished(() => cluster.stop())
   await cluster.keep('days', 3 * day)

@@ -12,20 +12,20 @@ function defaultIn(current: string): DataFolder {
   return dataFolder()
 }
 
-it('is SYNOD_DATA when set', () => {
+it('the data folder is SYNOD_DATA if that is set', () => {
   vi.stubEnv('SYNOD_DATA', '/somewhere/else')
   expect(dataFolder()).toEqual({ path: '/somewhere/else' })
 })
 
-it('is .synod in the current folder', () => {
+it('the default data folder is .synod in the current folder', () => {
   expect(defaultIn('/usr')).toEqual({ path: '/usr/.synod' })
 })
 
-it('is never inside node_modules, which npm ci deletes', () => {
+it('the default data folder is never inside node_modules, which npm ci deletes', () => {
   expect(defaultIn('/usr/node_modules/synod/node_modules/x')).toEqual({ path: '/usr/.synod' })
 })
 
-it('is elsewhere, and a notice says so, if this is root in a folder that no other user can reach', () => {
+it('root gets a data folder elsewhere, with a notice, if no other user can reach the current folder', () => {
   const closed = mkdtempSync(join(tmpdir(), 'synod-closed-')) // has mode 0700, so only its owner can enter it
   const current = join(closed, 'project')
   mkdirSync(current)

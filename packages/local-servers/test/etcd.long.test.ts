@@ -4,12 +4,12 @@ import { isRunning, killHard, runAsChild } from './processes.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
-it('refuses an ETCD_SERVER that does not exist', async () => {
+it('an ETCD_SERVER that does not exist is refused', async () => {
   vi.stubEnv('ETCD_SERVER', '/does/not/exist')
   await expect(findEtcd()).rejects.toMatchObject({ code: 'etcd_not_found' })
 })
 
-it('starts three servers that agree on a leader, and leaves nothing behind', { timeout: 180_000 }, async () => {
+it('three etcd servers start, agree on a leader, and leave nothing behind', { timeout: 180_000 }, async () => {
   const cluster = await startEtcdCluster()
   expect(cluster.version).toMatch(/^3\.\d+\.\d+/)
   expect(cluster.urls).toContain(cluster.leaderUrl)
@@ -23,7 +23,7 @@ it('starts three servers that agree on a leader, and leaves nothing behind', { t
   expect(cluster.pids.map(isRunning)).toEqual([false, false, false])
 })
 
-it('ends when its process is killed', { timeout: 180_000 }, async () => {
+it('the servers exit when the process that started them is killed', { timeout: 180_000 }, async () => {
   const { child, printed } = await runAsChild<{ pids: number[] }>(
     `import { startEtcdCluster } from '@synod/local-servers'; const { pids } = await startEtcdCluster(); console.log(JSON.stringify({ pids }))`,
   )

@@ -15,19 +15,19 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-it('refuses a SYNOD_POSTGRES_BIN without the programs', async () => {
+it('a SYNOD_POSTGRES_BIN without the programs is refused', async () => {
   vi.stubEnv('SYNOD_POSTGRES_BIN', folder)
   await expect(findPostgres(join(folder, 'data'))).rejects.toMatchObject({ code: 'postgres_not_found' })
 })
 
-it('makes a relative SYNOD_POSTGRES_BIN absolute, because the programs run in another folder', { timeout: 600_000 }, async () => {
+it('a relative SYNOD_POSTGRES_BIN is made absolute, because the programs run in another folder', { timeout: 600_000 }, async () => {
   const { initdb, environment } = await findPostgres(folder)
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value)
   vi.stubEnv('SYNOD_POSTGRES_BIN', relative('.', dirname(initdb)))
   expect(await findPostgres(folder)).toMatchObject({ initdb })
 })
 
-it('finds the version that wrote an existing data folder, or says which one to install', { timeout: 600_000 }, async () => {
+it('the version that wrote an existing data folder is found, or the error says which one to install', { timeout: 600_000 }, async () => {
   for (const major of [16, 17]) {
     writeFileSync(join(folder, 'PG_VERSION'), `${major}\n`)
     const found = await findPostgres(folder).catch((error: Error) => error.message)
@@ -36,12 +36,12 @@ it('finds the version that wrote an existing data folder, or says which one to i
   }
 })
 
-it('says that a data folder without a version is damaged', async () => {
+it('a data folder without a version is reported as damaged', async () => {
   writeFileSync(join(folder, 'PG_VERSION'), '')
   await expect(findPostgres(folder)).rejects.toMatchObject({ code: 'data_folder_damaged' })
 })
 
-it('downloads Postgres once for processes that start at the same time', { timeout: 600_000 }, async () => {
+it('Postgres is downloaded once for processes that start at the same time', { timeout: 600_000 }, async () => {
   vi.stubEnv('XDG_CACHE_HOME', folder)
   writeFileSync(join(folder, 'PG_VERSION'), '17\n')
   const reported: string[] = []
@@ -53,7 +53,7 @@ it('downloads Postgres once for processes that start at the same time', { timeou
 it.for([
   { installer: 'micromamba', install: (cache: string) => installCondaPackage('postgresql', '18', cache, () => {}) },
   { installer: 'apt-get', install: (cache: string) => downloadDebianPackage('postgresql', cache) },
-])('runs $installer once for all nodes, even if it fails or is interrupted', async ({ installer, install }) => {
+])('$installer runs once for all nodes, even if it fails or is interrupted', async ({ installer, install }) => {
   const [calls, cache] = [join(folder, 'calls'), join(folder, 'cache')]
   writeFileSync(join(folder, installer), `#!/bin/sh\n[ "$1" = --version ] && exit\necho call >> '${calls}'\nkill -INT $$`, { mode: 0o755 })
   vi.stubEnv('PATH', `${folder}${delimiter}${process.env.PATH}`)

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path'
 import { lockFolder } from '@synod/local-servers'
 import { expect, it, vi } from 'vitest'
 
-it.runIf(process.platform === 'linux')('respects the lock of process 1, which is the node in a container', ({ onTestFinished }) => {
+it.runIf(process.platform === 'linux')('a lock held by process 1, which is the node in a container, is respected', ({ onTestFinished }) => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-lock-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const file = join(folder, 'lock')
@@ -17,7 +17,7 @@ it.runIf(process.platform === 'linux')('respects the lock of process 1, which is
   expect(() => lockFolder(file).release()).not.toThrow()
 })
 
-it.runIf(process.platform === 'linux')('takes away a lock from before a reboot, even if its id and start time are in use again', () => {
+it.runIf(process.platform === 'linux')('a lock from before a reboot is taken over, even if its id and start time are in use again', () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   const file = join(folder.path, 'lock')
   lockFolder(file)
@@ -38,7 +38,7 @@ function unreadable(path: string): Disposable {
   return { [Symbol.dispose]: () => (spy.mockRestore(), syncBuiltinESMExports()) }
 }
 
-it.runIf(process.platform === 'linux').for(['lock', '/proc/1/stat'])('does not take a lock away if %s cannot be read', (path) => {
+it.runIf(process.platform === 'linux').for(['lock', '/proc/1/stat'])('a lock is not taken over if %s cannot be read', (path) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   const file = join(folder.path, 'lock')
   writeFileSync(file, `1 ${readFileSync('/proc/1/stat', 'utf8').split(') ').at(-1)?.split(' ')[19]}\n`)
@@ -48,7 +48,7 @@ it.runIf(process.platform === 'linux').for(['lock', '/proc/1/stat'])('does not t
 
 const staleOwner = `${process.pid} an earlier start\n`
 
-it.for(['released', 'left behind'])('does not remove a new lock after finding that the previous one was %s', (how, { onTestFinished }) => {
+it.for(['released', 'left behind'])('a new lock is not removed by a caller that found the previous one %s', (how, { onTestFinished }) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   const file = join(folder.path, 'lock')
   lockFolder(file)
@@ -65,7 +65,7 @@ it.for(['released', 'left behind'])('does not remove a new lock after finding th
   expect(remove.mock.calls.map(([path]) => path)).not.toContain(file)
 })
 
-it.for([1, 2, 3])('only one caller takes over a stale lock, if rivals try after each read from read %i on', (first, { onTestFinished }) => {
+it.for([1, 2, 3])('only one caller takes over a stale lock if rivals try after each read, from read %i on', (first, { onTestFinished }) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   const file = join(folder.path, 'lock')
   writeFileSync(file, staleOwner)
@@ -95,14 +95,14 @@ it.for([1, 2, 3])('only one caller takes over a stale lock, if rivals try after 
   expect(holders).toBe(1)
 })
 
-it('takes over a stale lock although another process was killed while it did the same', () => {
+it('a stale lock is taken over even if another process was killed while taking it over', () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   for (const name of ['lock', 'lock.takeover']) writeFileSync(join(folder.path, name), staleOwner)
   lockFolder(join(folder.path, 'lock'))
   expect(readdirSync(folder.path)).toEqual(['lock'])
 })
 
-it('releases a lock that cannot be read', () => {
+it('a lock is released even if it cannot be read', () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   const lock = lockFolder(join(folder.path, 'lock'))
   using _failing = unreadable(join(folder.path, 'lock'))
@@ -110,7 +110,7 @@ it('releases a lock that cannot be read', () => {
   expect(readdirSync(folder.path)).toEqual([])
 })
 
-it('respects a lock that was taken in another time zone, on a system that reads start times from ps', ({ onTestFinished }) => {
+it('a lock from another time zone is respected on a system that reads start times from ps', ({ onTestFinished }) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   using _platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')
   onTestFinished(() => void vi.unstubAllEnvs())

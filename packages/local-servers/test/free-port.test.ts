@@ -22,7 +22,7 @@ test('a server can listen on a reserved port, but another process cannot reserve
   expect(await tryListen(port)).toBe('EADDRINUSE')
 })
 
-test('a wanted port is kept, unless it is in use or reserved for something else', async () => {
+test('a preferred port is used, unless it is in use or reserved for something else', async () => {
   const own = await freePort()
   expect(await freePort(own)).toBe(own)
   await using server = createServer().listen(own, '127.0.0.1')

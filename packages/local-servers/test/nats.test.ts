@@ -10,12 +10,12 @@ import { isRunning, killHard, runAsChild } from './processes.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
-it('refuses a NATS_SERVER that does not exist', async () => {
+it('a NATS_SERVER that does not exist is refused', async () => {
   vi.stubEnv('NATS_SERVER', '/does/not/exist')
   await expect(findNats()).rejects.toMatchObject({ code: 'nats_not_found' })
 })
 
-it('starts a server with JetStream that leaves nothing behind', { timeout: 180_000 }, async () => {
+it('a server starts with JetStream, and leaves nothing behind', { timeout: 180_000 }, async () => {
   const server = await startNats({ jetstream: true })
   expect((await fetch(`http://127.0.0.1:${server.monitorPort}/healthz`)).status).toBe(200)
   expect(isRunning(server.pid)).toBe(true)
@@ -24,7 +24,7 @@ it('starts a server with JetStream that leaves nothing behind', { timeout: 180_0
   expect(existsSync(server.dataDir)).toBe(false)
 })
 
-it('keeps a given data folder, even after a kill', { timeout: 180_000 }, async () => {
+it('a given data folder is kept, even after a kill', { timeout: 180_000 }, async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'synod-nats-test-'))
   const first = await startNats({ dataDir, jetstream: true })
   await first.kill()
@@ -35,14 +35,14 @@ it('keeps a given data folder, even after a kill', { timeout: 180_000 }, async (
   rmSync(dataDir, { recursive: true })
 })
 
-it('does not mistake another server at its port for its own', { timeout: 180_000 }, async () => {
+it('another server on the same port is not mistaken for the one being started', { timeout: 180_000 }, async () => {
   await using first = await startNats({ name: 'first' })
   await expect(startNats({ port: first.port })).rejects.toMatchObject({ code: 'server_did_not_start' })
   expect(await natsNameAt(first.host, first.port)).toBe('first')
   expect(readFileSync(first.pidFile, 'utf8')).toBe(String(first.pid))
 })
 
-it('recognises a NATS server by its greeting', async () => {
+it('a NATS server is recognised by its greeting', async () => {
   const greetings = ['HTTP/1.1 400 Bad Request\r\n\r\n', 'INFO {"server_name":\r\n', 'INFO {}', '']
   for (const greeting of greetings) {
     // On a busy machine, the other side may give up before it has read the greeting.
@@ -54,14 +54,14 @@ it('recognises a NATS server by its greeting', async () => {
   expect(await natsNameAt('127.0.0.1', 1)).toBeUndefined()
 })
 
-it('gives up on a server that never finishes its greeting', async () => {
+it('the check gives up on a server that never finishes its greeting', async () => {
   // The server can only be disposed of after its client has closed the connection.
   await using server = createServer((socket) => socket.on('error', () => {}).write('INFO {')).listen({ port: 0, host: '127.0.0.1' })
   await once(server, 'listening')
   expect(await natsNameAt('127.0.0.1', (server.address() as AddressInfo).port)).toBeUndefined()
 })
 
-it('starts three servers that share JetStream', { timeout: 180_000 }, async () => {
+it('three servers start and share JetStream', { timeout: 180_000 }, async () => {
   const cluster = await startNatsCluster()
   const pages = await Promise.all(
     cluster.servers.map(
@@ -76,7 +76,7 @@ it('starts three servers that share JetStream', { timeout: 180_000 }, async () =
   await cluster.stop()
 })
 
-it('ends when its process is killed', { timeout: 180_000 }, async () => {
+it('a server exits when the process that started it is killed', { timeout: 180_000 }, async () => {
   const { child, printed } = await runAsChild<{ pid: number; dataDir: string }>(
     `import { startNats } from '@synod/local-servers'; const { pid, dataDir } = await startNats(); console.log(JSON.stringify({ pid, dataDir }))`,
   )
@@ -101,7 +101,7 @@ async function delayStart(): Promise<{ readonly begun: () => Promise<void>; read
   }
 }
 
-it('reports a slow start and does not cut it short', { timeout: 180_000 }, async () => {
+it('a slow start is reported, but not cut short', { timeout: 180_000 }, async () => {
   const { begun, finish } = await delayStart()
   const reports: string[] = []
   const starting = startNats({ report: (message) => void reports.push(message) })

@@ -260,7 +260,7 @@ describe('a slow recovery', () => {
     expect(reports).toEqual([expect.stringMatching(/is still starting.*postgres\.log/)])
   })
 
-  it('names the signal if the server is killed, because its log does not', async () => {
+  it('fails with the name of the signal if the server is killed, because the log of the server omits it', async () => {
     const { starting } = await startSlowly({})
     process.kill(readPostmasterFile(dataDir)!.pid, 'SIGKILL')
     await expect(starting).rejects.toThrow('ended by SIGKILL')

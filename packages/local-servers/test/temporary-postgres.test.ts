@@ -34,7 +34,7 @@ it('a temporary server that does not start leaves no folder behind', async ({ on
   expect(readdirSync(folder.path)).toEqual([])
 })
 
-it('a temporary server ends when its process is killed', async () => {
+it('a temporary server exits when the process that started it is killed', async () => {
   const { child, printed } = await runAsChild<{ pid: number; dataDir: string }>(
     `import { temporaryPostgres } from '@synod/local-servers'; const { pid, dataDir } = await temporaryPostgres(); console.log(JSON.stringify({ pid, dataDir }))`,
   )

@@ -84,7 +84,7 @@ export function journalConformance({ name, create, propertyRuns = 60 }: JournalC
       return acknowledged
     }
 
-    it('whatever happens to its files, missing acknowledged writes are reported, and nothing else is found', async () => {
+    it('after any damage to its files, reports lost acknowledged writes and returns no wrong data', async () => {
       await fc.assert(
         fc.asyncProperty(fc.integer({ min: 1, max: 60 }), fc.nat(60), damagedFiles, async (slots, copied, damage) => {
           await end()

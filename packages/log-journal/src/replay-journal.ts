@@ -31,7 +31,7 @@ export async function replayJournal(store: LogStore, opened: Recovered, segments
     // no journal name, the store has lost data.
     return { recovered: state.recovered(segments.some(hasRecords) ? unknownJournal : undefined), link }
   }
-  if (own.length === 0) return { recovered: state.recovered('the journal of its database is gone'), link: undefined }
+  if (own.length === 0) return { recovered: state.recovered('the journal that belongs to its database is gone'), link: undefined }
   const replay = new Replay(store, state, link)
   // Check whether a later boot has replaced this journal with a new one. The files of the replaced journal may still
   // exist, because they have not been released yet.

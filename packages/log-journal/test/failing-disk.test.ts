@@ -58,7 +58,7 @@ it.each([
   await expect(store.write([slot(5)])).rejects.toThrow(message)
 })
 
-it('acknowledges nothing once its folder is deleted, and saves in the database what it has acknowledged before', async () => {
+it('a journal acknowledges nothing once its folder is deleted, and saves earlier acknowledged writes in the database', async () => {
   const store = await open(undefined)
   for (const index of [1, 2]) await store.write([slot(index)])
   await rm(folder, { recursive: true, maxRetries: 5 })
@@ -69,7 +69,7 @@ it('acknowledges nothing once its folder is deleted, and saves in the database w
   expect(found).toEqual([1, 2])
 })
 
-it('acknowledges nothing once its folder is replaced by a copy, as after a move to another disk and back', async () => {
+it('a journal acknowledges nothing once its folder is replaced by a copy, as after a move to another disk and back', async () => {
   const store = await open(undefined)
   await store.write([slot(1)])
   const away = await mkdtemp(join(tmpdir(), 'synod-journal-'))
@@ -152,7 +152,7 @@ it('a stalled disk delays acknowledgements, but no reads', async () => {
   await stalled
 })
 
-it('the error for an unusable folder names the setting, and does not lead to an empty journal', async () => {
+it('the error for an unusable folder names the setting, and advises moving the journal with all its files', async () => {
   await writeFile(join(folder, 'file'), '')
   await expect(open(undefined, join(folder, 'file', 'journal'))).rejects.toMatchObject({
     code: 'invalid_options',
@@ -160,7 +160,7 @@ it('the error for an unusable folder names the setting, and does not lead to an 
   })
 })
 
-it('reuses its files instead of creating new ones', async () => {
+it('a journal reuses its files instead of creating new ones', async () => {
   const store = await open(undefined)
   const filesAfter = async (last: number): Promise<readonly string[]> => {
     for (let index = last - 999; index <= last; index++) await store.write([slot(index)])
@@ -190,7 +190,7 @@ async function writeUntilReleased(store: LogStore): Promise<void> {
   await expect.poll(hasSpare).toBe(true)
 }
 
-it('releases later segments, even if somebody has deleted the oldest one', async () => {
+it('a journal releases later segments, even if the oldest one was deleted', async () => {
   const store = await open(undefined)
   for (let index = 1; index <= 200; index++) await store.write([slot(index)])
   await rm(join(folder, '1-1.segment'))
@@ -198,7 +198,7 @@ it('releases later segments, even if somebody has deleted the oldest one', async
   await writeUntilReleased(store)
 })
 
-it('releases segments above its limit, and counts the failures, if the database never reports its checkpoint', async () => {
+it('a journal releases segments above its limit, and counts the failures, if the database never reports its checkpoint', async () => {
   const inner = database.store()
   inner.writeAheadLog = () => Promise.reject(new Error('permission denied for function pg_control_checkpoint'))
   const store = journaledLogStore(inner, { folder, segmentBytes: 64 * 1024, bytesMax: 200 * 1024 })
@@ -209,7 +209,7 @@ it('releases segments above its limit, and counts the failures, if the database 
   expect(store.counters()['journal_release_failures']).toBeGreaterThan(0)
 })
 
-it('syncs after each write on macOS, where O_DSYNC leaves the bytes in the cache of the drive', async () => {
+it("a journal syncs after each write on macOS, where O_DSYNC leaves the bytes in the drive's cache", async () => {
   const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')
   // The null device accepts every write, but refuses to sync.
   const segment = openSegment('/dev/null')
@@ -232,7 +232,7 @@ function failWithEio(): never {
   throw Object.assign(new Error('EIO: i/o error'), { code: 'EIO', syscall: 'any' })
 }
 
-it('a write rejects with a StoreError if the mark of the owner cannot be read', async () => {
+it("a write rejects with a StoreError if the owner's mark cannot be read", async () => {
   const store = await open(undefined)
   await store.write([slot(1)])
   spyOnFiles('readSync').mockImplementationOnce(failWithEio)

@@ -64,8 +64,8 @@ async function lastSegment(): Promise<{ readonly path: string; readonly bytes: B
   return written.at(-1)!
 }
 
-describe('the database forgot its last commits', () => {
-  it('is filled up again from the journal, however much is missing', async () => {
+describe('a database that has lost its last commits', () => {
+  it('is refilled from the journal, however much is missing', async () => {
     await writeAndDie(1, 200)
     // The database must keep its first write, which contains the name of the journal. So round up: on a fast machine,
     // the journal may have been copied to the database in a single write.
@@ -78,7 +78,7 @@ describe('the database forgot its last commits', () => {
     }
   })
 
-  it('is filled up if it is a copy from several starts ago, and later writes are valid', async () => {
+  it('is refilled if it is a copy from several starts ago, and later writes are valid', async () => {
     for (const first of [1, 21, 41]) await writeAndDie(first, first + 19)
     database.setBack(10, 1)
     const { store, recovered } = await open()
@@ -111,7 +111,7 @@ describe('the database forgot its last commits', () => {
     expect(opened).toHaveResolvedWith(expect.objectContaining({ boot: 4 }))
   })
 
-  it('is set back if the journal is gone, or is another one', async () => {
+  it('is set back if the journal is gone or has been replaced', async () => {
     await writeAndDie(1, 20)
     await Promise.all(stores.splice(0).map((store) => store.close()))
     await rm(folder, { recursive: true })
@@ -191,7 +191,7 @@ describe('the journal is damaged', () => {
     expect(indexes(recovered)).toEqual(upTo(2))
   })
 
-  it('in its middle: acknowledged records are missing, and the store says so', async () => {
+  it('in the middle: the store reports that acknowledged records are missing', async () => {
     await writeAndDie(1, 20)
     const { path, bytes, end } = await lastSegment()
     bytes[end - 1000] = bytes[end - 1000]! ^ 1
@@ -211,7 +211,7 @@ describe('the journal is damaged', () => {
     expect(indexes(recovered)).toEqual(upTo(20))
   })
 
-  it('an older copy of the journal is behind the database, which is reported', async () => {
+  it('a journal that is an older copy is reported as being behind the database', async () => {
     await writeAndDie(1, 20)
     await Promise.all(stores.splice(0).map((store) => store.close()))
     const copy = `${folder}-copy`
@@ -225,7 +225,7 @@ describe('the journal is damaged', () => {
   })
 })
 
-it('is set back if the database has lost kept parts that came from a peer', async () => {
+it('a store is set back if the database has lost kept parts that came from a peer', async () => {
   const { store } = await open()
   await store.write([{ op: 'meta', epoch: 1, key: 'k', value: Uint8Array.of(1) }])
   const before = database.writes

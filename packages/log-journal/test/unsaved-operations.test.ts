@@ -32,7 +32,7 @@ function stored(disk: MemoryDisk) {
   return { seen: seen(disk), decided: epochs.map((each) => disk.copy().epochs.get(each)?.decidedThrough ?? 0) }
 }
 
-test('each copy leaves the inner store as the log was after one record, and reads always see the latest record', () => {
+test('after each copy, the inner store matches the log as of some record, and reads always see the latest record', () => {
   fc.assert(
     fc.property(steps, (all) => {
       const [log, inner, unsaved] = [new MemoryDisk(), new MemoryDisk(), new UnsavedOperations()]

@@ -48,9 +48,9 @@ async function damaged(connectionString: string, damage: () => Promise<void>): P
 
 it.each([
   ['the index', async (server: string) => damageTable(server, 'synod_log.slots_1_pkey', 1), total],
-  ['an entry that lies outside of its row', async (server: string) => damageTable(server, await toastTable(server), 'true'), total - 6],
+  ['an entry that is stored outside its row', async (server: string) => damageTable(server, await toastTable(server), 'true'), total - 6],
 ] as const)(
-  '%s is damaged: one repair saves everything that can be read',
+  'if %s is damaged, one repair saves everything that can be read',
   async (_, damage, left) => {
     await using database = await testDatabase()
     const store = await damaged(database.connectionString, () => damage(database.connectionString))
@@ -278,7 +278,7 @@ it('a repair does not drop a table whose file is missing, because the file may c
   expect(await readable(store, 160)).toHaveLength(160)
 })
 
-it('a repair waits if it cannot count the votes through the index that the table had before the repair', async () => {
+it('a repair is postponed if the votes cannot be counted through the old index of the table', async () => {
   await using database = await testDatabase()
   const store = await withOldPiece(database.connectionString)
   await store.write([write(161)[0]!])

@@ -7,7 +7,7 @@ import { run } from './store-fixture.ts'
 const slot = { op: 'slot', epoch: 1, index: 1 } as const
 
 /** The timeout is long because the first test starts the server. */
-it('writes a large entry once, however often its header changes', { timeout: 180_000 }, async () => {
+it('a large entry is written once, however often its header changes', { timeout: 180_000 }, async () => {
   const { connectionString } = await testDatabase()
   const store = postgresLogStore({ connectionString })
   await store.open('n1')
@@ -28,7 +28,7 @@ it('writes a large entry once, however often its header changes', { timeout: 180
   await store.close()
 })
 
-it('fails if the entry of a new header does not exist', async () => {
+it('writing a new header fails if its entry does not exist', async () => {
   const { connectionString } = await testDatabase()
   const store = postgresLogStore({ connectionString })
   await store.open('n1')
@@ -37,7 +37,7 @@ it('fails if the entry of a new header does not exist', async () => {
   await store.close()
 })
 
-it('writes an entry whole if its next header is in the same transaction', async () => {
+it('an entry is written in full if its next header is in the same transaction', async () => {
   const { connectionString } = await testDatabase()
   const store = postgresLogStore({ connectionString })
   await store.open('n1')

@@ -70,7 +70,7 @@ it('the table of a piece is not dropped if its damaged row names a table that do
   expect(await run(connectionString, 'select from synod_log.slots_3')).toHaveLength(1)
 })
 
-it('warns when it opens and when it reclaims, if a missing table keeps it from freeing space', async () => {
+it('a store warns when it opens and when it reclaims, if a missing table keeps it from freeing space', async () => {
   await using database = await testDatabase()
   const { connectionString } = database
   await fill(connectionString)

@@ -74,7 +74,7 @@ async function size(connectionString: string): Promise<number> {
   return Number(row?.['bytes'])
 }
 
-it('a log of 32 MiB of which nine tenths are hidden shrinks by at least three quarters, while appends continue', async () => {
+it('a 32 MiB log that is 90% hidden shrinks by at least three quarters while appends continue', async () => {
   await using database = await testDatabase()
   const { connectionString } = database
   const store = postgresLogStore({ connectionString, pieceBytes: 4 * MiB })
@@ -115,7 +115,7 @@ it('a log of 32 MiB of which nine tenths are hidden shrinks by at least three qu
   await again.close()
 }, 120_000)
 
-it('tables that a dump has kept from being dropped are dropped after the next reclaim', async () => {
+it('tables that could not be dropped during a dump are dropped after the next reclaim', async () => {
   await using database = await testDatabase()
   const { connectionString } = database
   const dump = new pg.Client({ connectionString })
@@ -150,7 +150,7 @@ it('tables that a dump has kept from being dropped are dropped after the next re
   await store.close()
 })
 
-it('the table that a repair has left during a dump is dropped by the next reclaim', async () => {
+it('a table that a repair left behind during a dump is dropped by the next reclaim', async () => {
   await using database = await testDatabase()
   const { connectionString } = database
   const store = postgresLogStore({ connectionString, pieceBytes: 1 })
@@ -281,7 +281,7 @@ describe('an interrupted reclaim', () => {
     await admin.end()
   }, 120_000)
 
-  it('leaves its copy only until the next attempt', async () => {
+  it('leaves a copy behind, which the next attempt removes', async () => {
     await using database = await testDatabase()
     const { connectionString } = database
     const store = postgresLogStore({ connectionString, pieceBytes: 1 })
@@ -297,7 +297,7 @@ describe('an interrupted reclaim', () => {
     expect(await run(connectionString, `select from pg_tables where tablename like 'kept_%'`)).toHaveLength(1)
   })
 
-  it('also leaves its copy only until the next attempt if it loses its connection after the copy', async () => {
+  it('leaves a copy behind if it loses its connection after copying, and the next attempt removes that too', async () => {
     await using database = await testDatabase()
     const { connectionString } = database
     const store = postgresLogStore({ connectionString, pieceBytes: 1 })
@@ -337,7 +337,7 @@ describe('an interrupted reclaim', () => {
     expect(await run(connectionString, `select from pg_tables where tablename like 'kept_%'`)).toHaveLength(1)
   })
 
-  it('does not keep the store from opening while a dump holds the table that it has left', async () => {
+  it('does not keep the store from opening while a dump locks the leftover table', async () => {
     await using database = await testDatabase()
     const { connectionString } = database
     const openAndClose = async (): Promise<void> => {

@@ -42,7 +42,7 @@ async function temporaryRole(): Promise<{ role: string; connectionString: string
 
 describe('unsafe settings', () => {
   it.each(['fsync', 'full_page_writes', 'synchronous_commit'])(
-    '%s off in the server is refused, by name and with the remedy',
+    '%s = off on the server is refused, and the error names the setting and the remedy',
     async (name) => {
       await using server = await temporaryPostgres({ settings: { [name]: 'off' } })
       await expect(openOn(server.connectionString)).rejects.toMatchObject({
@@ -90,7 +90,7 @@ describe('unsafe settings', () => {
     await expect(openOn(`${database.connectionString}?options=-c%20synchronous_commit%3Doff`)).rejects.toThrow(/connection string/)
   })
 
-  it('a session that is told otherwise later still commits synchronously', async () => {
+  it('a write still commits synchronously after synchronous_commit was turned off in its session', async () => {
     await using mine = await testDatabase()
     const store = await openOn(mine.connectionString)
     await store.write([slot(1)])
@@ -148,7 +148,7 @@ describe('unsafe settings', () => {
     })
   })
 
-  it('warns if pages have no checksums, and opens', async () => {
+  it('a store warns if pages have no checksums, but still opens', async () => {
     await using mine = await testDatabase()
     // A server without checksums would need its own initdb. So this test only makes the database report that it has
     // none.
@@ -176,8 +176,8 @@ describe('damage', () => {
   it.each([
     ['an entry', `update s.slots_1 set entry = 'x' where index = 2`],
     ['a header', `update s.slots_1 set header = 'x' where index = 2`],
-    ['a row in the wrong place', `update s.slots_1 set index = 4 where index = 2`],
-  ])('%s that has changed is never returned', async (_, statement) => {
+    ['the index of a row', `update s.slots_1 set index = 4 where index = 2`],
+  ])('to %s is detected, and the damaged data is never returned', async (_, statement) => {
     const schema = `damaged_${Math.random().toString(36).slice(2)}`
     const store = await openOn(database.connectionString, { schema })
     await store.write([slot(1), slot(2), slot(3)])
@@ -196,7 +196,7 @@ describe('damage', () => {
     ['a value', `update s.meta set value = 'x'`],
     ['the genesis record', `update s.genesis set record = replace(record, 'n1', 'n2')`],
     ['the fence row', 'delete from s.fence'],
-  ])('%s that has changed prevents the next opening', async (_, statement) => {
+  ])('to %s keeps the store from opening again', async (_, statement) => {
     const schema = `damaged_${Math.random().toString(36).slice(2)}`
     const unfounded = postgresLogStore({ connectionString: database.connectionString, schema })
     await unfounded.writeGenesis(genesis)
@@ -234,7 +234,7 @@ describe('other refusals', () => {
     })
   })
 
-  it('a role that may not create the schema is told what to run, and needs no other rights', async () => {
+  it('a role that may not create the schema gets an error with the statement to run, and needs no other rights', async () => {
     const { role, connectionString } = await temporaryRole()
     const schema = 'granted'
     await expect(openOn(connectionString, { schema })).rejects.toMatchObject({
@@ -247,7 +247,7 @@ describe('other refusals', () => {
     expect(await contents(store)).toEqual(entries(1))
   })
 
-  it('a schema of another role is already refused by `genesis`, which a node calls first', async () => {
+  it('a schema owned by another role is refused as early as `genesis`, which a node calls first', async () => {
     const { connectionString } = await temporaryRole()
     await run(database.connectionString, 'create schema of_another_role')
     const store = postgresLogStore({ connectionString, schema: 'of_another_role' })
@@ -262,7 +262,7 @@ describe('other refusals', () => {
     ['of_read_side', `migration (name, timestamp) as values ('0001_events', '')`],
     ['with_other_migrations', 'migration (id integer, name text)'],
     ['with_same_name', 'meta (id integer)'],
-  ])('the schema %s, which has the tables of something else, is refused', async (schema, table) => {
+  ])('the schema %s is refused, because it contains unrelated tables', async (schema, table) => {
     await run(database.connectionString, `create schema ${schema}; create table ${schema}.${table}`)
     await expect(openOn(database.connectionString, { schema })).rejects.toMatchObject({
       code: 'invalid_options',

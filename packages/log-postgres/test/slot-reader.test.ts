@@ -3,7 +3,7 @@ import { testDatabase } from '@synod/local-servers'
 import { expect, it, vi } from 'vitest'
 import { contents, entries, run, slot } from './store-fixture.ts'
 
-it('the time to read a log is proportional to its length, whenever the plans were made', async () => {
+it('the time to read a log is proportional to its length, no matter when the query plans were made', async () => {
   await using database = await testDatabase()
   const store = postgresLogStore({ connectionString: database.connectionString, readConnectionsMax: 2 })
   await store.open('n1')

@@ -30,7 +30,7 @@ describe('a write whose answer was lost', () => {
     await database.drop()
   })
 
-  it('was committed: it is acknowledged and not written again', async () => {
+  it('is acknowledged and not written again if it was committed', async () => {
     await openStore()
     proxy.arm({ fault: 'lostAnswer', ...write })
     await run(database.connectionString, countingTrigger)
@@ -53,7 +53,7 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(4))
   })
 
-  it('was a repair that moved the piece to another table: later writes go to that table', async () => {
+  it('sends later writes to the new table if it was a repair that moved the piece', async () => {
     await openStore()
     await store.write([{ op: 'decidedThrough', epoch: 1, index: 1 }])
     await run(database.connectionString, damagingTrigger('update'))
@@ -67,7 +67,7 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(2))
   })
 
-  it('found a damaged page: the piece is saved although statements and answers are lost', async () => {
+  it('salvages the piece if it finds a damaged page, even if statements and answers are lost', async () => {
     await openStore()
     await run(database.connectionString, damagingTrigger('insert'))
     proxy.arm({ fault: 'lostStatement', text: 'savepoint' }, { fault: 'lostAnswer', text: 'commit\0' })
@@ -79,7 +79,7 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(2))
   })
 
-  it('was a repair that never reached the server: the writer keeps its connection', async () => {
+  it('leaves the writer connected if it was a repair that never reached the server', async () => {
     await openStore()
     await store.write([{ op: 'decidedThrough', epoch: 1, index: 1 }])
     const other = new URL(database.connectionString)
@@ -92,7 +92,7 @@ describe('a write whose answer was lost', () => {
     expect(store.counters()).toMatchObject({ reconnects: 0 })
   })
 
-  it.each(['lostStatement', 'lostAnswer'] as const)('added reclaimed slots from a peer: they are stored once (%s)', async (fault) => {
+  it.each(['lostStatement', 'lostAnswer'] as const)('stores reclaimed slots from a peer only once (%s)', async (fault) => {
     await openStore()
     await store.write([slot(5)])
     const kept = [1, 2].map((index) => ({ index, parts: [{ offset: 0, bytes: Uint8Array.of(index) }] }))
@@ -139,7 +139,7 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(3))
   })
 
-  it('is settled on a new connection after the timeout', async () => {
+  it('is resolved on a new connection after the timeout', async () => {
     await openStore({ statementTimeoutMs: 25_000 })
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     onTestFinished(() => void vi.useRealTimers())
@@ -183,7 +183,7 @@ describe('a write whose answer was lost', () => {
     await other.close()
   })
 
-  it('does not blame another process if the database has lost the opening of the store', async () => {
+  it('does not blame another process if the database has lost the latest boot number', async () => {
     await openStore()
     await run(database.connectionString, 'update synod_log.fence set boot = boot - 1')
     await expect(store.write([slot(2)])).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('has lost data') })
@@ -252,7 +252,7 @@ describe('a failover to a standby that lacks the last commit', () => {
 })
 
 describe('a server that fails under load', () => {
-  it('a read is repeated although its connection is only found to be lost after the statement timeout', async () => {
+  it('a read is retried even if the loss of its connection is only noticed after the statement timeout', async () => {
     await using database = await testDatabase()
     const proxy = await postgresProxy(database)
     onTestFinished(() => proxy.close())
@@ -313,7 +313,7 @@ describe('a server that fails under load', () => {
     await server.remove()
   }, 120_000)
 
-  it('a server that is killed for good has everything that was acknowledged for the next owner', async () => {
+  it('if the server is killed and the store gives up, the next owner finds every acknowledged write', async () => {
     let server = await temporaryPostgres()
     const store = postgresLogStore({ connectionString: server.connectionString, reconnectTimeoutMs: 200 })
     await store.open('n1')

@@ -40,7 +40,7 @@ async function withReusedPage() {
   return opened
 }
 
-it('a lost slot is not answered with the bytes of the slot that has taken its place', async () => {
+it('a read of a lost slot does not return the bytes of the slot that has taken its place', async () => {
   const { store } = await withReusedPage()
   await expect(store.slices([{ epoch: 1, index: 1, offset: 0, length: 7 }])).rejects.toMatchObject(damage)
 })
@@ -79,7 +79,7 @@ it('a store that has lost votes is set back, and the slots can be written again'
   expect((await open()).setBack).toBeUndefined()
 })
 
-it('a lost kept part is not answered with the part that has taken its place', async () => {
+it('a read of a lost kept part does not return the part that has taken its place', async () => {
   const reclaim = (store: LogStore, index: number) =>
     store.reclaim(1, { from: index, to: index }, Readable.from([[{ index, parts: [{ offset: 0, length: 7 }] }]]))
   const fill = async (store: LogStore): Promise<void> => {
@@ -129,7 +129,7 @@ it('neither a read nor a repair confuses a large entry with the entry that has t
 it.each([
   ['epochs_pkey', /REINDEX/],
   ['piece_numbers', /replace this node/],
-])('if %s is zeroed, the error says what helps', async (table, advice) => {
+])('if %s is zeroed, the error says what to do', async (table, advice) => {
   const writeAgain = async (): Promise<void> => {
     const { store } = await zeroed(table, (first) => first.write([slot(1), decided(1)]), { pieceBytes: 1 })
     await store.write([slot(2), decided(2)])

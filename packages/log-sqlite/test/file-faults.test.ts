@@ -84,22 +84,22 @@ it('later writes do not hide a vote that vanished while the store was open', asy
   expect((await boot()).setBack).toMatch(/not decided yet/)
 })
 
-it.each(['node', 'epoch', 'value', 'piece'])('refuses a file whose table %s has lost a row', async (table) => {
+it.each(['node', 'epoch', 'value', 'piece'])('a file is refused if its table %s has lost a row', async (table) => {
   page(table, dropRow)
   await expect(boot()).rejects.toMatchObject(damaged)
 })
 
-it.each(['node', 'epoch', 'value', 'piece'])('refuses a file whose table %s has lost a write', async (table) => {
+it.each(['node', 'epoch', 'value', 'piece'])('a file is refused if its table %s has lost a write', async (table) => {
   await loseWrite(table, [promise(2), slot(4), slot(5), decided(2)])
   await expect(boot()).rejects.toMatchObject(damaged)
 })
 
-it.each(['{"node', 'n1', 'life'])('refuses a genesis record with a flipped bit in %s', async (text) => {
+it.each(['{"node', 'n1', 'life'])('a genesis record with a flipped bit in %s is refused', async (text) => {
   page('node', (bytes) => (bytes[bytes.indexOf(text, bytes.readUInt16BE(8))]! ^= 1))
   await expect(boot()).rejects.toMatchObject(damaged)
 })
 
-it('does not return a truncated entry as decided', async () => {
+it('a truncated entry is not returned as decided', async () => {
   await loseWrite('slot', [{ op: 'truncateFrom', epoch: 1, index: 3 }, slot(3, 'again'), decided(3)])
   await expect(boot((store) => Array.fromAsync(store.read(1, 3, 3)))).rejects.toMatchObject(damaged)
 })
@@ -110,7 +110,7 @@ it('a slot whose entry has turned into text is damaged', async () => {
   await expect(boot((store) => store.slices([{ epoch: 1, index: 1, offset: 0, length: 1 }]))).rejects.toMatchObject(damaged)
 })
 
-it('raises no alarm after any mix of operations on a healthy file', async () => {
+it('no mix of operations on a healthy file raises a false alarm', async () => {
   const below = seededIntegers(1)
   const through = [0, 1, 0, 0]
   const step = async (store: LogStore): Promise<void> => {
@@ -141,7 +141,7 @@ it('raises no alarm after any mix of operations on a healthy file', async () => 
   }
 })
 
-it('closes a file that it cannot use', async () => {
+it('a store closes a file that it cannot use', async () => {
   await boot()
   const database = new DatabaseSync(file)
   database.exec('PRAGMA user_version = 999')
@@ -151,7 +151,7 @@ it('closes a file that it cannot use', async () => {
   expect(existsSync(`${file}-wal`)).toBe(false)
 })
 
-it('returns its other counters if the size of the file cannot be read', async () => {
+it('a store returns its other counters if the size of the file cannot be read', async () => {
   await boot(async (store) => {
     await store.write([slot(1)])
     using _failing = vi.spyOn(StatementSync.prototype, 'get').mockImplementation(() => {

@@ -37,11 +37,11 @@ logStoreConformance({
   },
 })
 
-it('reports the limit of its outstanding bytes', () => {
+it('a store reports its limit on outstanding bytes', () => {
   expect(sqliteLogStore({ file: newFile() }).counters()).toMatchObject({ outstanding_bytes: 0, outstanding_bytes_max: 512 * 1024 * 1024 })
 })
 
-it.for([1, 2, 4])('refuses a file of version %i, which another build has written', async (version) => {
+it.for([1, 2, 4])('a file of version %i, written by another build, is refused', async (version) => {
   const file = newFile()
   const database = new DatabaseSync(file)
   database.exec(`PRAGMA user_version = ${version}`)
@@ -49,7 +49,7 @@ it.for([1, 2, 4])('refuses a file of version %i, which another build has written
   await expect(sqliteLogStore({ file }).open('n1')).rejects.toMatchObject({ name: 'StoreError', code: 'unknown_version' })
 })
 
-it('refuses a file that is not a database, and a folder that does not exist', async () => {
+it('a store refuses a file that is not a database, and a folder that does not exist', async () => {
   const file = newFile()
   writeFileSync(file, 'a text, and no database'.repeat(100))
   await expect(sqliteLogStore({ file }).open('n1')).rejects.toMatchObject({ name: 'StoreError', code: 'damaged' })
@@ -81,7 +81,7 @@ it.each([
   await expect((await damagedBy(damage)).open('n1')).rejects.toMatchObject({ code: 'damaged' })
 })
 
-it('a slot with a damaged index is not taken for another slot', async () => {
+it('a slot with a damaged index is not mistaken for another slot', async () => {
   const store = await damagedBy('UPDATE slot SET slot = 3 WHERE slot = 2')
   expect(await store.open('n1')).toMatchObject({ setBack: expect.any(String), epochs: [{ window: [] }] })
   await store.close()
@@ -99,7 +99,7 @@ it('a reclaim is refused as closed if the store is closed in the meantime', asyn
   await expect(store.reclaim(1, { from: 1, to: 1 }, keep())).rejects.toMatchObject({ name: 'StoreError', code: 'closed' })
 })
 
-it('does not read all pieces of a long log for each question', () => {
+it('a lookup does not read all pieces of a long log', () => {
   using database = new DatabaseSync(':memory:')
   database.exec(`CREATE TABLE piece (epoch, first, last, kept, PRIMARY KEY (epoch, first));
     WITH RECURSIVE numbers (n) AS (SELECT 1 UNION SELECT n + 1 FROM numbers LIMIT 20000) INSERT INTO piece SELECT 1, n, n, null FROM numbers`)

@@ -8,7 +8,7 @@ import { openExchanges } from './support/open-exchanges.ts'
 it.each([
   { others: 'do not answer', emptyAfterMs: undefined },
   { others: 'are slow to say that they have nothing', emptyAfterMs: 900 },
-])('every peer gets its turn if the others $others, although each round is replaced', async ({ emptyAfterMs }) => {
+])('every peer gets its turn if the others $others, even if the core keeps repeating its request', async ({ emptyAfterMs }) => {
   const scheduler = new VirtualScheduler()
   const peers = ['n2', 'n3', 'n4', 'n5']
   const catchUp = new CatchUp({
@@ -66,7 +66,7 @@ function openWithSlowPeer(readMs: (read: number) => number) {
   return { seen, wantFor }
 }
 
-it('a peer that is still reading a chunk is not asked for it again, although the round is replaced', async () => {
+it('a peer that is still reading a chunk is not asked for it again when the core repeats its request', async () => {
   const { seen, wantFor } = openWithSlowPeer(() => 3000)
   await wantFor(12_000)
   expect(seen).toEqual({ reads: [1, 2, 3], learned: [1, 2, 3] })

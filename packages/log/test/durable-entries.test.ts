@@ -8,7 +8,7 @@ test.each([
   { why: 'bytes', count: 20, entryBytes: 1024 * 1024, fromStore: 4 },
   { why: 'entries', count: 16_400, entryBytes: 1, fromStore: 16 },
   { why: 'bytes in a single entry', count: 2, entryBytes: 17 * 1024 * 1024, fromStore: 2 },
-])('reads the oldest entries from the store if there are too many $why for its memory', async ({ count, entryBytes, fromStore }) => {
+])('the oldest entries are read from the store if there are too many $why to keep in memory', async ({ count, entryBytes, fromStore }) => {
   const entry = new Uint8Array(entryBytes)
   const range = (from: Index, to: Index): DecidedEntry[] =>
     Array.from({ length: to - from + 1 }, (_, at) => ({ index: from + at, header, entry }))

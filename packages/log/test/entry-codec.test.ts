@@ -24,7 +24,7 @@ describe('the encoding of an entry', () => {
     expect(decodeEntry(noopEntry)).toEqual({ kind: 'noop' })
   })
 
-  it('returns bodies and blobs as views of the entry, so that their place is known', () => {
+  it('decodes to bodies and blobs that are views of the entry, so that their offsets are known', () => {
     const encoded = encodeEntry({
       kind: 'commands',
       id: { node: 'n1', boot: 1, nonce: 1, number: 1 },

@@ -25,7 +25,7 @@ const written = (): WrittenEpochs =>
     [command(3, 'c')],
   ])
 
-it('the first seal ends an epoch: later entries of it are void, even another seal, and earlier ones are executed once', async () => {
+it('the first seal ends an epoch: later entries are void, even another seal, and earlier ones are executed once', async () => {
   const epochs = written()
   const disks = emptyDisks()
   for (let start = 0; start < 3; start++) {
@@ -61,11 +61,11 @@ async function readAcross(epochs: WrittenEpochs): Promise<number> {
   return slot
 }
 
-it('a barrier above the seal says nothing: the read waits for a barrier of the next epoch', async () => {
+it('a barrier above the seal is ignored: the read waits for a barrier of the next epoch', async () => {
   expect(await readAcross(written())).toBe(9)
 })
 
-it('a barrier exactly at the seal says nothing, either', async () => {
+it('a barrier exactly at the seal is ignored too', async () => {
   const sealedLast = [command(1, 'a'), command(2, 'b'), seal(2, '{}')]
   expect(await readAcross(new WrittenEpochs([sealedLast, [command(3, 'c')]]))).toBe(4)
 })

@@ -25,7 +25,7 @@ async function executed(entries: readonly Uint8Array[]): Promise<readonly string
 }
 
 describe('an entry', () => {
-  it('is executed at most once, and every node decides the same, restarted or not', async () => {
+  it('is executed at most once, with the same result on every node, restarted or not', async () => {
     const id = fc.record({
       node: fc.constantFrom('n2', 'n3'),
       boot: fc.integer({ min: 1, max: 3 }),
@@ -69,7 +69,7 @@ describe('an entry', () => {
     expect(await executed([1, 67, 2, 3, 66].map((number) => entry({ number })))).toEqual(['n2 1/1', 'n2 1/67', 'n2 1/3', 'n2 1/66'])
   })
 
-  it('of an earlier boot is executed until an entry of the next boot was, whose numbers begin at 1 again', async () => {
+  it('of an earlier boot is executed only before the first entry of the next boot, whose numbers restart at 1', async () => {
     const ids = [
       { boot: 4, number: 1 },
       { boot: 4, number: 2 },

@@ -101,7 +101,7 @@ it('a peer that needs two minutes for one step of a snapshot can still send it',
 it.each([
   { who: 'a node, as long as each page takes less than a minute', pageMs: 50_000, isBackup: false },
   { who: 'a backup, even if each page takes minutes', pageMs: 200_000, isBackup: true },
-])('a slow peer does not refuse $who', async ({ pageMs, isBackup }) => {
+])('a slow peer keeps preparing its snapshot for $who', async ({ pageMs, isBackup }) => {
   const { common, snapshots } = await openSources()
   const scheduler = new VirtualScheduler()
   const take: typeof snapshots.take = async (onPage) => {
@@ -132,7 +132,7 @@ it('if no peer sends a snapshot, a new node soon starts without one', async () =
   expect(requests).toBeLessThan(10)
 })
 
-it('once the installation has begun, a new node outlasts a long silence of its peers', async () => {
+it('once the installation has begun, a new node keeps trying even if its peers are silent for a long time', async () => {
   const { able } = await openSources()
   let lost = 0
   const recovered = await startLearner((_peer, request) => {

@@ -54,7 +54,7 @@ it('another node gets the file as it was when it was copied', async () => {
   expect(readdirSync(folder).toSorted()).toEqual(['from', 'to'])
 })
 
-it('an interrupted restoration continues after its last complete page, and another one begins anew', async () => {
+it('an interrupted restoration resumes after its last complete page, but a different snapshot starts from scratch', async () => {
   const from = snapshotsOf('from')
   writeFileSync(from.file, state)
   const { taken, pages } = await takeFrom(from.snapshots)
@@ -98,7 +98,7 @@ it.for([0, 1, 5, 6])('a resumed restoration keeps only the %i pages before the d
   expect(second.pages).toBe(intact)
 })
 
-it('what belongs to the former file is discarded before the new one takes its place', async () => {
+it('data that belongs to the old file is discarded before the new file replaces it', async () => {
   const order: string[] = []
   const { file, snapshots } = snapshotsOf('to', async () => void order.push(readFileSync(file, 'utf8')))
   writeFileSync(file, 'former')
@@ -112,7 +112,7 @@ it('what belongs to the former file is discarded before the new one takes its pl
   await taken.release()
 })
 
-it('if the state cannot be copied, nothing remains, and pages of another build are refused', async () => {
+it('a failed copy of the state leaves no files behind, and a snapshot from another build is refused', async () => {
   const { file, snapshots } = snapshotsOf('from')
   writeFileSync(file, state)
   await expect(snapshots.take(() => Promise.reject(new Error('closing')))).rejects.toThrow('closing')

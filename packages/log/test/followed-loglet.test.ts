@@ -89,14 +89,14 @@ it('a learner asks for the next chunk only when its reader is ready for it', asy
   expect(seen.reads).toEqual(['n2 1', 'n2 2'])
 })
 
-it('a learner waits for a peer with a slow disk, and does not take it for silent', async () => {
+it('a learner waits for a peer with a slow disk, and does not report it as silent', async () => {
   const { scheduler, seen, follow } = openLearner({ readMs: 3000 })
   void follow()
   await scheduler.run(20_000)
   expect(seen).toEqual({ reads: ['n2 1', 'n2 2', 'n2 3'], delivered: [1, 2, 3], silences: 0 })
 })
 
-it('a learner on a slow link gets each chunk once, and does not take its source for silent', async () => {
+it('a learner on a slow link gets each chunk once, and does not report its source as silent', async () => {
   const { scheduler, faults, seen, follow } = openLearner({ entryBytes: 900_000 })
   faults.set({}, { bytesPerSecond: 50_000 })
   void follow()
@@ -104,7 +104,7 @@ it('a learner on a slow link gets each chunk once, and does not take its source 
   expect(seen).toEqual({ reads: ['n2 1', 'n2 2', 'n2 3'], delivered: [1, 2, 3], silences: 0 })
 })
 
-it('a learner does not take its source for silent after a slow apply', async () => {
+it('a learner does not report its source as silent after a slow apply', async () => {
   const { scheduler, faults, seen, follow } = openLearner()
   faults.set({}, { delayMsMin: 200, delayMsMax: 200 })
   void follow(2100)
@@ -137,7 +137,7 @@ it.each([
   { entryBytes: 8_000_000, bytesPerSecond: 100_000 },
   { entryBytes: 900_000, bytesPerSecond: 25_000 },
 ])(
-  'a source is not silent while the parts of $entryBytes bytes arrive at $bytesPerSecond a second',
+  'a source does not count as silent while an entry of $entryBytes bytes is arriving at $bytesPerSecond bytes a second',
   async ({ entryBytes, bytesPerSecond }) => {
     const { scheduler, faults, seen, follow } = openLearner({ entryBytes })
     faults.set({}, { bytesPerSecond })
@@ -163,7 +163,7 @@ it.each([
   { knows: 'no end', known: chain, givesUp: true },
   { knows: 'another end', known: sealedAt(8), givesUp: true },
   { knows: 'the proven end', known: sealedAt(9), givesUp: false },
-])('if its source has no more entries and knows $knows, a learner gives up: $givesUp', async ({ known, givesUp }) => {
+])('a learner whose source has no more entries and reports $knows for the epoch gives up: $givesUp', async ({ known, givesUp }) => {
   const { scheduler, seen, follow } = openLearner({ known, proven: sealedAt(9) })
   void follow()
   expect(await scheduler.runUntil(() => seen.silences > 0, 5000)).toBe(givesUp)

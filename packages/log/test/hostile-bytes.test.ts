@@ -6,7 +6,7 @@ import { decodeEntry, encodeEntry, LogError, noopEntry } from '@synod/log'
 import { expect, test } from 'vitest'
 import { LogState } from '../src/entries/log-state.ts'
 
-test('150,000 hostile entries are rejected or valid, and use no memory afterwards', () => {
+test('150,000 hostile entries are either rejected or valid, and leak no memory', () => {
   const command = (blobs: number) => ({
     version: 1,
     principal: 'p',
@@ -29,7 +29,7 @@ test('150,000 hostile entries are rejected or valid, and use no memory afterward
   expect(grownBytesMax).toBeLessThan(100_000_000)
 })
 
-test('100,000 hostile saved states are rejected or valid, and use no memory afterwards', () => {
+test('100,000 hostile saved states are either rejected or valid, and leak no memory', () => {
   const state = new LogState()
   state.slot = 12
   for (const node of ['n1', 'n2']) for (const number of [1, 5, 7]) state.executed.add({ node, boot: 3, nonce: 0, number })

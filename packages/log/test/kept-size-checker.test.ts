@@ -14,7 +14,7 @@ it('a piece that is read in small steps is measured at its beginning, and again 
   await expect(checker.check(1, piece, 15, () => 99)).rejects.toMatchObject({ code: 'damaged' })
 })
 
-it('a read from the beginning finds a new loss, and the piece is then no longer trusted', async () => {
+it('a read from the start of a piece detects newly lost bytes, and later reads fail too', async () => {
   const checker = new KeptSizeChecker()
   await checker.check(1, piece, 11, () => 100)
   for (const from of [11, 15]) await expect(checker.check(1, piece, from, () => 99)).rejects.toMatchObject({ code: 'damaged' })

@@ -31,7 +31,7 @@ async function propose({ log }: TestNode, count: number): Promise<void> {
   for (let at = 1; at <= count; at++) await log.propose({ version: 1, principal: '', body: new TextEncoder().encode(`${at}`), blobs: [] })
 }
 
-it('nothing may be reclaimed before the state is saved, which requires that the machine has synced what it flushed', async () => {
+it('nothing may be reclaimed until the machine has synced its flushed data and the state is saved', async () => {
   const node = await start(new Sequencer(), smallPieces())
   const { log, machine } = node
   await propose(node, 30)

@@ -32,7 +32,7 @@ it('a crash loses what is not durable, and nothing else', async () => {
   expect(epochs[0]?.window.map(({ index }) => index)).toEqual([1])
 })
 
-it('a disk that was set back says so until something is written, and a write without operations is nothing', async () => {
+it('a disk is reported as set back until something is written, and an empty write does not count', async () => {
   const disk = new MemoryDisk()
   disk.setBack(disk.copy(), 'an older copy')
   const { boot, setBack } = await memoryLogStore(disk).open('n1')

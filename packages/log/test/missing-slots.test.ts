@@ -47,7 +47,7 @@ it('a node takes no snapshot if a peer still has the slots, or if no peer answer
   expect(await findsThemMissing({ n2: undefined, n3: undefined })).toBe(false)
 })
 
-it('the checks leave most of a slow link to the catch-up, although each answer holds a large entry', async () => {
+it('checks for missing slots leave most of a slow link free for catch-up, even if each answer holds a large entry', async () => {
   const scheduler = new VirtualScheduler()
   let asked = 0
   const end = watchMissingSlots({

@@ -82,7 +82,7 @@ describe('frames between nodes', () => {
     ])
   })
 
-  it('are dropped without an error if their receiver was dismissed, because a sender may have listed it earlier', async () => {
+  it('are dropped without an error if their receiver was removed, because a sender may have listed it earlier', async () => {
     const one = harness.open('n1')
     harness.open('n2')
     one.removePeer('n2')
@@ -132,10 +132,10 @@ describe('frames between nodes', () => {
   })
 
   it.each([
-    ['of another cluster', 'cluster', { founding: configuration('22'.repeat(16)) }],
-    ['of another cluster that was founded with the same id', 'cluster', { founding: { ...configuration(), voters: [voter('ee')] } }],
-    ['of another epoch', 'epoch', { config: configuration('11'.repeat(16), 2) }],
-    ['of a wiped node', 'stranger', { incarnation: 'ff'.repeat(16) }],
+    ['they come from another cluster', 'cluster', { founding: configuration('22'.repeat(16)) }],
+    ['they come from another cluster with the same id', 'cluster', { founding: { ...configuration(), voters: [voter('ee')] } }],
+    ['they come from another epoch', 'epoch', { config: configuration('11'.repeat(16), 2) }],
+    ['they come from a wiped node', 'stranger', { incarnation: 'ff'.repeat(16) }],
     ['sent by another member', 'impostor', { sender: 'n3' }],
   ])('are dropped and counted when %s', async (_, reason, options) => {
     const stranger = harness.open('n1', options)
@@ -158,7 +158,7 @@ describe('frames between nodes', () => {
     expect(two.counters()).toEqual({ dropped_stale_boot: 1 })
   })
 
-  it('of a second process that speaks for a node are dropped and reported, and stop nobody', async () => {
+  it('from a second process that claims to be the same node are dropped and reported, without stopping any node', async () => {
     const transport = harness.memory.transport('n1', members)
     const copies = [harness.open('n1', { transport, nonce: 5 }), harness.open('n1', { transport, nonce: 6 })]
     harness.open('n2')
@@ -191,7 +191,7 @@ describe('frames between nodes', () => {
     expect(harness.heard).toEqual([])
   })
 
-  it('to an unknown node are an error of the caller', () => {
+  it('to an unknown node make `send` throw', () => {
     expect(() => harness.open('n1').send('n9', 1, text(''))).toThrow(/n9 is not a peer/)
   })
 })

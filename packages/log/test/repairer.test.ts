@@ -86,7 +86,7 @@ test('a read of a damaged slice succeeds if another reader has repaired the slot
   await expect(repairing.slices([{ epoch: 1, index: 3, offset: 0, length: 2 }])).rejects.toMatchObject({ code: 'missing' })
 })
 
-test('a reader is told before it waits for a repair', async () => {
+test('a reader is notified before it waits for a repair', async () => {
   const { disk, source, repairing } = await withoutHelp()
   const onRepair = vi.fn<() => void>()
   await repairing.slices(firstByteOf(3), { onRepair })
@@ -116,7 +116,7 @@ test('a reclaim that misses a kept part starts the repair of its piece', async (
   expect(source.kept).toHaveBeenCalled()
 })
 
-test('a missing part is checked itself, because its piece still has the right size if only its offset is damaged', async () => {
+test('a missing part is checked directly, because a damaged offset does not change the size of its piece', async () => {
   const { disk, store, repairing } = await withoutHelp()
   disk.damage(1, 2)
   vi.spyOn(store, 'slices').mockResolvedValue([undefined])

@@ -39,7 +39,7 @@ async function scrub(isLost: (index: number) => boolean, how: 'unanswered' | 'ir
   return { skipped: [...skipped], searches }
 }
 
-it('a long stretch that no peer sends costs few searches, and other repairs can run between them', async () => {
+it('a long range of slots that no peer sends causes few searches, and other repairs can run between them', async () => {
   const { skipped, searches } = await scrub((index) => index > 100 && index <= 1_100)
   expect(searches.length).toBeLessThanOrEqual(11)
   expect(searches[1]! - searches[0]!).toBeGreaterThanOrEqual(60_000)

@@ -66,7 +66,7 @@ it('a slow read of the damaged copy delays neither the next question nor the res
   expect(found).toMatchObject({ outcome: 'n3', ms: 310 })
 })
 
-it('an answer that is still arriving when the search would end is waited for', async () => {
+it('a search waits past its deadline for an answer that is still arriving', async () => {
   const found = await search({ n2: [{ afterMs: 1_500, act: 'timeout' }], n3: [{ afterMs: 45_000, act: 'sends' }] })
   expect(found.outcome).toBe('n3')
 })
@@ -80,7 +80,7 @@ it('a slot counts as reclaimed only if every voter says so', async () => {
   expect(ms).toBeGreaterThanOrEqual(30_000)
 })
 
-it('a reclaimed piece is put together from peers that have each damaged another part of it', async () => {
+it('a reclaimed piece is assembled from peers whose copies are damaged in different places', async () => {
   const scheduler = new VirtualScheduler()
   const chain = EpochChain.begin(genesis.configuration)
   const piece = { from: 1, to: 40 }

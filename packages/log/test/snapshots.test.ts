@@ -113,7 +113,7 @@ async function expectSame(sequencer: Sequencer, on: NodeDisks, from: TestNode): 
   return node
 }
 
-it('an empty node becomes what the sender was, with reclaimed pieces and the table of executed entries', async () => {
+it('an empty node becomes a copy of the sender, including reclaimed pieces and the table of executed entries', async () => {
   const sequencer = new Sequencer()
   const from = await sender(sequencer)
   await propose(from, 3)
@@ -218,7 +218,7 @@ async function otherEntries(count: number): Promise<Bytes[]> {
 
 const differs = { code: 'invalid_configuration', message: expect.stringMatching(/its entry in slot \d+ differs/) as string }
 
-it('a node notices that its log differs, although the sender has kept nothing of the newest slots of that node', async () => {
+it("a node notices that its log differs, even if the sender has completely reclaimed the node's newest slots", async () => {
   const from = await start(new Sequencer(), disks())
   await propose(from, 150)
   const { space } = from.log
@@ -231,7 +231,7 @@ it('a node notices that its log differs, although the sender has kept nothing of
   expect(on.list.list).toEqual(list)
 })
 
-it('a node notices that its log differs, although both logs have no-ops in the newest slots of that node', async () => {
+it('a node notices that its log differs, even if its newest slots are no-ops in both logs', async () => {
   const noops = Array.from({ length: 200 }, () => noopEntry)
   const sequencer = new Sequencer()
   sequencer.entries.push(...(await otherEntries(5)), ...noops)
@@ -317,7 +317,7 @@ it('a long comparison of the logs continues where a lost answer has interrupted 
   await expectSame(sequencer, on, from)
 })
 
-it('contains every epoch up to its slot, and shows no epoch as sealed of which it lacks slots', async () => {
+it('a snapshot contains every epoch up to its slot, and does not show an incomplete epoch as sealed', async () => {
   const { configuration } = genesis
   const chain = EpochChain.begin(configuration)
     .sealed(20, { ...configuration, epoch: 2 })
@@ -418,7 +418,7 @@ it('the next snapshot only reads new slots, and pieces that were reclaimed in th
   expect(read.find((index) => index > piece.to)).toBeGreaterThan(last.to)
 })
 
-it('an installation continues if the source loses its snapshot, and with another source', async () => {
+it('an installation continues even if its source is repeatedly replaced by one with a newer snapshot', async () => {
   const sequencer = new Sequencer()
   const from = await sender(sequencer)
   let source = sourceOf(from)
@@ -455,8 +455,8 @@ it('if slots are reclaimed during an installation, their pages change, and a new
 
 it.each([
   ['a flipped bit', (bytes: Uint8Array) => bytes.map((byte, at) => (at === bytes.length >> 1 ? byte ^ 4 : byte))],
-  ['a cut end', (bytes: Uint8Array) => bytes.subarray(0, -1)],
-  ['nothing', () => new Uint8Array(0)],
+  ['a truncated end', (bytes: Uint8Array) => bytes.subarray(0, -1)],
+  ['an empty body', () => new Uint8Array(0)],
 ])('%s in any answer causes a typed error, and the answer is not used', async (_, spoil) => {
   const sequencer = new Sequencer()
   const from = await sender(sequencer)
@@ -518,7 +518,7 @@ it('the snapshot of another cluster is refused, and nothing is changed', async (
   expect((await memoryLogStore(on.log).open('n1')).epochs).toEqual([])
 })
 
-it('if a peer does not answer, or cannot take a snapshot, the error is unavailable with the reason', async () => {
+it('if a peer does not answer or cannot take a snapshot, the error has the code `unavailable` and gives the reason', async () => {
   const from = await sender(new Sequencer())
   await expect(install(disks(), () => Promise.reject(new Error('cut off')))).rejects.toMatchObject({
     code: 'unavailable',
@@ -779,7 +779,7 @@ it('reclaiming continues as soon as a backup has ended, unless a node has recent
 })
 
 // The machine's current state determines which parts are kept, but the snapshot's older state may need other parts too.
-it('a reclaim that is under way is given up if a snapshot has been begun in the meantime', async () => {
+it('a running reclaim is abandoned if a snapshot has started in the meantime', async () => {
   const node = await start(new Sequencer(), disks())
   for (let round = 0; round < 3; round++) await propose(node, 30)
   const { space } = node.log
@@ -808,7 +808,7 @@ it('the hashes of a piece are not kept after it has been merged with the next on
   expect((await firstPage()).deref()).toBe(after.deref())
 })
 
-it('the pages still begin at the first slot after a repair has merged two pieces of which nothing is kept', async () => {
+it('the pages still begin at the first slot after a repair has merged two pieces without kept parts', async () => {
   const node = await start(new Sequencer(), disks())
   for (let round = 0; round < 3; round++) await propose(node, 30)
   const { space } = node.log

@@ -5,7 +5,7 @@ import { chainStart, nextHash } from '../src/history/chain-hash.ts'
 import { readSurvivingLog } from '../src/forced-end/surviving-log.ts'
 import { slotsShape } from '../src/snapshot/log-page.ts'
 
-test('a forced end keeps very many slots that no survivor has applied', async () => {
+test('a forced end can keep a very large number of slots that no survivor has applied', async () => {
   const { slots } = await readSurvivingLog({
     self: 'a',
     record: { base: 0, configuration: { voters: [{ node: 'a' }] } },
@@ -42,7 +42,7 @@ test.for([
   await expect(reading).rejects.toMatchObject({ name: 'LogError', ...error })
 })
 
-test.for(['a', 'b'])('if the history of %s differs, a forced end at a names that node and the one that is furthest ahead', async (odd) => {
+test.for(['a', 'b'])('if the history of %s differs, a forced end fails and names that node and the one furthest ahead', async (odd) => {
   const entry = Uint8Array.of(0)
   const hash = nextHash(chainStart, 1, entry)
   const stored = [1, 2].map((index) => ({ index, header }))

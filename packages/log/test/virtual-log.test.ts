@@ -53,7 +53,7 @@ describe('the log', () => {
   })
 
   it.each(['refused', 'abandoned', 'abandonedButDecided', 'abandonedAndDecidedLate'] as const)(
-    'offers again what was %s, and executes it once',
+    'offers an entry again after the outcome %s, and executes it once',
     async (outcome) => {
       const sequencer = new Sequencer()
       const { log, machine } = await start(sequencer, emptyDisks())
@@ -64,7 +64,7 @@ describe('the log', () => {
     },
   )
 
-  it('answers never only if the command has not left the node, and unknown after that', async () => {
+  it('answers `never` only if the command has not left the node, and `unknown` once it has', async () => {
     const sequencer = new Sequencer()
     const { log, machine } = await start(sequencer, emptyDisks())
     sequencer.outcomes.push(...Array.from({ length: 1000 }, () => 'refused' as const))
@@ -80,7 +80,7 @@ describe('the log', () => {
     expect(await log.propose(command('goes on'))).toMatchObject({ kind: 'answered', output: 2 })
   })
 
-  it('answers never if its entry was not executed, because a later process of the node has proposed', async () => {
+  it('answers `never` if its entry was not executed because a later process of the node has proposed', async () => {
     const sequencer = new Sequencer()
     const { log, machine } = await start(sequencer, emptyDisks())
     await log.propose(command('a'))
@@ -112,7 +112,7 @@ describe('the log', () => {
     expect(await log.propose(command('b'))).toMatchObject({ kind: 'answered' })
   })
 
-  it('a read waits for a barrier that was asked for after it came, not for a running one', async () => {
+  it('makes a read wait for a barrier that was requested after the read arrived, not for one in progress', async () => {
     const sequencer = new Sequencer()
     const { log } = await start(sequencer, emptyDisks())
     const { promise, resolve } = Promise.withResolvers<void>()
@@ -133,7 +133,7 @@ describe('the log', () => {
     expect(log.counters()).toEqual({ ...own, other: -1 })
   })
 
-  it('says at once that it is not serving if there is no quorum', async () => {
+  it('reports at once that it is not serving if there is no quorum', async () => {
     const sequencer = new Sequencer()
     sequencer.available = false
     const { log } = await start(sequencer, emptyDisks())
@@ -323,14 +323,14 @@ describe('the log', () => {
     expect(failures).toEqual([])
   })
 
-  it('takes no part with an empty store, and says why', async () => {
+  it('stays out of consensus if its store is empty, and reports the state `wiped`', async () => {
     const { log } = await start(new Sequencer(), emptyDisks(), { founded: false })
     expect(log.status().state).toBe('wiped')
     expect(await log.propose(command('a'))).toEqual({ kind: 'never', why: 'notServing' })
     await expect(log.read()).rejects.toMatchObject({ code: 'unavailable' })
   })
 
-  it('takes no part with the store of another cluster, and does not change it', async () => {
+  it('stays out of consensus if its store belongs to another cluster, and does not change the store', async () => {
     const disks = emptyDisks()
     const { log } = await start(new Sequencer(), disks, { cluster: '00'.repeat(16) })
     expect(log.status()).toMatchObject({ state: 'foreign', why: expect.stringMatching(/belongs to cluster cdcd/) as string })

@@ -34,7 +34,7 @@ export function checkOptions<D extends { readonly schema: string }>(
     const min = minimums[name] ?? 1
     if (name === 'schema') {
       if (typeof value !== 'string' || !/^[a-z_][a-z0-9_]{0,47}$/.test(value) || value.startsWith('pg_'))
-        throw invalid(name, 'at most 48 lower-case letters, digits and _, and not begin with a digit or pg_')
+        throw invalid(name, 'a name of at most 48 lower-case letters, digits and underscores that does not begin with a digit or pg_')
     } else if (!Number.isSafeInteger(value) || Number(value) < min) throw invalid(name, `a whole number of at least ${min}`)
     // A Node.js timer with a longer delay than this limit would fire immediately.
     if (name.endsWith('Ms') && Number(value) > 2_147_483_647) throw invalid(name, 'at most 2147483647')

@@ -44,7 +44,9 @@ export async function refuseUnsafeSettings(
   const { rows } = await client.query<Found>(query, [[...Object.keys(unsafe), 'data_checksums', 'server_version_num']])
   for (const { name, value, source } of rows) {
     if (name === 'server_version_num' && Number(value) < 150_000)
-      throw refusal(`Postgres has version ${Math.floor(Number(value) / 10_000)}, which is too old. Upgrade it to version 15 or newer.`)
+      throw refusal(
+        `the Postgres server runs version ${Math.floor(Number(value) / 10_000)}, which is too old. Upgrade it to version 15 or newer.`,
+      )
     const rule = unsafe[name]
     if (rule !== undefined && /* @fault unsafe-settings-accepted */ normalised(value) === rule.value) {
       throw refusal(

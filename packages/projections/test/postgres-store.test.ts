@@ -32,7 +32,7 @@ projectionStoreConformance<Transaction<Tables>>({
     }),
 })
 
-test('a failed statement that the handler ignored is not taken for a success', async () => {
+test('a save fails if a statement failed, even if the handler ignored the error', async () => {
   const database = await openDatabase((pool) => ({
     store: () => postgresStore(pool),
     createTable: () => undefined,

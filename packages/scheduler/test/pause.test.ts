@@ -23,7 +23,7 @@ test('a pause whose signal has already aborted does not wait for the clock', asy
 test.each([
   [10, false],
   [100, true],
-])('within 50 ms, the signal of work that takes %i ms aborts: %s', async (workMs, expected) => {
+])('with a limit of 50 ms, work that takes %i ms has its signal aborted: %s', async (workMs, expected) => {
   const scheduler = new VirtualScheduler()
   const given = within(scheduler, 50, (signal) => pause(scheduler, workMs).then(() => signal))
   await scheduler.run(1000)

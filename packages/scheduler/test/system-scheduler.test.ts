@@ -1,7 +1,7 @@
 import { systemScheduler, timerMsMax } from '@synod/scheduler'
 import { expect, onTestFinished, test, vi } from 'vitest'
 
-test('a timer that is further away than `setTimeout` allows runs at its time, and can be cancelled until then', () => {
+test('a timer beyond the maximum delay of `setTimeout` fires on time, and can be cancelled until then', () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const ran: string[] = []

@@ -1,7 +1,7 @@
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, test } from 'vitest'
 
-test('timers run in the order of their times, equal ones in the order in which they were set, and the clock jumps to each', async () => {
+test('timers run in time order, with ties in the order they were set, and the clock jumps to each timer', async () => {
   const scheduler = new VirtualScheduler()
   const ran: string[] = []
   const at = (time: number, name: string): (() => void) => scheduler.at(time, () => void ran.push(`${name} at ${scheduler.now()}`))
@@ -14,7 +14,7 @@ test('timers run in the order of their times, equal ones in the order in which t
   expect(ran).toEqual(['first at 10', 'second at 10', 'late at 200000'])
 })
 
-test('what is deferred runs before the next timer, and promises settle in between', async () => {
+test('deferred callbacks run before the next timer, and promises settle in between', async () => {
   const scheduler = new VirtualScheduler()
   const ran: string[] = []
   scheduler.at(0, () => void ran.push('timer'))
@@ -24,7 +24,7 @@ test('what is deferred runs before the next timer, and promises settle in betwee
   expect(ran).toEqual(['promise', 'next turn', 'timer'])
 })
 
-test('runUntil ends at its deadline with false, and leaves later timers for the next call', async () => {
+test('runUntil returns false at its deadline, and leaves later timers for the next call', async () => {
   const scheduler = new VirtualScheduler()
   let isDone = false
   scheduler.at(100, () => (isDone = true))

@@ -102,7 +102,7 @@ describe('Multi-Paxos', () => {
     expect((await explore(bounds)).violation).toBeUndefined()
   })
 
-  it('bug 2: holds in every state of a leader change with two commands, whatever is lost', async () => {
+  it('bug 2: holds in every state of a leader change with two commands, under any message loss', async () => {
     const result = await explore(multi)
     expect(result.violation).toBeUndefined()
     expect(result.isCut).toBe(false)
@@ -126,7 +126,7 @@ describe('Multi-Paxos', () => {
   })
 })
 
-describe('a digest only lacks what does not matter', () => {
+describe('a digest omits only irrelevant state', () => {
   const bounds: readonly (readonly [string, Bounds])[] = [
     ['a second round', { ...small, proposers: 1, rounds: 2 }],
     ['a crash between write and send', { ...small, proposers: 1, ballots: 1, splitsSyncAndSend: true, crashes: 1 }],
@@ -169,12 +169,12 @@ describe('a digest only lacks what does not matter', () => {
     }
   const tiny: Bounds = { ...small, ballots: 1, splitsSyncAndSend: true }
 
-  it('a time in a field with another name is noticed', async () => {
+  it('a digest that includes a time under an unexpected field name is detected', async () => {
     const definition = told((core, now) => `${core.digest()} lastTick:${now}`)
     expect((await explore(tiny, { definition, clockMs: 7_000_000 })).nodesHash).not.toBe((await explore(tiny, { definition })).nodesHash)
   })
 
-  it('removing something that matters is noticed', async () => {
+  it('a digest that omits relevant state is detected', async () => {
     const definition = told((core) => core.digest().replace(/rounds:Map\{.*?\}\}/, ''))
     await expect(explore({ ...small, values: 1 }, { definition, checksMerged: true })).rejects.toThrow(/two nodes count as the same one/)
   })
@@ -240,7 +240,7 @@ describe('any core', () => {
     ['fast', { ...fast, nodes: 3 }],
     ['fast, nodes exchanged', { ...fast, nodes: 5, ballots: 0 }],
     ['raft', { ...raft, ballots: 1 }],
-  ])('%s: the reduced search reaches every message and decision that the whole one reaches', async (_, bounds) => {
+  ])('%s: the reduced search reaches every message and decision that the full search reaches', async (_, bounds) => {
     const reduced = await explore(bounds)
     const whole = await explore(bounds, { isReduced: false })
     expect(reduced.messageSets).toBe(whole.messageSets)

@@ -103,7 +103,7 @@ describe.each([
     refused(trace.with(place, { ...said, report: { ...said.report, votes: [] } }), /it voted under .*, but says otherwise/)
   })
 
-  it('a promise reports a slot as decided that has no chosen value', () => {
+  it('a promise reports a slot without a chosen value as decided', () => {
     const place = placeOf('says1b')
     const said = at<'says1b'>(place)
     refused(
@@ -147,7 +147,7 @@ describe.each([
     refused(trace.toSpliced(place + 1, 0, { kind: 'applied', node, index: index + 1_000 }), /it does not know that this slot is decided/)
   })
 
-  it('a node reports slots as decided that are not', () => {
+  it('a node reports undecided slots as decided', () => {
     const place = placeOf('saysDecided')
     refused(trace.with(place, { ...at<'saysDecided'>(place), through: 1_000_000 }), /no value is chosen at one of these slots/)
   })

@@ -52,7 +52,7 @@ describe('the model of the specification', () => {
     expect(states.depth).toBe(24)
   })
 
-  it('refines consensus, and chooses a value once the highest ballot has been served', () => {
+  it('refines consensus, and has chosen a value once the highest ballot has no steps left', () => {
     const model = majorityModel(3, 2, 2)
     const seen = new Set<string>()
     const open = [model.initial()]
@@ -127,7 +127,7 @@ describe('the replay of a trace', () => {
   })
 })
 
-it('accepts an agreement under an old ballot only from a node that knows another decision, and it chooses nothing', () => {
+it('only a node that has learned another decision may acknowledge an old ballot, and that does not count as a vote', () => {
   const quorums = majority(['n1', 'n2', 'n3', 'n4', 'n5'])
   const low = { round: 1, node: 'n1', boot: 1 }
   const high = { round: 2, node: 'n3', boot: 1 }

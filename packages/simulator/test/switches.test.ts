@@ -17,7 +17,7 @@ describe('the list of planted faults', () => {
   const fileOf = new Map(switches.map(({ name, file }) => [name, file]))
   const changes = plantable.flatMap((fault) => fault.changes)
 
-  test('has not shrunk, has no name twice, and has changes and killers for each fault', () => {
+  test('has not shrunk, has no duplicate names, and has changes and killers for each fault', () => {
     expect(faults.length).toBeGreaterThanOrEqual(150)
     const names = [...plantable, ...pendingFaults].map(({ name }) => name)
     expect(new Set(names).size).toBe(names.length)

@@ -76,7 +76,7 @@ test('a new student gets a letter, and a reminder later', async () => {
   expect(followUps).toEqual([{ stream: 'course-1', event: { type: 'ReminderDue', data: { student: 'ada' } }, after: 1_000 }])
 })
 
-test('what was tested is what runs', () => {
+test('the definitions that given accepts also compile as real projections and reactors', () => {
   // These functions are never called. The test only checks that they compile.
   const running = (client: Client<CourseEvent>, pool: PgPool<PgConnection>, database: DatabaseSync) => [
     project({ client, store: sqliteStore(database), ...seats }),
@@ -88,7 +88,7 @@ test('what was tested is what runs', () => {
   expect([running, wrong]).toHaveLength(2)
 })
 
-test('an error of a handler is thrown', async () => {
+test('an error thrown by a handler reaches the test', async () => {
   const failing = { handle: () => Promise.reject(new Error('the mail server is down')) }
   await expect(given<CourseEvent>(enrolled).react(failing)).rejects.toThrow('the mail server is down')
   expect(await given<CourseEvent>(enrolled).react({ ...failing, filter: { categories: ['room'] } })).toEqual([])

@@ -40,7 +40,7 @@ test('a course with one seat', () => {
 })
 
 describe('given events,', () => {
-  test('anything else is an AssertionError, and an unexpected error of the decider is thrown', () => {
+  test('a wrong expectation throws an AssertionError, and an unexpected error from the decider is rethrown', () => {
     const course = given<CourseEvent>(opened)
     const wrong = [
       () => course.when(enrolling('ada')).thenAppends(enrolled('grace')),
@@ -145,7 +145,7 @@ describe('given events,', () => {
     expect(() => asynchronous.thenNothing()).toThrow(/memoryClient/)
   })
 
-  test('events are as the client would store and read them', () => {
+  test('the decider sees events as the client would store and read them', () => {
     const seen: unknown[] = []
     const decide = { initialState: () => 0, evolve: (_: number, { data }: RecordedEvent) => seen.push(data), decide: () => undefined }
     given({ type: 'T', data: { at: new Date(0), gone: undefined } })

@@ -14,7 +14,7 @@ describe('on a node in memory,', () => {
 
 type CourseEvent = { type: 'CourseOpened'; data: { seats: number } }
 
-test('every client in memory has a store of its own, which ends with it', async () => {
+test('every in-memory client has its own store, which stops when the client closes', async () => {
   await using first = await memoryClient<CourseEvent>()
   const second = await memoryClient<CourseEvent>()
   const opened = { type: 'CourseOpened', data: { seats: 2 } } as const

@@ -38,7 +38,7 @@ async function forget(customer: string): Promise<void> {
   await client.forgetSubject(customer)
 }
 
-test('a customer is forgotten, and a projection deletes what it knows', async () => {
+test("a customer is forgotten, and a projection deletes the customer's data", async () => {
   await register('customer-7', 'Ada', 'ada@example.com')
   await register('customer-8', 'Bob', 'bob@example.com')
   await order('customer-7', 'engine', 100)

@@ -100,7 +100,7 @@ test('a projection takes many events at a time, even if all of them are split', 
   expect(saved.size).toBeLessThan(32)
 })
 
-test('the lag of a projection counts every event, also those that its client refuses', async () => {
+test('the lag of a projection counts every event, including those that its client refuses', async () => {
   const { position } = await old.append('course-2', { type: 'PageViewed', data: null })
   await using strict = connect({ nodes: node.urls, events: followUpEvents })
   for (const each of [client, strict] as Client[]) {
@@ -130,7 +130,7 @@ test('waitFor is not disturbed by an event that its own client refuses', async (
   await waiting.waitFor(position)
 })
 
-test('a reactor has a key for each part of an event, and only gets those that its filter names', async () => {
+test('a reactor gets a separate key for each part of a split event, and only the parts that match its filter', async () => {
   await old.append('hall-1', { type: 'CourseCreated', data: { seats: 1, teacher: 'kurt' } })
   const seen: string[][] = []
   const note =

@@ -36,7 +36,7 @@ describe('an address', () => {
     `nats://127.0.0.1:4222/${'s'.repeat(201)}`,
     `nats://${Array(17).fill('127.0.0.1:4222').join(',')}/synod.n1`,
     'ws://127.0.0.1:4222/synod.n1',
-  ])('%j is refused and named', async (address) => {
+  ])('%j is refused, and the error names the node', async (address) => {
     const opening = transport.open({ self: 'n1', addresses: new Map([['n1', address]]) })
     await expect(opening).rejects.toThrow(TransportError)
     await expect(opening).rejects.toMatchObject({
@@ -50,14 +50,14 @@ describe('an address', () => {
     await expect(opening).rejects.toMatchObject({ code: 'invalid_options' })
   })
 
-  test('two nodes with one subject are refused, and the error names both', async () => {
+  test('two nodes with the same subject are refused, and the error names both', async () => {
     const address = 'nats://127.0.0.1:4222/synod.n'
     const addresses = new Map(['n1', 'n2'].map((node) => [node, address]))
     const opening = transport.open({ self: 'n1', addresses })
     await expect(opening).rejects.toMatchObject({ code: 'invalid_options', message: expect.stringMatching(/n1 and n2/) })
   })
 
-  test('a peer cannot get the subject of this or another node, but can get that of a peer that has left', async () => {
+  test('a peer cannot use a subject that is taken, but can reuse the subject of a peer that has left', async () => {
     nodes = new Nodes(addressesAt(server.port, 'n1', 'n2', 'n3'))
     const n1 = await nodes.open('n1')
     const [own, second, third] = ['n1', 'n2', 'n3'].map((node) => nodes!.addresses.get(node)!)
@@ -117,7 +117,7 @@ describe('an address', () => {
 })
 
 describe('a wrong address', () => {
-  test('a subject of another node: both nodes report it, and no frame passes', async () => {
+  test('if it is the subject of another node, both nodes report it, and no frame is delivered', async () => {
     nodes = new Nodes(addressesAt(server.port, 'n1', 'n2', 'n3'))
     const warned: string[] = []
     const warn = (message: string): void => void warned.push(message)
@@ -142,7 +142,7 @@ describe('a wrong address', () => {
     ])
   })
 
-  test('a node that is missing from the config of another one is told so', async () => {
+  test("a node warns if it is missing from another node's config", async () => {
     nodes = new Nodes(addressesAt(server.port, 'n1', 'n2', 'n9'))
     const warned: string[] = []
     const warn = (message: string): void => void warned.push(message)
@@ -154,7 +154,7 @@ describe('a wrong address', () => {
     expect(warned.join('\n')).toMatch(/n1 gets messages from n9, which is not a peer/)
   })
 
-  test('a subject without a node is like a peer that is down, and the peer is told what to correct', async () => {
+  test('if no node listens on the subject, the peer appears to be down, and warns about what to correct', async () => {
     nodes = new Nodes(addressesAt(server.port, 'n1', 'n2'))
     const wrong = new Map([...nodes.addresses, ['n2', `${nodes.addresses.get('n2')}-wrong`]])
     const n1 = await nodes.open('n1', { addresses: wrong, options: { pingMs: 100 } })
@@ -175,7 +175,7 @@ describe('a server that requires credentials', () => {
       { user: 'synod', password: 'secret "quoted"' },
     ],
     [{ token: 'a token' }, { token: 'a token' }],
-  ])('admits a node that knows %j; any other node is told what to correct, and keeps trying', async (credentials, options) => {
+  ])('admits a node that presents %j; any other node warns about what to correct, and keeps trying', async (credentials, options) => {
     await using asking = await startNats({ credentials })
     nodes = new Nodes(addressesAt(asking.port, 'n1', 'n2'))
     const warned: string[] = []

@@ -92,7 +92,7 @@ test('the sender and the receiver of an encrypted message count the same number 
   expect(n1.counters().bytesSent).toBe(n2.counters().bytesReceived)
 })
 
-test('a node with the certificate of another one is refused, and both operators learn why', async () => {
+test("a node with another node's certificate is refused, and both nodes report why", async () => {
   const n1 = await open('n1', certificates.of('n1'))
   const files = certificates.of('n3')
   const n3 = await open('n3', { isRequired: true, nameOf: (node) => files.nameOf(node), current: () => certificates.of('n2').current() })
@@ -163,7 +163,7 @@ test('a member cannot replace the session of two other members', async () => {
   expect(n1.counters()).toMatchObject({ linksClosed: 0 })
 })
 
-test('nodes get their certificates one by one, and can reach each other all the time', async () => {
+test('nodes can reach each other throughout a rolling switch to certificates', async () => {
   const running = new Map<string, Transport>()
   const restart = async (node: string, credentials?: Credentials): Promise<void> => {
     await running.get(node)?.close()

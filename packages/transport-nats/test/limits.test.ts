@@ -35,7 +35,7 @@ describe("the server's limit on messages", { timeout: 60_000 }, () => {
     expect(n1.counters()).toMatchObject({ connectionsClosed: 0, serverErrors: 0 })
   })
 
-  test('is only used up to the limit in the options', async () => {
+  test('is capped by the frameBytesMax option', async () => {
     await serve(8 * 1024 * 1024)
     nodes = new Nodes(addressesAt(server.port, 'n1', 'n2'))
     expect((await nodes.open('n1')).frameBytesMax).toBe(4 * 1024 * 1024)

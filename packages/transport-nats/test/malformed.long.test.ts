@@ -76,7 +76,7 @@ describe('messages', () => {
     expect(() => decodeMessage(many)).toThrow(/more than 4096 frames/)
   })
 
-  test('cause a MalformedError or are valid, and use no more memory, in 320,000 damaged versions', () => {
+  test('with random damage are either valid or cause a MalformedError, and leak no memory (320,000 cases)', () => {
     const random = seededIntegers(1)
     let refused = 0
     let most = 0

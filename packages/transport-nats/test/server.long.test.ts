@@ -136,7 +136,7 @@ describe('a server that fails and comes back', () => {
   })
 })
 
-describe('a connection that loses everything', () => {
+describe('a connection that drops all traffic', () => {
   let proxy: HalfOpenProxy
   let n1: Transport
   const options = { pingMs: 100, dialMsMax: 300, queueBytesMax: 8 * 1024 * 1024 }
@@ -147,7 +147,7 @@ describe('a connection that loses everything', () => {
   })
   afterEach(() => proxy.close())
 
-  test('is noticed on both sides and replaced, however much waits in the socket', async () => {
+  test('is noticed on both sides and replaced, however much data is waiting in the socket', async () => {
     // n2 has to stay connected, even if the server is slow to answer its pings.
     const n2 = await nodes.openEcho('n2', { options: { ...options, pingMs: 1000 } })
     const n3 = await nodes.openEcho('n3', { options })

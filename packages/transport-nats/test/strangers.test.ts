@@ -105,7 +105,7 @@ describe('a stranger that publishes on the subject of a node', () => {
 })
 
 describe('a frame of an earlier connection', () => {
-  test('is outdated if it arrives after one of a later connection, separately for each process of the peer', async () => {
+  test('is dropped if it arrives after a frame of a later connection from the same peer process', async () => {
     const heard: number[] = []
     n2.onFrame((_, frame) => heard.push(frame[0]!))
     const publish = (instance: number, link: number, number: number): void =>

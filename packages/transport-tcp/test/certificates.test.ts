@@ -102,7 +102,7 @@ test('500 connections that begin like TLS and continue with random bytes have no
   await echoed(n1, 'n2')
 })
 
-test('a node whose address leads to another one reports the name in the certificate', async () => {
+test("a node that reaches the wrong peer at an address reports the name in that peer's certificate", async () => {
   const addresses = new Map([...nodes.addresses, ['n3', nodes.addresses.get('n2')!]])
   await open('n2', own('n2'))
   const n1 = await nodes.open('n1', { addresses, credentials: own('n1') })

@@ -56,7 +56,7 @@ test('addresses are tried in turn, and those that lead nowhere or to another nod
   expect(n1.counters()).toMatchObject({ linksOpened, linksClosed: 0 })
 })
 
-test('a copy at another address is refused and told why, and the original stays connected, even if it started later', async () => {
+test('a copy at another address is refused with a reason, and the original stays connected, even if it started later', async () => {
   nodes = await Nodes.create('n1', 'n2', 'spare')
   const elsewhere = new Map([...nodes.addresses, ['n2', at('spare')]])
   const n1 = await nodes.open('n1')
@@ -77,7 +77,7 @@ test('a copy at another address is refused and told why, and the original stays 
 })
 
 // The nodes that found a cluster together close their transports, and open them again.
-test('a node that closes just after its greeting is not said to have a wrong address, but one that stays is', async () => {
+test('a wrong address is reported for a node that stays connected, but not for one that closes just after its greeting', async () => {
   nodes = await Nodes.create('n1', 'n2', 'spare')
   const warned: string[] = []
   await nodes.open('n1', { warn: (message) => void warned.push(message) })

@@ -106,7 +106,7 @@ describe('a link that stops answering', () => {
 })
 
 describe('addresses', () => {
-  test('an address of another node is counted, both nodes report it once, and no frame passes', async () => {
+  test('an address that leads to the wrong node is counted and reported once by both nodes, and no frame is delivered', async () => {
     nodes = await Nodes.create('n1', 'n2', 'n3')
     const warned: string[] = []
     const swapped = new Map([...nodes.addresses, ['n2', nodes.addresses.get('n3')!]])
@@ -123,7 +123,7 @@ describe('addresses', () => {
     expect(warned).toHaveLength(2)
   })
 
-  test('a node that is missing from the config of another one is told so', async () => {
+  test("a node warns if it is missing from another node's config", async () => {
     nodes = await Nodes.create('n1', 'n2', 'n9')
     const warned: string[] = []
     const two = new Map([...nodes.addresses].filter(([node]) => node !== 'n9'))
@@ -162,7 +162,7 @@ describe('addresses', () => {
     expect(n1.counters()).toMatchObject({ linksClosed: 0 })
   })
 
-  test('an IPv6 address is in brackets', async () => {
+  test('an IPv6 address in brackets works', async () => {
     const port = (await freeAddresses(1))[0]!.split(':')[1]!
     nodes = await Nodes.create('n2')
     const addresses = new Map([...nodes.addresses, ['n1', `[::1]:${port}`]])
@@ -189,7 +189,7 @@ describe('addresses', () => {
     await expect(opening).rejects.toMatchObject({ code: 'invalid_options' })
   })
 
-  test('an address of another machine is unavailable, and the error says why', async () => {
+  test("listening at another machine's address fails as unavailable, and the error says why", async () => {
     // 192.0.2.0/24 is reserved for documentation (RFC 5737), so no machine has such an address.
     const opening = transport.open({ self: 'n1', addresses: new Map([['n1', '192.0.2.1:7001']]) })
     await expect(opening).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining('EADDRNOTAVAIL') })

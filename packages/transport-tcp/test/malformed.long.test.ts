@@ -64,7 +64,7 @@ describe('frames', () => {
     expect(reader.frames[0]).toEqual(Uint8Array.of(7, 8))
   })
 
-  test('are not passed to a listener that wants no more', () => {
+  test('are no longer delivered once the listener returns false', () => {
     let heard = 0
     const parser = new FrameParser(100, { onFrame: () => ++heard < 2, onPing: () => {} })
     parser.push(new Uint8Array(40))
@@ -111,7 +111,7 @@ describe('greetings', () => {
     expect(decodeAnswer(answerBytes)).toEqual({ greeting: answer, bytes: answerBytes.length })
   })
 
-  test('are incomplete if bytes are missing, and any other kind is refused at once', () => {
+  test('are incomplete if bytes are missing, and are refused at once if they are of the wrong kind', () => {
     for (let length = 0; length < helloBytes.length; length++) expect(decodeHello(helloBytes.subarray(0, length))).toBeUndefined()
     for (let length = 0; length < answerBytes.length; length++) expect(decodeAnswer(answerBytes.subarray(0, length))).toBeUndefined()
     expect(() => decodeHello(answerBytes)).toThrow(MalformedError)
@@ -119,7 +119,7 @@ describe('greetings', () => {
     expect(() => decodeHello(Buffer.from('G'))).toThrow(MalformedError)
   })
 
-  test('cause a MalformedError, are incomplete or are valid, in 100,000 damaged versions', () => {
+  test('with random damage are valid, are incomplete or cause a MalformedError (100,000 cases)', () => {
     const random = seededIntegers(3)
     let refused = 0
     for (let number = 0; number < 100_000; number++) {

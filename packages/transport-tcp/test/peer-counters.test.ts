@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { echoed, Nodes } from './nodes.ts'
 
-test('a link reports once when it comes up and when it goes down, and the counters also show what waits for the peer', async () => {
+test('a link reports once when it comes up and once when it goes down, and the counters show the bytes queued for the peer', async () => {
   const nodes = await Nodes.create('n1', 'n2')
   const told: string[] = []
   const n1 = await nodes.open('n1', { options: { queueBytesMax: 8_388_608 }, onLink: (peer, state) => told.push(`${peer} ${state}`) })

@@ -149,7 +149,7 @@ describe('a stranger', () => {
     await vi.waitFor(() => expect(warned.at(-1)).toMatch(/^spare connected to .* to reach n7: n1 answers there/), 3000)
   })
 
-  test('can only have a few links in the name of one peer, of which the oldest is closed', async () => {
+  test('can open only a few links in the name of one peer before the oldest are closed', async () => {
     const links = []
     for (let number = 0; number < 6; number++) links.push(await stranger(hello('n3', 'n2')))
     await counted(n2, { linksSuperseded: 2 })
@@ -190,7 +190,7 @@ describe('a stranger that greets as a peer and sends invalid data', () => {
     await echoed(n1, 'n2')
   })
 
-  test('uses no memory with frames that it announces but never completes', async () => {
+  test('cannot use up memory by announcing frames that it never completes', async () => {
     const before = process.memoryUsage().arrayBuffers
     const links = await Promise.all(Array.from({ length: 4 }, () => stranger(hello('n3', 'n2'))))
     for (const socket of links) socket.write(withLength(4 * 1024 * 1024, new Uint8Array(10)))
@@ -198,7 +198,7 @@ describe('a stranger that greets as a peer and sends invalid data', () => {
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(4 * 1024 * 1024)
   })
 
-  test('uses no memory with endless pings or answers that it never reads', async () => {
+  test('cannot use up memory by sending endless pings and never reading the answers', async () => {
     const socket = await stranger(hello('n3', 'n2'))
     socket.pause()
     const probes = Buffer.alloc(4 * 100_000, 0xff)

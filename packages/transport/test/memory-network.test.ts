@@ -109,7 +109,7 @@ describe('faults', () => {
     expect(chatter(bad, 8).heard).not.toEqual(chatter(bad, 7).heard)
   })
 
-  test('lose, duplicate, delay and reorder frames as often as the rates say', () => {
+  test('lose, duplicate, delay and reorder frames at the configured rates', () => {
     const { heard } = chatter(bad, 3)
     const sent = 6 * 200
     const distinct = new Set(heard.map(({ from, to, number }) => `${from} ${to} ${number}`)).size
@@ -137,7 +137,7 @@ describe('faults', () => {
     expect(run(true)).toEqual(run(false))
   })
 
-  test('never invent or change a frame, whatever the rates are', () => {
+  test('never invent or change a frame, at any rates', () => {
     const rate = fc.double({ min: 0, max: 1, noNaN: true })
     const time = fc.integer({ min: 0, max: 50 })
     const faults = fc.record({
@@ -208,7 +208,7 @@ describe('faults', () => {
     expect(n1.counters()).toMatchObject({ droppedByFault: 2, droppedByCut: 0 })
   })
 
-  test('follow the later of two rules, but only in what it names', () => {
+  test('let a later rule override an earlier one, but only in the fields that it sets', () => {
     const faults = new Faults().set({}, { delayMsMin: 5 }).set({ from: 'n1' }, { duplicateRate: 1 })
     expect(faults.deliveryDelays('n1', 'n2', Uint8Array.of())).toEqual([5, 5])
     expect(faults.deliveryDelays('n2', 'n1', Uint8Array.of())).toEqual([5])

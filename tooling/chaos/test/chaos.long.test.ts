@@ -12,7 +12,7 @@ function chaos(...given: readonly string[]): Promise<{ readonly code: number; re
   })
 }
 
-test('a minute of faults loses, doubles and reorders nothing', { timeout: 400_000 }, async () => {
+test('no event is lost, duplicated or reordered during a minute of faults', { timeout: 400_000 }, async () => {
   const { code, printed } = await chaos('--minutes', '1')
   console.log(printed)
   expect(printed).toContain('0 lost, 0 duplicated, 0 reordered, 0 other violations')

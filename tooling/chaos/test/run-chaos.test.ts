@@ -66,7 +66,7 @@ test('the seed decides the order of the faults, however many random numbers a fa
   expect(await orderWith(1)).toEqual(await orderWith(2))
 })
 
-test('a run whose checks throw stops the nodes, and reports what it has found before', async () => {
+test('a run whose checks throw stops the nodes, and reports the violations found so far', async () => {
   cluster.machines.push({ id: 'n1', url: '', exits: [], logFile: devNull })
   vi.spyOn(globalThis, 'fetch').mockResolvedValue(Response.json({ events: [] })) // the load has no client to ask afterwards
   const { violations } = await run([calm])
@@ -102,8 +102,8 @@ test.each([
   { what: 'a kill', code: 'SIGKILL', line: { event: 'starting' }, found: [] },
   { what: 'a broken invariant', code: 70, line: { event: 'failed', code: 'internal' }, found: ['n1 logged'] },
   { what: 'an unexpected error in a request', code: 0, line: { event: 'requestFailed' }, found: ['n1 logged'] },
-  { what: 'the same on a connection', code: 0, line: { event: 'clientConnection', kind: 'unforeseen' }, found: ['n1 logged'] },
-  { what: 'the same in a subscription', code: 0, line: { event: 'subscriptionFailed' }, found: ['n1 logged'] },
+  { what: 'an unexpected error on a connection', code: 0, line: { event: 'clientConnection', kind: 'unforeseen' }, found: ['n1 logged'] },
+  { what: 'an unexpected error in a subscription', code: 0, line: { event: 'subscriptionFailed' }, found: ['n1 logged'] },
   { what: 'a refusal to run', code: 78, line: {}, found: ['n1 ended with 78'] },
   { what: 'a lack of memory', code: 'SIGABRT', line: {}, found: ['n1 ended with SIGABRT'] },
 ])('a node that recovers from $what causes $found.length violations', async ({ code, line, mayHaveLostFlushes, found }) => {

@@ -50,7 +50,7 @@ test('npx synod start is ready soon and prints no warning, with its data in the 
   expect(existsSync(join(user.folder, '.synod', 'cluster.json'))).toBe(true)
 })
 
-test('the first code of the README runs with the installed client, in Node, Bun and Deno', { timeout: 180_000 }, async () => {
+test("the README's first code example runs with the installed client, in Node, Bun and Deno", { timeout: 180_000 }, async () => {
   const { port } = running()
   await user.run('npm', 'install', '@synod/client')
   const code = firstCode.replaceAll('127.0.0.1:2113', `127.0.0.1:${port}`).replaceAll(/127\.0\.0\.1:2114\b/g, `127.0.0.1:${port + 1}`)

@@ -18,7 +18,7 @@ describe.each(published.map(({ folder, manifest }) => ({ folder, manifest })))('
     expect(readFileSync(file, 'utf8').split('\n')[0]).toBe(`# ${manifest.name}`)
   })
 
-  test('has the fields that a registry shows, and the repository that the root names', () => {
+  test('has the fields that a registry shows, and the same repository as the root package', () => {
     expect(manifest).toMatchObject({
       description: expect.stringMatching(/^[A-Z].{20,}/),
       keywords: expect.arrayContaining(['synod', 'event-store']),
@@ -29,7 +29,7 @@ describe.each(published.map(({ folder, manifest }) => ({ folder, manifest })))('
     expect(manifest.repository).toEqual(repository && { ...repository, directory: folder })
   })
 
-  test('is built when it is packed, with the sources that its source maps name', () => {
+  test('is built when it is packed, and includes the sources that its source maps refer to', () => {
     expect(manifest.scripts).toMatchObject({ prepack: expect.any(String) })
     expect(manifest.files).toEqual(expect.arrayContaining(['dist', 'src']))
   })

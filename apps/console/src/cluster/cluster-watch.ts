@@ -139,7 +139,8 @@ function ratesBetween(before: ClusterAnswer | undefined, now: ClusterAnswer, sec
 function describeChanges(before: ClusterAnswer, now: ClusterAnswer): readonly string[] {
   const changes: string[] = []
   if (now.epoch !== before.epoch) changes.push(`epoch ${now.epoch} began with ${now.protocol} (${now.mode})`)
-  if (now.leader !== before.leader) changes.push(now.leader === null ? `${before.leader} no longer leads` : `${now.leader} leads`)
+  if (now.leader !== before.leader)
+    changes.push(now.leader === null ? `${before.leader} is no longer the leader` : `${now.leader} is the leader`)
   for (const { id, state } of now.nodes) {
     const earlier = before.nodes.find((node) => node.id === id)
     if (earlier === undefined) changes.push(`${id} was added`)

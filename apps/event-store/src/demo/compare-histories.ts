@@ -69,7 +69,7 @@ export function compareHistories(one: History, other: History): string[] {
 
 function differenceOf(sent: FlightEvent | undefined, { id, type, data, metadata, tags }: EventJson): string | undefined {
   if (sent === undefined) return `event ${id} was never sent`
-  if (sent.id !== id) return `event ${id} is there, but ${sent.id} belongs there`
+  if (sent.id !== id) return `found event ${id}, but expected ${sent.id}`
   const found = { id, type, data, metadata, tags }
   const wanted = { ...sent, metadata: null }
   if (isDeepStrictEqual(found, wanted)) return undefined

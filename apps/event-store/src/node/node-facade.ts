@@ -240,7 +240,7 @@ export class NodeFacade implements NodeView {
     if (part === undefined || part.state === 'serving' || part.state === 'catchingUp') return
     throw new LogError(
       'unavailable',
-      `${change.node} is a member but does not serve yet. It is ${part.state}: ${part.why ?? 'no reason given'}`,
+      `${change.node} is a member but is not serving yet. It is ${part.state}: ${part.why ?? 'no reason given'}`,
     )
   }
 

@@ -216,7 +216,7 @@ async function open(
  */
 function warnOfEvenSize(nodes: number | undefined, log: NodeLog): void {
   if (nodes === undefined || nodes % 2 !== 0) return
-  log.event('clusterSize', { nodes }, `${nodes} nodes survive no more failures than ${nodes - 1} would: use an odd number`)
+  log.event('clusterSize', { nodes }, `${nodes} nodes tolerate no more failures than ${nodes - 1} would: use an odd number`)
 }
 
 /**

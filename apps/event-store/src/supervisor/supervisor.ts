@@ -336,7 +336,7 @@ export class Supervisor {
     const answers = (await Promise.allSettled(described)).flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
     // A node that is wiped or behind may report an outdated protocol.
     const [newest] = answers.filter(isServing).toSorted((one, other) => other.epoch - one.epoch)
-    if (newest === undefined) throw new NoNodeError('no node says which protocol it runs')
+    if (newest === undefined) throw new NoNodeError('no serving node has reported its protocol')
     return newest
   }
 

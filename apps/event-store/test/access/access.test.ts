@@ -69,12 +69,12 @@ test('an access file is refused if a prefix is not well-formed Unicode', () => {
   expect(() => loadAccessFile(path)).toThrow(/unpaired UTF-16 surrogate\s+→ at names.orders.read\[1]/)
 })
 
-test('a caller without any right to read is told so, if its request names no stream', async () => {
+test('a caller that may not read any stream gets an error that says so when it lists streams', async () => {
   const store = permittedStore(new ScriptedStore(), new Caller({ name: 'writer', rights: { ...everything, read: [] } }))
   await expect(store.listStreams({ limit: 1, consistency: 'local' })).rejects.toThrow('writer may not read any stream')
 })
 
-test('a request without a credential is refused, except for what a load balancer asks', async () => {
+test('a request without a credential is refused, except for the readiness check of a load balancer', async () => {
   expect(await ask(`${node.url}/events`)).toMatchObject({ status: 401, body: { code: 'unauthenticated' } })
   expect(await append('order-1')).toMatchObject({ status: 401 })
   expect(await ask(`${node.url}/events`, { headers: bearer('of-nobody') })).toMatchObject({ status: 401 })
@@ -104,7 +104,7 @@ test('a client connection uses its own token, not a password that the browser re
   expect(await ask(`${node.url}/streams/invoice-1`, { headers })).toMatchObject({ status: 200 })
 })
 
-test('somebody with rights on some streams sees nothing of the others', async () => {
+test('a caller with rights to some streams cannot see any other stream', async () => {
   const orders = bearer('of-orders')
   const streamsOf = ({ body }: Answer): unknown => (body.events as { stream: string }[]).map(({ stream }) => stream)
   expect(streamsOf(await ask(`${node.url}/events`, { headers: orders }))).toEqual(['order-1'])
@@ -130,7 +130,7 @@ test('an event says who appended it', async () => {
   expect(body.events).toMatchObject([{ principal: 'orders' }])
 })
 
-test('somebody who loses a token loses the connection with it, without a restart of the node', async () => {
+test('revoking a token closes the connection that uses it, without a restart of the node', async () => {
   const client = await FrameClient.connect(node.port, { token: 'of-orders' })
   const other = await FrameClient.connect(node.port, { token: 'of-admin' })
   writeFileSync(file, JSON.stringify({ names: { ...names, orders: { ...names.orders, tokens: [hash('another')] } } }))
@@ -164,7 +164,7 @@ test("the last event in a stream's description counts towards bytesPerSecond", a
   await expect(permitted.streamInfo('s', { consistency: 'local' })).rejects.toMatchObject({ code: 'busy' })
 })
 
-test('each step of a search past the events of others counts towards requestsPerSecond', async () => {
+test('each step of a search that skips events the caller may not read counts towards requestsPerSecond', async () => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
   const store = new ScriptedStore()
@@ -222,7 +222,7 @@ test("a page holds at most one second's worth of bytesPerSecond", async () => {
   expect(reads.map(({ mock }) => mock.lastCall?.at(-1))).toMatchObject([{ bytesMax: 100_000 }, { bytesMax: 100_000 }, { bytesMax: 500 }])
 })
 
-test('the time before events were sent does not pay for them, if the allowance was already full', () => {
+test('idle time does not add to a bytesPerSecond allowance that is already full', () => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
   const caller = new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 1000 })

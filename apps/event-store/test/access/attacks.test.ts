@@ -104,7 +104,7 @@ test('a refused client cannot fill the memory of a node with large frames', asyn
   expect(accepted.map(({ bytesRead }) => bytesRead < 500_000)).toEqual([true])
 })
 
-test('a token that names an unknown extension with letters of two bytes is refused', async () => {
+test('a token with an unknown extension whose name has two-byte characters is refused', async () => {
   const encode = (part: unknown): string => Buffer.from(JSON.stringify(part)).toString('base64url')
   const name = 'é'.repeat(100)
   const token = `${encode({ alg: 'ES256', crit: [name], [name]: 1 })}.${encode({ exp: 2 ** 32 })}.${'x'.repeat(86)}`

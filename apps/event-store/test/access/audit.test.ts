@@ -7,7 +7,7 @@ import { ask, serve } from '../http/served.ts'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-test('denials from many addresses cannot hide how many others there were', () => {
+test('if there are too many denials to log, the number of omitted ones is logged', () => {
   const logged: string[] = []
   const audit = new Audit({ event: (_kind: string, _fields: object, message: string) => void logged.push(message) } as never)
   for (let number = 0; number < 130; number++) audit.denied({ name: '', address: `192.0.2.${number}`, what: 'GET /events' }, 'who are you?')

@@ -56,7 +56,7 @@ test('a client has the rights of the name in its certificate', async () => {
   await client.close()
 })
 
-test('a client without one is refused, and so is an unknown name, another authority, and the certificate of a node', async () => {
+test('a certificate is refused if it is missing, has an unknown name, is from another authority, or belongs to a node', async () => {
   expect(await asked('/events')).toMatchObject({ status: 401, message: expect.stringContaining('requires authentication') })
   expect(await asked('/events', await shown('stranger'))).toMatchObject({
     status: 401,
@@ -69,7 +69,7 @@ test('a client without one is refused, and so is an unknown name, another author
   })
   strangers.remove()
   const { cert, key } = certificates.of('n2').current()
-  expect(await asked('/events', { cert, key })).toMatchObject({ status: 401, message: expect.stringContaining('names no client') })
+  expect(await asked('/events', { cert, key })).toMatchObject({ status: 401, message: expect.stringContaining('not a client certificate') })
 })
 
 test('a node does not ask for certificates unless its config says so', async () => {

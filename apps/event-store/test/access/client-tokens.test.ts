@@ -57,7 +57,7 @@ test('appends, subscriptions and consumers continue when the token is replaced',
   await Promise.allSettled([subscribing, consuming])
 })
 
-test('a handler that is running when the token is replaced has not failed an attempt', async () => {
+test('replacing the token while a handler is running does not count as a failed attempt', async () => {
   await client.append('order-2', { type: 'Added', data: 1 })
   await client.groups.put('orders-once', { filter: { prefixes: ['order-2'] }, partitions: 1, attemptsMax: 1 })
   const deliveries = client.groups.consume('orders-once')[Symbol.asyncIterator]()
@@ -80,7 +80,7 @@ test('an operation without its right fails at once, and says which right is miss
   await expect(client.subscribe({ stream: 'invoice-1' })[Symbol.asyncIterator]().next()).rejects.toThrow(ForbiddenError)
 })
 
-test('a client whose token was revoked is told so', async () => {
+test('a client whose token was revoked gets an UnauthenticatedError', async () => {
   allow()
   await vi.waitFor(() => expect(client.status().counters.connectionsLost).toBe(3), 20_000)
   await expect(client.append('order-1', { type: 'Added', data: 3 })).rejects.toThrow(UnauthenticatedError)

@@ -63,7 +63,7 @@ function usedBytes(): number {
   return heapUsed + arrayBuffers
 }
 
-test(`${inputs} damaged credentials belong to nobody else`, { timeout: 60_000 + inputs * 5 }, async () => {
+test(`${inputs} damaged credentials never authenticate as another name`, { timeout: 60_000 + inputs * 5 }, async () => {
   for (const [name, token] of valid) expect(await identified({ authorization: `Bearer ${token}` })).toBe(name)
   const round = async (count: number, seed: number): Promise<number> => {
     let refused = 0

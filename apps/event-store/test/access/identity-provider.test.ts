@@ -62,14 +62,14 @@ function token({ seconds = 60, key = privateKey, alg = 'RS256', ...claims }: Dra
 const asked = async (path: string, drawn?: Drawn): Promise<Answer> =>
   ask(node.url + path, { headers: { authorization: `Bearer ${await token(drawn)}` } })
 
-test('a service has the rights of the name in its token, and its events say so', async () => {
+test('a service has the rights of the name in its token, and that name is the principal of its events', async () => {
   const headers = { authorization: `Bearer ${await token()}` }
   expect(await post(`${node.url}/streams/order-1`, '[{"type":"Added","data":1}]', headers)).toMatchObject({ status: 201 })
   expect((await asked('/streams/order-1')).body.events).toMatchObject([{ principal: serviceAccount }])
   expect(await asked('/streams/invoice-1')).toMatchObject({ status: 403 })
 })
 
-test('a token is refused with the reason', async () => {
+test('an invalid token is refused with the reason', async () => {
   const refused = async (drawn: Drawn): Promise<unknown> => {
     const { status, body } = await asked('/events', drawn)
     expect(status).toBe(401)
@@ -80,7 +80,7 @@ test('a token is refused with the reason', async () => {
   expect(await refused({ iss: 'https://other.example' })).toContain('"iss" is "https://other.example", which is not the issuer')
   expect(await refused({ aud: 'account' })).toContain('"aud" is "account", which is not the audience')
   expect(await refused({ sub: '' })).toContain('no name in the claim "sub"')
-  expect(await refused({ sub: 'stranger' })).toContain('none of its names: stranger')
+  expect(await refused({ sub: 'stranger' })).toContain('none of its names is in the access file: stranger')
   expect(await refused({ key: (await generateKeyPair('RS256')).privateKey })).toContain('signature')
   // A token that was signed with the public key as a secret.
   expect(await refused({ key: new TextEncoder().encode(JSON.stringify(publicJwk)), alg: 'HS256' })).toContain('"alg"')
@@ -104,7 +104,7 @@ test('a node that cannot connect to the provider says why', async () => {
   expect((await asked('/events', {})).body.message).toContain('(ERR_SSL_')
 })
 
-test('people have the rights of their group, by keys that the node fetches', async () => {
+test('people have the rights of their group, and their tokens are verified with keys that the node fetches', async () => {
   let fetched = 0
   let isDown = true
   const provider = createServer((_request, response) => {
@@ -268,7 +268,7 @@ async function memberOf(...groups: string[]): Promise<Parameters<AccessFile['ide
   return { headers: { authorization: `Bearer ${await token({ sub: 'ada', groups })}` }, socket: new Socket() }
 }
 
-test('a token that expires after the last date that JavaScript knows stays valid', async () => {
+test('a token that expires after the last date that JavaScript can represent stays valid', async () => {
   const { access } = openWithNames(['guests'])
   const authorization = `Bearer ${await token({ groups: ['guests'], exp: 9_999_999_999_999 })}`
   const caller = await access.identify({ headers: { authorization }, socket: new Socket() })
@@ -282,7 +282,7 @@ test('the name that comes first in the file is used, even if names are numbers',
   expect(await access.identify(await memberOf('10', '20'))).toMatchObject({ name: '20/ada' })
 })
 
-test('a token that is in use gets another name as soon as that one comes first in the file', async () => {
+test('a token in use switches to another matching name as soon as that name comes first in the file', async () => {
   const { access, change } = openWithNames(['developers'])
   const [suspended, other] = [await memberOf('developers', 'suspended'), await memberOf('developers')]
   const callers = [await access.identify(suspended), await access.identify(other)]

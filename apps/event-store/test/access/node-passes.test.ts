@@ -27,7 +27,7 @@ afterAll(async () => {
 const asked = async (token: string, path = '/node'): Promise<number> =>
   (await ask(node.url + path, { headers: { authorization: `Bearer ${token}` } })).status
 
-test('only a node or somebody with a token is told the state of a node', async () => {
+test('reading the state of a node requires a token or the pass of a node', async () => {
   expect(await ask(`${node.url}/node`)).toMatchObject({ status: 401, body: { code: 'unauthenticated' } })
   expect(await asked('of-orders')).toBe(200)
   const member = { id: 'n1', url: node.url }
@@ -36,13 +36,13 @@ test('only a node or somebody with a token is told the state of a node', async (
   expect(await askNode(member, node.life.cluster)).toBeUndefined()
 })
 
-test('a node may do nothing else', async () => {
+test('a pass does not allow reading streams or the checkup', async () => {
   const pass = await new NodePasses('n2', certificates.of('n2')).issue('n1')
   expect(await asked(pass, '/streams/order-1')).toBe(403)
   expect(await asked(pass, '/node/checkup')).toBe(403)
 })
 
-test('a pass is refused if it is for another node, of another authority, or of a node that its certificate does not name', async () => {
+test('a pass is refused if it is for another node, comes from another authority, or has the certificate of a different node', async () => {
   const n2 = certificates.of('n2')
   expect(await asked(await new NodePasses('n2', n2).issue('n3'))).toBe(401)
   expect(await asked(await new NodePasses('n3', n2).issue('n1'))).toBe(401)
@@ -51,7 +51,7 @@ test('a pass is refused if it is for another node, of another authority, or of a
   strangers.remove()
 })
 
-test('a pass with the certificate of another is refused, because the key is missing', async () => {
+test('a pass with a copied certificate is refused, because it is not signed with the matching key', async () => {
   const [header = '', payload = ''] = (await new NodePasses('n2', certificates.of('n2')).issue('n1')).split('.')
   const { x5c } = JSON.parse(Buffer.from(header, 'base64url').toString()) as { readonly x5c: string[] }
   const { privateKey } = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign'])
@@ -64,7 +64,7 @@ test('a pass with the certificate of another is refused, because the key is miss
   }
 })
 
-test.each([-3, 3])('the clocks are blamed for the pass of a node whose clock is %i days off', async (days) => {
+test.each([-3, 3])('a pass from a node whose clock is %i days off is refused with advice on clocks', async (days) => {
   const passes = new NodePasses('n2', certificates.of('n2'))
   vi.useFakeTimers({ now: Date.now() + days * 86_400_000, toFake: ['Date'] })
   const pass = await passes.issue('n1').finally(() => vi.useRealTimers())

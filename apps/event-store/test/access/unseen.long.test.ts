@@ -172,7 +172,7 @@ describe('over HTTP', () => {
     expect(denied.toSorted()).toEqual([...ofOperators, 'audit', 'connect', 'forgetSubject'].toSorted())
   })
 
-  test('an idempotency key of somebody else is as good as new', async () => {
+  test('an idempotency key that another caller has used counts as unused', async () => {
     const body = (data: number) => JSON.stringify([{ type: 'Added', data }])
     const key = { 'idempotency-key': 'shared' }
     const theirs = await post(`${node.url}/streams/${theirStream}`, body(1), { ...key, authorization: 'Bearer of-admin' })

@@ -73,7 +73,7 @@ describe('three nodes', { timeout: 120_000 }, () => {
       )
       .then(() => true)
 
-  test('64 clients compete for one name and for three seats while the leader is killed: one and three win', async () => {
+  test('if 64 clients compete while the leader is killed, exactly one gets the name and three get a seat', async () => {
     for (const round of ['quiet', 'killed']) {
       const leader = await cluster.leader()
       const names = Array.from({ length: 64 }, (_, n) => untilKnown(n, registers(n, round)))

@@ -16,7 +16,7 @@ const lanes = 256
 /** How many appends must be acknowledged between two kills, so that all lanes have resumed. */
 const appendsBetweenKills = 1024
 
-test(`256 appends in flight while ${kills} leaders are killed`, { timeout: 60_000 + kills * 60_000 }, async () => {
+test(`no append is lost or duplicated while ${kills} leaders are killed`, { timeout: 60_000 + kills * 60_000 }, async () => {
   await using cluster = await startCluster()
   await using client = connect<Written>({ nodes: [cluster.url('n2')] })
   await using other = connect<Written>({ nodes: cluster.urls })

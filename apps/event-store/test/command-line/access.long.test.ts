@@ -128,7 +128,7 @@ test('the audit shows who asked for what', async () => {
   expect(await synod(['audit'], { ...asAdmin, SYNOD_TOKEN: orders })).toMatchObject({ code: 77 })
 })
 
-test('rights are added, tokens replaced and names removed, and everything else in the file stays', async () => {
+test('adding rights, replacing tokens and removing names leaves the rest of the file unchanged', async () => {
   const read = (): { names: Record<string, Record<string, unknown>> } => JSON.parse(readFileSync(file, 'utf8')) as ReturnType<typeof read>
   const before = read()
   before.names.orders!.requestsPerSecond = 500
@@ -152,7 +152,7 @@ test('rights are added, tokens replaced and names removed, and everything else i
   expect(await access('revoke', 'orders')).toMatchObject({ code: 0 })
   expect(await access('token', 'orders')).toMatchObject({
     code: 1,
-    err: expect.stringContaining('has no name "orders", only admin, sensor: create it'),
+    err: expect.stringContaining('does not contain the name "orders", only admin, sensor: create it'),
   })
 })
 

@@ -15,7 +15,7 @@ test('the advice skips the stored lines up to the first gap, because the store m
   expect(report.problems(undefined)).toContain('again with --source abc --skip 1500000 instead of --skip 10 (')
 })
 
-test('the advice skips and names bad lines if very many lines are stored after them', () => {
+test('the advice skips and lists bad lines if a large number of lines are stored after them', () => {
   const report = newReport()
   report.onFailed([1, 2, 1_000_009], new Error('not JSON'), false)
   append(report, 3, 1_000_002)
@@ -23,7 +23,7 @@ test('the advice skips and names bad lines if very many lines are stored after t
   expect(report.periodicAdvice()).toMatch(/--skip 1000002 .* lines that failed \(1-2\)/)
 })
 
-test('a long run says now and then how to continue if it is killed', () => {
+test('a long run periodically prints how to continue if it is killed', () => {
   const report = newReport()
   append(report, 1, 99_999)
   expect(report.periodicAdvice()).toBeUndefined()

@@ -152,7 +152,7 @@ test.for([
   await expect(backupsIn('a.tar', archive)).rejects.toThrow(/no room.*TMPDIR/)
 })
 
-test('the file of one backup is not mistaken for a damaged archive', async () => {
+test('a single backup file is not mistaken for a damaged archive', async () => {
   const { folder, backUp } = await threeNodes()
   const [file = ''] = (await backUp()).out.split(' ')
   expect((await runSynodHere(['verify', join(folder, file)], [])).err).toContain(`name its folder, ${folder}`)

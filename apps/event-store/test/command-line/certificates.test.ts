@@ -28,7 +28,7 @@ function writeConfig(): string {
   return config
 }
 
-test('the config file of the service is enough, although the id of the node is in the environment of the service', async () => {
+test('certificates can be issued from a config file that has no node id', async () => {
   const config = writeConfig()
   const codes = [await createAuthority({ config, days: 10 }), await issueToNodes([], { config, days: 10 })]
   expect(printed).toMatch(/created .*authority.pem[^]*created .*node-n1.pem[^]*created .*node-n3.pem/)

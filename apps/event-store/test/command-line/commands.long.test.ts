@@ -29,7 +29,7 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
   const openTwin = (): Promise<SmallProxy> =>
     openProxy(Number(new URL(cluster.url('n1')).port), ({ url }) => (url?.endsWith('/node') ? 404 : undefined))
 
-  test('append and read, for people and for programs', async () => {
+  test('append and read print text, or JSON with --json', async () => {
     const id = '6f1c2f0e-6c3f-4a52-9a53-0d6b7d1f7a11'
     const more = ['--metadata', '{"by":"ada"}', '--tag', 'x', '--tag', 'y z', '--id', id]
     const first = await synod(['append', 'orders', 'Placed', '{"total":12345678901234567890}', ...more, '--expected', 'noStream'])
@@ -258,14 +258,14 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(await appending.ended).toMatchObject({ code: 0, err: '' })
   })
 
-  test('lines that an earlier run has appended are already there, even if their stream was deleted since', async () => {
+  test('lines that an earlier run has appended count as already there, even if their stream has since been deleted', async () => {
     const append = (): Promise<SynodResult> => synod(['append', '--source', 'import'], '{"stream":"imported","type":"T","data":1}\n')
     expect((await append()).out).toMatch(/^appended 1 event /)
     await synod(['streams', 'delete', 'imported'])
     expect((await append()).out).toMatch(/^appended 0 events .*; 1 was already there\n$/)
   })
 
-  test('a line is already there if an earlier line of its stream has the same id', async () => {
+  test('a line counts as already there if an earlier line of its stream has the same id', async () => {
     const id = '0b1c2f0e-6c3f-4a52-9a53-0d6b7d1f7a11'
     const lines = [{ id, data: 1 }, { data: 2 }, { id, data: 3 }].map((line) => JSON.stringify({ stream: 'twice', type: 'T', ...line }))
     const { out } = await synod(['append', '--json'], lines.join('\n'))
@@ -327,7 +327,7 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(existsSync(join(folder, 'cut.json'))).toBe(false)
   })
 
-  test('status, once', async () => {
+  test('status prints the state of the cluster as JSON or as a table', async () => {
     const { code, out } = await synod(['status', '--json'])
     expect(code).toBe(0)
     expect(JSON.parse(out)).toMatchObject({
@@ -351,7 +351,7 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
   })
 
   // `script` (util-linux) runs a process in a terminal.
-  test('at a terminal there are a progress bar, a live table, and colours unless NO_COLOR is set', async () => {
+  test('a terminal gets a progress bar, a live table, and colours unless NO_COLOR is set', async () => {
     const file = join(folder, 'lines.jsonl')
     writeFileSync(file, '{"stream":"bar","type":"T","data":1}\n'.repeat(100))
     const atTerminal = (given: string, environment: NodeJS.ProcessEnv = {}): string => {
@@ -409,7 +409,7 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect((await synod(['read', 'remake'])).out).toContain('video/mp4 (8380000 bytes)')
   })
 
-  test('compare continues after a page that large events have ended early', async () => {
+  test('compare continues after a page that was cut short by large events', async () => {
     const line = `${JSON.stringify({ stream: 'heavy', type: 'T', data: 'x'.repeat(1_000_000) })}\n`
     const { lastPosition } = jsonLines((await synod(['append', '--json'], line.repeat(10))).out).at(-1) ?? {}
     using twin = await openTwin()

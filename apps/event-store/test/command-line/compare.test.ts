@@ -53,7 +53,7 @@ async function openContainer(state: string, events: number): Promise<Server & { 
   return Object.assign(server, { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` })
 }
 
-test('compare tells an old copy in a container from its replacement, and says which of them has more events', async () => {
+test('compare distinguishes an old copy in a container from its replacement, and says which of them has more events', async () => {
   await using old = await openContainer('diverged', 2)
   await using replacement = await openContainer('serving', 1)
   const compare = (...more: string[]) => runSynodHere(['compare', old.url, replacement.url, ...more], [])

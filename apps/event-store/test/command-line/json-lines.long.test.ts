@@ -160,7 +160,7 @@ describe('JSON lines', { timeout: 120_000 }, () => {
     expect(jsonLines(read.out).map(({ data }) => data)).toEqual(Array.from({ length: bad.length + 1 }, (_, data) => data))
   })
 
-  test('the expected revision of a line is checked, and a conflict has its exit code', async () => {
+  test('the expected revision of a line is checked, and a conflict exits with code 3', async () => {
     const input = ['noStream', 0, 'streamExists', 7].map((expected, data) =>
       JSON.stringify({ stream: 'expects', type: 'T', data, expected }),
     )

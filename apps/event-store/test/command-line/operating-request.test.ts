@@ -203,7 +203,7 @@ describe('if --nodes names a serving node of another cluster', () => {
     )
   })
 
-  test('its later answer does not hide an outage', async () => {
+  test('a late answer from that node does not hide an outage', async () => {
     expect(await describeCluster(nodes, AbortSignal.timeout(30_000), answeringLast('http://other'))).toMatchObject({ cluster: '11' })
   })
 })
@@ -237,5 +237,5 @@ describe('an epoch is not ended by force at a node that has never heard of a run
   const refusal = 'n1 does not know that n4 has become a member'
   test('if that member answers slowly', () => expect(force(both, ['n2'], 2700)).rejects.toThrow(refusal))
   test('if --nodes names only that member', () => expect(force(['http://n4'], ['n2'])).rejects.toThrow(refusal))
-  test('unless that member is given up', () => expect(force(both, ['n2', 'n4'])).resolves.toBe('forced'))
+  test('unless --without names that member', () => expect(force(both, ['n2', 'n4'])).resolves.toBe('forced'))
 })

@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { Output } from '../../src/command-line/terminal/output.ts'
 
-test('lines that come one at a time wait for a reader that has stopped reading', async () => {
+test('printing line by line pauses while the reader is not reading', async () => {
   const stream = new PassThrough()
   const output = new Output(stream, () => {})
   let lines = 0

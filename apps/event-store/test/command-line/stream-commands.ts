@@ -58,7 +58,7 @@ export function testStreamCommands({ folder, url, synod: run, started }: Command
     const followed = await synod(`subscribe --type Noted --until-caught-up --json --checkpoint-file ${file}`)
     expect(jsonLines(followed.out)).toMatchObject([{ kind: 'event', event: { stream: 'account-2', revision: 1 } }, { kind: 'caughtUp' }])
     const other = await synod(`subscribe --type Other --until-caught-up --checkpoint-file ${file}`)
-    expect(other).toMatchObject({ code: 1, err: expect.stringMatching(/is a checkpoint with filter .*"Noted".*not with filter/) as string })
+    expect(other).toMatchObject({ code: 1, err: expect.stringMatching(/was saved with filter .*"Noted".*this run has filter/) as string })
   })
 
   test('streams: list', async () => {

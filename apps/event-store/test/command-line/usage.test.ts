@@ -104,7 +104,7 @@ describe('usage errors', () => {
     expect(code).toBe(2)
   })
 
-  test('a token that is given instead of its file is not repeated', async () => {
+  test('a token that is passed to --token-file by mistake is not printed', async () => {
     const { err } = await runSynodHere(['status', '--token-file', 'hunter2'.padEnd(43, 'x')], nowhere)
     expect(err).toMatch(/^error: the token file cannot be read/)
   })
@@ -146,7 +146,7 @@ describe('every command', () => {
 })
 
 // These run concurrently, each in a process of its own, because they wait for a node.
-describe.concurrent('no node', () => {
+describe.concurrent('if no node can be reached', () => {
   test.each([
     [['append', 's', 'T', '--timeout', '1']],
     [['append', '--timeout', '1']],
@@ -156,7 +156,7 @@ describe.concurrent('no node', () => {
     [['streams', 'info', 's', '--timeout', '1']],
     [['groups', 'consume', 'g', '--timeout', '1']],
     [['status']],
-  ])('%j is unavailable', async (given) => {
+  ])('%j fails with the code unavailable', async (given) => {
     const { code, out, err } = await runSynod(
       [...given, '--json'],
       nowhere,
@@ -169,7 +169,7 @@ describe.concurrent('no node', () => {
   })
 })
 
-test('an input that cannot be read', { timeout: 60_000 }, async () => {
+test('an unreadable or invalid input fails with the reason', { timeout: 60_000 }, async () => {
   const given = [
     ['append', '--from-file', '/nowhere/lines.jsonl'],
     ['append', '--from-file', tmpdir()],
@@ -213,7 +213,7 @@ test('a signal ends append-writes while it reads a named pipe', { timeout: 30_00
   expect(await ended).toEqual({ code: 130, out: '', err: '' })
 })
 
-test('an input without an end is refused', async () => {
+test('an endless input is refused', async () => {
   const { code, err } = await runSynodHere(['append-writes', '/dev/zero'], nowhere)
   expect({ code, err }).toEqual({ code: 1, err: 'error: /dev/zero has more than 67108864 bytes\n' })
 })
@@ -325,7 +325,7 @@ test('a command that waits says why', async () => {
   expect(err).toMatch(/no answer yet from http:\/\/127\.0\.0\.1:9.*still trying/)
 })
 
-describe('the completion of bash', () => {
+describe('bash completion', () => {
   let folder: string
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'synod-completion-'))
@@ -380,7 +380,7 @@ describe('the completion of bash', () => {
     expect((await runSynodHere(['completion', 'zsh'], nowhere)).out).toMatch(/&& compinit.*\ncompdef /)
   })
 
-  test('the scripts of the other shells have the same words', async () => {
+  test('the scripts for zsh and fish also contain commands, options and values', async () => {
     for (const shell of ['zsh', 'fish']) {
       const { code, out } = await runSynodHere(['completion', shell], nowhere)
       expect(code).toBe(0)

@@ -87,7 +87,7 @@ test.each(['{ open() {} }', 'async () => ({ open() {} })'])('a consensus package
 test.each([
   ['loglet', '{ open() {}, quorums() {} }'],
   ['protocol', '{ open() {} }'],
-])('a consensus package whose `%s` returns the other kind of object is refused', async (exported, made) => {
+])('a consensus package whose `%s` export confuses a core with a loglet is refused', async (exported, made) => {
   install(`mixed-${exported}`, {}, `export const ${exported} = () => (${made})`)
   await expect(loadLoglet(`mixed-${exported}`, '{}', config)).rejects.toThrow('export a core as `protocol`')
 })

@@ -60,7 +60,7 @@ describe('a node’s configuration', () => {
     expect(read({ ...good, tracing: { url: 'http://127.0.0.1:4318/' } }).tracing).toEqual({ url: 'http://127.0.0.1:4318' })
   })
 
-  test('the largest body and the largest frame must fit into the bytes in flight, or they would get busy forever', () => {
+  test('the largest body and the largest frame must fit into the bytes in flight, or they would always be refused as busy', () => {
     const limits = (inFlight: number, body: number) => ({
       ...good,
       limits: { bodyBytesInFlightMax: inFlight * 2 ** 20, bodyBytesMax: body * 2 ** 20 },

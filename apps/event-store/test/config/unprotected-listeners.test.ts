@@ -22,10 +22,10 @@ function configWith(more: object, address = '127.0.0.1:7001', transport = '@syno
 const locked = { tls: { mode: 'require' }, http: { port: 2113, host: '10.0.0.1', tls: true }, access: 'access.json' }
 const nats = 'nats://127.0.0.1:4222,10.0.0.9:4222/synod.n1'
 
-describe('the doors that others can open', () => {
+describe('unprotected listeners', () => {
   test.each([
     ['none on loopback', configWith({}), []],
-    ['none with all locks', configWith({ ...locked, operating: { host: '0.0.0.0' } }, '10.0.0.1:7001'), []],
+    ['none if all are protected', configWith({ ...locked, operating: { host: '0.0.0.0' } }, '10.0.0.1:7001'), []],
     ['HTTP without an access file', configWith({ ...locked, access: undefined }), ['HTTP']],
     ['HTTP without TLS', configWith({ ...locked, http: { port: 2113, host: '0.0.0.0' } }), ['HTTP']],
     ['the operating listener', configWith({ operating: { host: '10.0.0.1' } }), ['the operating listener']],
@@ -36,16 +36,16 @@ describe('the doors that others can open', () => {
       ['the port between nodes'],
     ],
     [
-      'the port between nodes, if it listens on more than its address says',
+      'the port between nodes, if it listens on more interfaces than its address implies',
       configWith({ transport: { package: '@synod/transport-tcp', options: { listenHost: '0.0.0.0' } } }),
       ['the port between nodes'],
     ],
-    ['a NATS server of others', configWith({}, nats, '@synod/transport-nats'), ['the port between nodes']],
+    ['a NATS server on another host', configWith({}, nats, '@synod/transport-nats'), ['the port between nodes']],
   ] as const)('%s', (_, config, expected) => {
     expect(unprotectedListeners(config).map(({ what }) => what)).toEqual(expected)
   })
 
-  test('are explained with the commands and settings that lock them', () => {
+  test('are explained with the commands and settings that protect them', () => {
     const text = explainUnprotected(
       unprotectedListeners(configWith({ http: { port: 1, host: '0.0.0.0' } }, '10.0.0.1:7001')),
       '/etc/synod/node.json',

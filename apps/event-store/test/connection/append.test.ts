@@ -31,7 +31,7 @@ describe('appends', () => {
     expect(asked?.records.map((bytes) => decodeRecord(bytes).tags)).toEqual([['x'], []])
   })
 
-  test('of one frame are proposed in one turn, and answers of one turn share a frame', async () => {
+  test('in one frame are proposed in one turn of the event loop, and the answers from one turn share a frame', async () => {
     const turns: number[] = []
     let turn = 0
     const all = Promise.withResolvers<Appended>()
@@ -94,19 +94,19 @@ describe('appends', () => {
   })
 
   test.each<[string, Partial<EventToRecord>, string, string]>([
-    ['text', { data: new TextEncoder().encode('hello') }, 'data', 'is not JSON: '],
-    ['nothing', { data: new Uint8Array(0) }, 'data', 'is not JSON: '],
-    ['two values', { data: new TextEncoder().encode('1 2') }, 'data', 'is not JSON: '],
-    ['no UTF-8', { data: Uint8Array.of(0x22, 0xff, 0x22) }, 'data', 'is not UTF-8'],
-    ['too deep', { data: new TextEncoder().encode('[[[[[[[[[]]]]]]]]]') }, 'data', 'is nested more than 8 levels deep: flatten it'],
+    ['data that is plain text', { data: new TextEncoder().encode('hello') }, 'data', 'is not JSON: '],
+    ['empty data', { data: new Uint8Array(0) }, 'data', 'is not JSON: '],
+    ['two JSON values as data', { data: new TextEncoder().encode('1 2') }, 'data', 'is not JSON: '],
+    ['data that is not UTF-8', { data: Uint8Array.of(0x22, 0xff, 0x22) }, 'data', 'is not UTF-8'],
+    ['deep nesting', { data: new TextEncoder().encode('[[[[[[[[[]]]]]]]]]') }, 'data', 'is nested more than 8 levels deep: flatten it'],
     [
-      'a long number',
+      'an overlong number',
       { data: new TextEncoder().encode(`{"n":${'7'.repeat(1_001)}}`) },
       'data',
       'has a number of more than 1000 characters',
     ],
-    ['metadata', { metadata: new TextEncoder().encode('{') }, 'metadata', 'is not JSON: '],
-  ])('with data that is %s are refused', async (_, event, field, what) => {
+    ['metadata that is not JSON', { metadata: new TextEncoder().encode('{') }, 'metadata', 'is not JSON: '],
+  ])('with %s are refused', async (_, event, field, what) => {
     client.send(append(1, { records: [record(), record(1, event)] }), append(2))
     const refused = await client.next('refused')
     expect(refused).toMatchObject({
@@ -123,12 +123,12 @@ describe('appends', () => {
     await client.next('appended')
   })
 
-  test('that are not records are passed on to the store, which checks them', async () => {
+  test('with malformed records are passed on to the store, which checks them', async () => {
     client.send(append(1, { records: [new Uint8Array(3)] }))
     await client.next('appended')
   })
 
-  test('without an answer in time get the error of the store', async () => {
+  test('that time out get the error of the store', async () => {
     served.store.onAppend = async (signal) => {
       await untilAborted(signal)
       throw new EventStoreError('unavailable', 'the outcome is unknown (timeout)')
@@ -202,7 +202,7 @@ describe('appends', () => {
     expect(isAborted).toBe(false)
   })
 
-  test('may take a number that is cancelled earlier in the same frame', async () => {
+  test('may reuse a request number that was cancelled earlier in the same frame', async () => {
     const outcomes = Array.from({ length: 3 }, () => Promise.withResolvers<Appended>())
     let begun = 0
     served.store.onAppend = () => outcomes[begun++]!.promise

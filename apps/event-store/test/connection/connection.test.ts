@@ -57,17 +57,17 @@ describe('topology', () => {
   })
 })
 
-describe('a frame that is malformed', () => {
+describe('a malformed frame', () => {
   test.each<[string, Uint8Array, RegExp]>([
     ['empty', new Uint8Array(0), /the frame has no message/],
-    ['cut', encode(append(1)).subarray(0, -1), /bytes are expected/],
-    ['with bytes too many', Uint8Array.of(...encode(append(1)), 0), /./],
+    ['truncated', encode(append(1)).subarray(0, -1), /bytes are expected/],
+    ['with trailing bytes', Uint8Array.of(...encode(append(1)), 0), /./],
     ['of an unknown kind', Uint8Array.of(63, 0, 0, 0, 1, 0, 0, 0, 0), /unknown kind of client message: 63/],
-    ['of a node', Uint8Array.of(72, 0, 0, 0, 0, 0, 0, 0, 0), /client message: 72/],
-    ['an append of request 0', encode(append(0)), /request number 0/],
+    ['with a message that only nodes send', Uint8Array.of(72, 0, 0, 0, 0, 0, 0, 0, 0), /client message: 72/],
+    ['an append with request number 0', encode(append(0)), /request number 0/],
     ['an append without events', encode(append(1, { records: [] })), /has no events/],
-    ['good at first', Uint8Array.of(...encode(append(1)), 1, 2, 3), /./],
-  ])('%s: closed with 1007 and the reason, and nothing in the frame is done', async (_, frame, reason) => {
+    ['valid only at the start', Uint8Array.of(...encode(append(1)), 1, 2, 3), /./],
+  ])('%s: the connection closes with 1007 and the reason, and the whole frame is ignored', async (_, frame, reason) => {
     const before = served.connections().malformedEnded ?? 0
     client.webSocket.send(frame)
     expect(await client.closed).toEqual({ code: 1007, reason: expect.stringMatching(reason) as string })
@@ -75,12 +75,12 @@ describe('a frame that is malformed', () => {
     expect(served.connections().malformedEnded).toBe(before + 1)
   })
 
-  test('text: 1003', async () => {
+  test('closes the connection with 1003 if it is text', async () => {
     client.webSocket.send('hello')
     expect(await client.closed).toMatchObject({ code: 1003 })
   })
 
-  test('too large: 1009, before it has arrived', async () => {
+  test('closes the connection with 1009 if it is too large', async () => {
     client.webSocket.send(new Uint8Array(frameBytesMax + 1))
     expect(await client.closed).toMatchObject({ code: 1009 })
   })
@@ -95,7 +95,7 @@ describe('a frame that is malformed', () => {
     return socket
   }
 
-  test('too large: the rest is not read, even if the client ignores the close', async () => {
+  test('is not read to the end if it is too large, even if the client ignores the close', async () => {
     const socket = (await openRaw(true)).on('error', () => {})
     onTestFinished(() => void socket.destroy())
     // This header announces a frame of 1 GiB.
@@ -106,7 +106,7 @@ describe('a frame that is malformed', () => {
     expect(sent).toBeLessThan(4 * frameBytesMax)
   })
 
-  test('invalid at the level of WebSockets: 1002', async () => {
+  test('closes the connection if it violates the WebSocket protocol', async () => {
     const socket = await openRaw()
     const before = served.connections().malformedEnded ?? 0
     socket.write(Uint8Array.of(0xf2, 0x80, 0, 0, 0, 0))
@@ -114,7 +114,7 @@ describe('a frame that is malformed', () => {
     expect(served.connections().malformedEnded).toBe(before + 1)
   })
 
-  test('a request number that is in use: 1002, and the whole frame is ignored', async () => {
+  test('is ignored entirely and closes the connection with 1002 if one of its request numbers is in use', async () => {
     served.store.onAppend = () => new Promise(() => {})
     client.send(append(7))
     await vi.waitFor(() => expect(served.store.appends).toHaveLength(1), 30_000)
@@ -123,7 +123,7 @@ describe('a frame that is malformed', () => {
     expect(served.store.appends).toHaveLength(1)
   })
 
-  test('the same request number twice: 1002', async () => {
+  test('closes the connection with 1002 if it has the same request number twice', async () => {
     client.send(append(7), append(7))
     expect(await client.closed).toEqual({ code: 1002, reason: 'request 7 is already open' })
     expect(served.store.appends).toEqual([])

@@ -58,7 +58,7 @@ describe('decide', () => {
     expect(attempts).toBe(2)
   })
 
-  test('does the same for a stream in a query', async () => {
+  test('uses only the new events of a stream in a query that was deleted and used again between two pages', async () => {
     await client.append('q-1', old)
     await client.append('q-2', [counted('Old', ['query'])])
     const query = { items: [{ types: ['Old', 'New'], tags: ['tag'] }] }

@@ -105,22 +105,22 @@ describe('a consumer', () => {
 
   test.each([
     [
-      'at once',
+      'fails at once',
       (): AsyncIterable<GroupMessage> => {
         throw new EventStoreError('group_not_found', 'there is no such group')
       },
       'group_not_found',
     ],
     [
-      'later',
+      'fails later',
       async function* (): AsyncGenerator<GroupMessage> {
         yield { kind: 'assigned', generation: 1, partitions: [] }
         throw new EventStoreError('group_not_found', 'it was deleted')
       },
       'group_not_found',
     ],
-    ['by ending', async function* (): AsyncGenerator<GroupMessage> {}, 'unavailable'],
-  ])('refused by the group %s ends with the code, and its number is free', async (_, onConsume, code) => {
+    ['stops delivering', async function* (): AsyncGenerator<GroupMessage> {}, 'unavailable'],
+  ])('ends with an error code and frees its request number if the group %s', async (_, onConsume, code) => {
     served.store.groups.onConsume = onConsume
     client.send(consume(1))
     expect(await client.next('refused')).toMatchObject({ request: 1, code })
@@ -167,7 +167,7 @@ describe('a consumer', () => {
   })
 })
 
-test('when a node stops, its consumers are told to use another one', async () => {
+test('when a node stops, its consumers end with the code unavailable', async () => {
   await using own = await serve()
   own.store.groups.onConsume = endless(0)
   await using consumer = await FrameClient.connect(own.port)

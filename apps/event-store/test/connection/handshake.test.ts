@@ -42,7 +42,7 @@ async function shake(
 }
 
 describe('a handshake', () => {
-  test('is accepted if it offers the subprotocol, also among others', async () => {
+  test('is accepted if it offers the subprotocol, alone or among others', async () => {
     expect(await shake({})).toEqual({ status: 101 })
     expect(await shake({ 'sec-websocket-protocol': `synod.v9, ${subprotocol}` })).toEqual({ status: 101 })
   })
@@ -67,7 +67,7 @@ describe('a handshake', () => {
     expect(answer).toEqual({ status, code: 'invalid_argument', message: expect.stringMatching(message) as string })
   })
 
-  test('query parameters are refused', async () => {
+  test('with query parameters is refused', async () => {
     expect(await shake({}, `${connectionPath}?x=1`)).toMatchObject({ status: 400, code: 'invalid_argument' })
   })
 
@@ -76,7 +76,7 @@ describe('a handshake', () => {
     expect(await shake({ upgrade: 'h2c' }, '/health/live')).toMatchObject({ status: 200 })
   })
 
-  test('other methods are 405', async () => {
+  test('with a method other than GET gets 405', async () => {
     expect((await post(`${served.url}${connectionPath}`, '')).status).toBe(405)
   })
 })
@@ -94,7 +94,7 @@ describe('a page in a browser', () => {
     expect(await shake({ 'sec-fetch-site': 'cross-site' })).toMatchObject({ status: 403 })
   })
 
-  test('gets no connection if its host name was bound to this machine', async () => {
+  test('gets no connection if its host name was rebound to this machine (DNS rebinding)', async () => {
     expect(await shake({ origin: 'http://rebound.example:2113', host: 'rebound.example:2113' })).toMatchObject({ status: 403 })
   })
 

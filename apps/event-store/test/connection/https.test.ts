@@ -32,7 +32,7 @@ async function serialNumber(): Promise<string> {
   return number
 }
 
-test('a client that trusts the authority appends, reads and asks over HTTPS, and nobody does without TLS', async () => {
+test('a client that trusts the authority can append and read over HTTPS, and plain HTTP is refused', async () => {
   await expect(fetch(`${node.url}/node`)).rejects.toThrow()
   setDefaultCACertificates([...trusted, certificates.of('n1').current().ca])
   expect(await (await fetch(`${node.url}/node`)).json()).toMatchObject({ id: 'n1', state: 'serving' })

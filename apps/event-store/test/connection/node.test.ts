@@ -108,13 +108,13 @@ describe('an append', () => {
     ['a reserved type', 's', record(1, { type: '$A' }), '[{"type":"$A","data":1}]'],
     ['an empty tag', 's', record(1, { tags: [''] }), '[{"type":"A","data":1,"tags":[""]}]'],
     ['a large event', 's', record('x'.repeat(1_048_600)), JSON.stringify([{ type: 'A', data: 'x'.repeat(1_048_600) }])],
-  ])('of %s is refused as over HTTP', async (_, stream, bytes, body) => {
+  ])('of %s is refused with the same error as over HTTP', async (_, stream, bytes, body) => {
     const refused = (await appended(stream, { records: [bytes] })) as Extract<NodeMessage, { kind: 'refused' }>
     const overHttp = await post(`${node.url}/streams/${encodeURIComponent(stream)}`, body)
     expect({ code: refused.code, message: refused.message }).toEqual(overHttp.body)
   })
 
-  test('a thousand in one frame are answered in order of position, and take few slots', async () => {
+  test('in a frame with a thousand appends gets its position in order, and shares its slot with others', async () => {
     const slots = (): number => node.life.status().appliedSlot
     const before = slots()
     const numbers = Array.from({ length: 1000 }, next)

@@ -62,7 +62,7 @@ describe('a query', () => {
     expect([...served.store.queries, ...served.store.reads]).toEqual([])
   })
 
-  test('without an answer in time is refused', async () => {
+  test('is refused if it times out', async () => {
     served.store.onQuery = () => new Promise(() => {})
     client.send(query(1))
     expect(await client.next('refused')).toMatchObject({ request: 1, code: 'unavailable' })
@@ -116,7 +116,7 @@ describe('a call', () => {
     expect(allAsked()).toEqual(asked)
   })
 
-  test('of listGroups, deleteGroup and parkedEvents', async () => {
+  test('of listGroups, deleteGroup or parkedEvents returns the result from the store', async () => {
     const { partitions: _partitions, ...rest } = groupStatus
     expect(await result('listGroups', {})).toEqual([rest])
     expect(await result('deleteGroup', { group: 'g' })).toBeNull()
@@ -163,7 +163,7 @@ describe('a call', () => {
     expect(await client.next('result')).toMatchObject({ request: 2 })
   })
 
-  test('holds its argument as bytes in flight until it ends', async () => {
+  test('counts its argument as bytes in flight until it ends', async () => {
     served.store.retention.onAny = () => new Promise(() => {})
     const argument = { stream: 's', metadata: { custom: { x: 'x'.repeat(900_000) } } }
     client.send(call(1, 'setStreamMetadata', argument))

@@ -44,7 +44,7 @@ describe('a read', () => {
       { from: 0, direction: 'backward', limit: 1, consistency: 'local' } as const,
       { from: 0, direction: 'backward', limit: 1, consistency: 'local' },
     ],
-  ])('%o', async (asked, expected) => {
+  ])('passes the options %o to the store', async (asked, expected) => {
     client.send(read(1, asked))
     await client.next('page')
     const { signal: _signal, ...options } = served.store.reads[0] ?? {}
@@ -62,7 +62,7 @@ describe('a read', () => {
     [{ stream: 's', direction: 'backward' }, 1, false],
     [{ stream: 's', direction: 'forward' }, 0, false],
     [{ direction: 'backward' }, 0, false],
-  ] as const)('with %o whose page stops at revision %i has reached the end: %s', async (asked, revision, isEnd) => {
+  ] as const)('with %o whose page stops at revision %i reports isEnd as %s', async (asked, revision, isEnd) => {
     served.store.onRead = async () => [{ ...stored, revision }]
     client.send(read(1, asked))
     expect(await client.next('page')).toMatchObject({ isEnd })
@@ -112,7 +112,7 @@ describe('a read', () => {
     expect(client.messages.map(({ kind }) => kind)).toEqual(['topology', 'pong'])
   })
 
-  test('without an answer in time is refused, whether or not the store reacts', async () => {
+  test('is refused if it times out, whether or not the store reacts', async () => {
     served.store.onRead = () => new Promise(() => {})
     client.send(...Array.from({ length: 8 }, (_, at) => read(at + 1)))
     for (let request = 1; request <= 8; request++) expect(await client.next('refused')).toMatchObject({ request, code: 'unavailable' })
@@ -154,13 +154,13 @@ test('reads that are answered from memory are spread over several turns of the e
   expect(most).toBeLessThan(100)
 })
 
-test('is refused as busy beyond the limit of open requests', async () => {
+test('a read is refused as busy beyond the limit of open requests', async () => {
   served.store.onRead = () => new Promise(() => {})
   client.send(...Array.from({ length: 21 }, (_, at) => read(at + 1)))
   expect(await client.next('refused')).toMatchObject({ request: 21, code: 'busy' })
 })
 
-test('for a client that takes no data, only a few pages are read, and the others are read later', async () => {
+test('only a few pages are read for a stalled client, and the rest once it resumes', async () => {
   await using own = await serve({ answerMillisecondsMax: 100, connectionSendBytesMax: 100_000 })
   const large = storedWith(Buffer.from(JSON.stringify('x'.repeat(1_000_000))))
   own.store.onRead = async () => Array.from({ length: 4 }, () => large)

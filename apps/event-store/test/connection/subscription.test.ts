@@ -98,7 +98,7 @@ describe('a subscription', () => {
       { stream: 's', start: { kind: 'afterPosition', position: 9 } } as const,
       { stream: 's', after: { kind: 'afterPosition', position: 9 } },
     ],
-  ])('%o', async (asked, expected) => {
+  ])('passes the options %o to the store', async (asked, expected) => {
     client.send(subscribe(1, asked))
     await client.next('caughtUp')
     const { signal: _signal, room: _room, releaseRoom: _releaseRoom, ...options } = served.store.subscriptions[0] ?? {}
@@ -122,22 +122,22 @@ describe('a subscription', () => {
 
   test.each([
     [
-      'at once',
+      'fails at once',
       (): AsyncIterable<SubscriptionMessage> => {
         throw new EventStoreError('invalid_argument', 'no such name')
       },
       'invalid_argument',
     ],
     [
-      'later',
+      'fails later',
       async function* (): AsyncGenerator<SubscriptionMessage> {
         yield { kind: 'caughtUp', position: 1 }
         throw new EventStoreError('unavailable', 'this node cannot read')
       },
       'unavailable',
     ],
-    ['by ending', async function* (): AsyncGenerator<SubscriptionMessage> {}, 'unavailable'],
-  ])('refused by the store %s ends with the code, and its number is free', async (_, onSubscribe, code) => {
+    ['stops delivering', async function* (): AsyncGenerator<SubscriptionMessage> {}, 'unavailable'],
+  ])('ends with an error code and frees its request number if the store %s', async (_, onSubscribe, code) => {
     served.store.onSubscribe = onSubscribe
     client.send(subscribe(1))
     expect(await client.next('refused')).toMatchObject({ request: 1, code })
@@ -241,8 +241,8 @@ test('a message has many events, but at most 64 KiB plus one event', async () =>
   expect(batches.length).toBe(Math.ceil(5000 / Math.ceil(65_536 / recordBytes)))
 })
 
-describe('bounds', () => {
-  test('of a connection', async () => {
+describe('limits', () => {
+  test('apply to the subscriptions of one connection', async () => {
     client.send(...Array.from({ length: 9 }, (_, at) => subscribe(at + 1)))
     expect(await client.next('refused')).toMatchObject({
       request: 9,
@@ -251,7 +251,7 @@ describe('bounds', () => {
     })
   })
 
-  test('of requests count subscriptions too', async () => {
+  test('on open requests also count subscriptions', async () => {
     served.store.onAppend = () => new Promise(() => {})
     client.send(...Array.from({ length: 8 }, (_, at) => append(at + 1)), subscribe(11), subscribe(12), subscribe(13))
     expect(await client.next('refused')).toMatchObject({
@@ -261,7 +261,7 @@ describe('bounds', () => {
     })
   })
 
-  test('of the node are shared with HTTP, and those that end make room', async () => {
+  test('on the subscriptions of a node are shared with HTTP, and a subscription that ends makes room', async () => {
     await using other = await FrameClient.connect(served.port)
     client.send(...Array.from({ length: 8 }, (_, at) => subscribe(at + 1)))
     other.send(...Array.from({ length: 4 }, (_, at) => subscribe(at + 1)))
@@ -326,7 +326,7 @@ test('when a client disconnects, no more events are read for it', async () => {
   expect(made - before).toBeLessThan(50)
 })
 
-test('a slow client that takes some data is not disconnected', async () => {
+test('a slow client that keeps reading is not disconnected', async () => {
   await using own = await serve({ subscriberStallMillisecondsMax: 400, connectionSendBytesMax: 1_000_000 })
   own.store.onSubscribe = endless(1500, storedWith(Buffer.from(JSON.stringify('x'.repeat(20_000)))))
   await using slow = await FrameClient.connect(own.port, { reads: false })
@@ -343,7 +343,7 @@ test('a slow client that takes some data is not disconnected', async () => {
   expect(own.connections().stalledEnded).toBe(0)
 })
 
-test('if too much is waiting on all connections, the one that has been stalled for the longest time is closed', async () => {
+test('if the connections together have too much unsent data, the one that has been stalled the longest is closed', async () => {
   await using own = await serve({ sendBytesMax: 3_500_000, connectionSendBytesMax: 1_000_000 })
   own.store.onSubscribe = endless(10_000, storedWith(Buffer.from(JSON.stringify('x'.repeat(20_000)))))
   const stalled: FrameClient[] = []
@@ -365,7 +365,7 @@ test('if too much is waiting on all connections, the one that has been stalled f
   for (const one of stalled) await one.close()
 })
 
-test('if too much is waiting on all connections, one that is already closing is cut off', async () => {
+test('if the connections together have too much unsent data, one that is already closing is cut off', async () => {
   await using own = await serve({ sendBytesMax: 20_000_000, connectionSendBytesMax: 12_000_000 })
   own.store.onSubscribe = endless(10_000, storedWith(Buffer.from(JSON.stringify('x'.repeat(20_000)))))
   await using closing = await FrameClient.connect(own.port, { reads: false })

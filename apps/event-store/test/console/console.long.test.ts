@@ -26,7 +26,7 @@ afterAll(async () => {
 
 const open = (view: string): Promise<Page> => browser.open(`${cluster.url('n1')}/#/${view}`)
 
-test('the cluster view leads to the page on which one can see consensus work', async () => {
+test('the cluster view links to the page that shows consensus at work', async () => {
   const page = await open('cluster')
   await page.getByRole('link', { name: 'See consensus work' }).click()
   await page.waitForURL(/\/consensus\/$/)
@@ -61,7 +61,7 @@ test('events appear as they are appended, and a filter selects some of them', as
   await page.close()
 })
 
-test('a list resumes when it is scrolled back to the top, even if the list before it was paused', async () => {
+test('a list resumes when it is scrolled back to the top, even if the previous list was paused', async () => {
   await client.append(
     'clock-1',
     Array.from({ length: 100 }, () => ({ type: 'Ticked', data: {} })),
@@ -99,7 +99,7 @@ test('older search results are kept when the list is scrolled back to the top', 
   await page.close()
 })
 
-test('a stream is found by the beginning of its name, and an event leads to those with the same correlation', async () => {
+test('a stream can be found by a prefix of its name, and an event links to others with the same correlation id', async () => {
   const metadata = { correlationId: 'c-4711', by: 'web' }
   await client.append('invoice-77', { type: 'InvoiceSent', data: { amount: '12.50' }, metadata })
   await client.append('parcel-5', { type: 'ParcelSent', data: { weight: 3 }, metadata })
@@ -154,7 +154,7 @@ test('a copy of an event keeps its tags and its subject, so that its data can be
   await page.close()
 })
 
-test('the filters lose no keys that are typed quickly', async () => {
+test('the filters lose no keystrokes during fast typing', async () => {
   const page = await open('streams')
   const name = 'order-3f2b8c1e-77aa-4e0b-9c55-0d1e2f3a4b5c'
   await page.getByLabel('stream', { exact: true }).pressSequentially(name)
@@ -182,7 +182,7 @@ test('the append form starts afresh when its address changes', async () => {
   await page.close()
 })
 
-test('a correlation is found even if JSON writes it with escapes', async () => {
+test('a correlation id is found even if its JSON contains escapes', async () => {
   // Many JSON libraries escape characters that need no escape, such as the slash, the plus sign or an umlaut.
   const body = String.raw`[{"type": "Escaped", "data": {}, "metadata": {"correlationId": "a\/b\u002B\u00fc\\"}}]`
   expect((await fetch(`${cluster.url('n1')}/streams/escaped-1`, { method: 'POST', body })).ok).toBe(true)
@@ -242,7 +242,7 @@ test('the page of a stream shows no event of another stream', async () => {
   await page.close()
 })
 
-test('the append form refuses a repeated key, and changes no number', async () => {
+test('the append form refuses a duplicate key, and keeps numbers exactly as typed', async () => {
   const page = await open('append?stream=ledger-1&type=Booked')
   const append = async (data: string, metadata: string): Promise<void> => {
     await page.getByLabel('Data (JSON)').fill(data)

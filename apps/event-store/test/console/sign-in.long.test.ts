@@ -32,7 +32,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true })
 })
 
-test('the page asks for a token, shows what it allows, and forgets it', async () => {
+test('the page asks for a token, shows only what the token allows, and forgets it on sign-out', async () => {
   const page = await browser.open(`${node.url}/#/events`)
   const signIn = async (token: string): Promise<void> => {
     await page.getByLabel('Token').fill(token)
@@ -92,7 +92,7 @@ test('the list of streams continues after a page that is too short to scroll', a
   await page.close()
 })
 
-test('while no node answers, the events are not called live, and the groups say that they are waiting', async () => {
+test('while no node answers, the events are not labelled live, and the groups page says that it is waiting', async () => {
   await using open = await openSoloNode()
   const page = await browser.open(`${open.url}/#/events`)
   await page.getByText('live', { exact: true }).waitFor()

@@ -42,7 +42,7 @@ describe('the comparison with the input', () => {
     expect(differences(rest)).toHaveLength(input.get(stream)?.length ?? -1)
   })
 
-  it('finds a doubled event without other irregularities, as after a retry that was appended twice', () => {
+  it('finds a duplicated event in an otherwise correct history, as if a retry had been appended twice', () => {
     const twin = intact[100] as EventJson
     const later = intact.slice(101).map((event) => (event.stream === twin.stream ? { ...event, revision: event.revision + 1 } : event))
     const doubled = renumbered([...intact.slice(0, 101), { ...twin, revision: twin.revision + 1 }, ...later])
@@ -61,7 +61,7 @@ describe('the comparison with the input', () => {
     })
     const found = differences(swapped)
     expect(found).toHaveLength(2)
-    expect(found[0]).toContain(`${one.id} belongs there`)
+    expect(found[0]).toContain(`but expected ${one.id}`)
   })
 
   it('finds events that are delivered out of order', () => {
@@ -71,8 +71,8 @@ describe('the comparison with the input', () => {
 
   it.each<[string, (event: EventJson) => EventJson]>([
     ['data', (event) => ({ ...event, data: { ...(event.data as object), delay: 1_000_000 } })],
-    ['data with a key less', (event) => ({ ...event, data: {} })],
-    ['a type', (event) => ({ ...event, type: 'FlightCancelled' })],
+    ['data (a missing key)', (event) => ({ ...event, data: {} })],
+    ['type', (event) => ({ ...event, type: 'FlightCancelled' })],
     ['tags', (event) => ({ ...event, tags: [] })],
     ['metadata', (event) => ({ ...event, metadata: {} })],
   ])('finds an event with altered %s', (_, alter) => {
@@ -85,7 +85,7 @@ describe('the comparison with the input', () => {
     expect(differences(intact.with(100, { ...(intact[100] as EventJson), stream: other }))).not.toEqual([])
   })
 
-  it('finds an event that nobody sent', () => {
+  it('finds an event that was never sent', () => {
     const stranger: EventJson = { ...(intact[0] as EventJson), stream: 'airport-???', revision: 0, position: 301, id: 'stranger' }
     expect(differences([...intact, stranger])).toEqual([expect.stringContaining('event stranger was never sent')])
   })
@@ -98,8 +98,8 @@ describe('the comparison with the input', () => {
   })
 })
 
-describe('the other comparisons', () => {
-  it('find a node with another time, another place, or fewer events', () => {
+describe('the comparison of two nodes', () => {
+  it('finds a different time, a misplaced event, or a missing event', () => {
     const one = { name: 'n1', events: intact }
     const other = (events: readonly EventJson[]): string[] => compareHistories(one, { name: 'n2', events })
     expect(other(intact.map((event) => ({ ...event })))).toEqual([])

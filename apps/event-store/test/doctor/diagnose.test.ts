@@ -82,7 +82,7 @@ const linksTo = (peer: string, link: Partial<Checkup['links'][number]>): Checkup
   { peer, addresses: [addressOf(peer)], isUp: false, ...link },
 ]
 
-test('the doctor says so if the token does not let it see all consumer groups', () => {
+test('the doctor says so if its token may not see all consumer groups', () => {
   const noteWith = (rights: object): string | undefined =>
     uncheckedGroupsNote({ ...cluster({}), caller: { name: 'ada', ...everything, ...rights } })
   for (const rights of [{ groups: [], read: [] }, { groups: ['mail'] }, { read: ['order-'] }])
@@ -90,7 +90,7 @@ test('the doctor says so if the token does not let it see all consumer groups', 
   expect([noteWith({}), uncheckedGroupsNote(cluster({}))]).toEqual([undefined, undefined])
 })
 
-test('the doctor says so if it does not get the consumer groups', async () => {
+test('the doctor says so if it cannot fetch the consumer groups', async () => {
   const healthy = cluster({})
   const { groups } = await observeCluster({ ...healthy, nodes: [...healthy.nodes] }, new AbortController().signal, async (url) =>
     url.endsWith('/cluster') ? Response.json(healthy) : new Response('', { status: 503 }),
@@ -154,7 +154,7 @@ describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked
       {
         name: 'wrongAddress',
         about: 'n3',
-        what: 'n3 does not reach n2 at http://10.0.0.9:2113, but n2 answers at http://10.0.0.2:2113.',
+        what: 'n3 cannot reach n2 at http://10.0.0.9:2113, but n2 answers at http://10.0.0.2:2113.',
         steps: [{ what: 'On the machine of n3, correct peers.n2.url, and restart the node:' }],
       },
     ])
@@ -170,12 +170,12 @@ describe.for(['n1', 'n3'])('asked through %s, the doctor blames only n3', (asked
     ])
   })
 
-  test('but not if it reaches a node at another URL than the others do', async () => {
+  test('but not if it merely uses a different working URL for a node', async () => {
     expect(found(await observeWith({ n2: 'http://n2.internal:2113' }, 'serving'))).not.toContain('wrongAddress n3')
   })
 })
 
-test('the doctor blames the URLs, and not the peers, if the only node that it reaches is connected to them', async () => {
+test('the doctor blames the URLs, not the peers, if the only reachable node is connected to those peers', async () => {
   const view = { ...cluster({}), id: 'n3', nodes: [down('n1'), down('n2'), node('n3')] }
   const foundWith = async (links: Checkup['links']): Promise<string[]> => {
     const answers = { '/cluster': view, '/node': { ...node('n3'), cluster: 'c1' }, '/groups': { groups: [] } }
@@ -194,7 +194,7 @@ test('the doctor warns that retention does not wait for a group without a consum
   expect(diagnose(cluster({}, [group('mail', { consumers: [] })]))[0]?.meaning).toContain('retention')
 })
 
-test('the doctor does not restart the other nodes because of a node that is stopping, and is still connected to them', async () => {
+test('the doctor does not advise restarting other nodes because a stopping node is still connected to them', async () => {
   const view = cluster({ n3: down('n3') })
   const observed = await observeCluster({ ...view, nodes: [...view.nodes] }, new AbortController().signal, async (url) => {
     if (url.startsWith(node('n3').url)) throw new TypeError('fetch failed')
@@ -204,20 +204,20 @@ test('the doctor does not restart the other nodes because of a node that is stop
   expect(diagnose(observed).flatMap(commands)).toEqual([])
 })
 
-test('the doctor checks an unchecked node with a command that trusts the authority and sends the token', () => {
+test('for a node that it could not check, the doctor suggests a command that trusts the authority and sends the token', () => {
   const n3 = { ...down('n3'), state: 'serving', url: 'https://10.0.0.3:2113' }
   expect(diagnose(cluster({ n3 }), '/etc/synod/node.json').flatMap(commands)).toEqual([
     'synod status --once --nodes https://10.0.0.3:2113 --config /etc/synod/node.json',
   ])
 })
 
-test('the doctor says that a node without a vote may need the consensus package, which replacing it cannot give it', () => {
+test('the doctor advises installing the consensus package on a node that has no vote because it cannot load it', () => {
   const [finding] = diagnose(cluster({ n3: node('n3', { state: 'learning', why: 'the consensus package of epoch 5 cannot be loaded' }) }))
   expect(finding?.steps[0]?.what).toMatch(/install or allow the package, and restart the node/)
 })
 
 describe('the doctor finds', () => {
-  test('nothing in a healthy cluster, also while a group works', () => {
+  test('nothing in a healthy cluster, even while a group is handling events', () => {
     expect(found(cluster({}, [group('mail', { why: 'waiting for the answer to position 5' })]))).toEqual([])
   })
 
@@ -230,7 +230,7 @@ describe('the doctor finds', () => {
       'systemctl restart synod',
     ],
     [
-      'that two nodes are down, but no lack of a quorum, if one node can accept appends on its own',
+      'that two nodes are down, but not a lost quorum, if one node can accept appends on its own',
       { ...cluster({ n2: down('n2'), n3: down('n3') }), mode: 'sequenced, durability external' },
       ['nodeDown n2', 'nodeDown n3'],
       'systemctl restart synod',
@@ -261,7 +261,7 @@ describe('the doctor finds', () => {
       'journalctl --dmesg --priority err --lines 20',
     ],
     [
-      'a node with another history',
+      'a node that has diverged',
       cluster({ n3: node('n3', { state: 'diverged' }) }),
       ['diverged n3'],
       'synod compare http://10.0.0.3:2113 http://10.0.0.1:2113',
@@ -305,7 +305,7 @@ describe('the doctor finds', () => {
       'npm install --prefix /opt/synod --save-exact synod@1.10.0',
     ],
     [
-      'a version that does not know the newest formats',
+      'a version that does not support the newest formats',
       cluster({ n2: node('n2', { checkup: checkup('n2', { formats: { log: 1, commands: 2 } }) }) }),
       ['oldVersion n1', 'oldVersion n3'],
       'npm install --prefix /opt/synod --save-exact synod@1.9.0',
@@ -357,7 +357,7 @@ describe('the doctor finds', () => {
     }
   })
 
-  test.for(['foreign', 'wiped', 'recovering'])('no reason to give up anything while one store is foreign, and another is %s', (state) => {
+  test.for(['foreign', 'wiped', 'recovering'])('no reason to discard any data while one store is foreign and another is %s', (state) => {
     const observed = cluster({ n1: node('n1', unavailable), n2: node('n2', { state: 'foreign' }), n3: node('n3', { state }) })
     expect(found(observed)).toEqual(expect.arrayContaining(['noQuorum all', 'foreignStore n2']))
     expect(diagnose(observed).flatMap(commands).join('\n')).not.toMatch(/force|dropdb|rm -rf|keep-history/)
@@ -369,7 +369,7 @@ describe('the doctor finds', () => {
     expect(finding!.steps[0]?.what).toMatch(/Never delete .*pg_wal.*journal/)
   })
 
-  test('that empty stores may be the wrong ones, so that their databases and journals must not be deleted', () => {
+  test('that an empty store may just be the wrong one, so no database or journal should be deleted', () => {
     const [n2, n3] = [node('n2', { state: 'wiped' }), node('n3', { state: 'wiped' })]
     for (const n1 of [node('n1', unavailable), node('n1', { state: 'wiped' }), node('n1', { state: 'recovering' })]) {
       const [finding] = diagnose(cluster({ n1, n2, n3 }))
@@ -390,7 +390,7 @@ describe('the doctor finds', () => {
   test.for([
     ['wiped', /members force n1 --without n2 n3/],
     ['recovering', /--keep-history/],
-  ] as const)('that a node without a vote does not complete a quorum, if another is %s', ([state, command]) => {
+  ] as const)('that a node without a vote does not count towards a quorum, if another is %s', ([state, command]) => {
     const n2 = node('n2', { state: 'learning', why: 'it cannot load the package' })
     const [finding] = diagnose(cluster({ n1: node('n1', unavailable), n2, n3: node('n3', { state }) }))
     expect(finding!.meaning).not.toMatch(/Nothing that was acknowledged is lost/)
@@ -409,7 +409,7 @@ describe('the doctor finds', () => {
     }
   })
 
-  test('commands that name the cluster, because SYNOD_NODES may name another one, and that trust its authority', () => {
+  test('a problem, and suggests commands that name the cluster (SYNOD_NODES may name another) and trust its authority', () => {
     const observed = cluster({ n1: node('n1', { url: 'https://127.0.0.1:2113' }), n3: node('n3', { state: 'wiped' }) })
     const command = 'synod members replace n3 --nodes https://127.0.0.1:2113'
     expect(diagnose(observed).flatMap(commands)).toEqual([command])
@@ -436,18 +436,18 @@ describe('the doctor finds', () => {
     ['1.9.0-rc.1', '1.9.0'],
     ['1.9.0-rc.9', '1.9.0-rc.10'],
     ['1.9.0', '1.9.1-rc.1'],
-  ] as const)('that %s is older than %s', ([older, version]) => {
+  ] as const)('that version %s is older than %s', ([older, version]) => {
     const observed = cluster({ n1: node('n1', { version }), n2: node('n2', { version: older }), n3: node('n3', { version }) })
     expect(found(observed)).toEqual(['oldVersion n2'])
   })
 
-  test('a blocked connection to an IPv6 address, which nc takes without brackets', () => {
+  test('a blocked connection to an IPv6 address, and passes the address to nc without brackets', () => {
     const n1 = node('n1', { checkup: checkup('n1', { links: linksTo('n3', { addresses: ['[fd00::3]:7001'] }) }) })
     const n3 = node('n3', { checkup: checkup('n3', { address: '[fd00::3]:7001' }) })
     expect(diagnose(cluster({ n1, n3 })).flatMap(commands)).toEqual(['nc -vz fd00::3 7001'])
   })
 
-  test('a missing link over NATS, for which it checks the connections of both nodes to their servers', () => {
+  test("a missing link over NATS, and suggests checking both nodes' connections to their servers", () => {
     const [first, third] = ['nats://one:4222,two:4222/synod.n1', 'nats://three:4222/synod.n3']
     const n1 = node('n1', { checkup: checkup('n1', { address: first, links: linksTo('n3', { addresses: [third] }) }) })
     const n3 = node('n3', { checkup: checkup('n3', { address: third }) })
@@ -473,7 +473,7 @@ describe('the doctor finds', () => {
     expect(commands(finding!)).toEqual(['synod members force n2 --nodes http://10.0.0.1:2113,http://10.0.0.2:2113,http://10.0.0.3:2113'])
   })
 
-  test('no reason to empty a node with a broken epoch if the serving nodes are about to stop too', () => {
+  test('no reason to wipe a node with a broken epoch if the serving nodes are about to stop too', () => {
     expect(diagnose(cluster({ n2: broken('n2'), n3: broken('n3') })).flatMap(commands)).toEqual([])
     expect(diagnose({ ...cluster({ n3: broken('n3') }), ...external }).flatMap(commands)).toEqual([])
   })
@@ -510,7 +510,7 @@ describe('the doctor finds', () => {
     expect(found(cluster({ n1, n2: node('n2', { clock: { ahead: -90_000, uncertainty: 9 } }) }))).toEqual(['clockOff n2'])
   })
 
-  test('a node that has moved, once, although neither side finds the other', () => {
+  test('a node that has moved, and reports it once although neither side can reach the other', () => {
     const moved = checkup('n3', { address: '10.0.0.9:7001', links: linksTo('n1', { why: 'n1 cannot reach n3' }) })
     const observed = cluster({
       n1: node('n1', { checkup: checkup('n1', { links: linksTo('n3', {}) }) }),
@@ -522,7 +522,7 @@ describe('the doctor finds', () => {
     ])
   })
 
-  test('a network that is cut between two nodes, and a process of another cluster in the place of a member', () => {
+  test("a network partition between two nodes, and a process of another cluster at a member's address", () => {
     const cut = cluster({
       n1: node('n1', { checkup: checkup('n1', { links: linksTo('n3', {}) }) }),
       n3: node('n3', { checkup: checkup('n3', { links: linksTo('n1', {}) }) }),
@@ -548,7 +548,7 @@ describe('for a cluster of `synod start`, the doctor', () => {
     expect(commands(finding!).at(-1)).toBe(`kill "$(cut -d' ' -f1 /data/n2/node.lock)"`)
   })
 
-  test('lets `synod start` run the nodes that are to keep their history, because it also runs their databases', () => {
+  test("advises `synod start --keep-history`, because `synod start` also runs the nodes' databases", () => {
     const recovering = { state: 'recovering' }
     const [finding] = diagnose(cluster({ n1: { ...n1, ...recovering }, n2: node('n2', recovering), n3: node('n3', recovering) }))
     expect(finding!.steps[0]?.what).toContain('--keep-history n1 n2')
@@ -595,7 +595,7 @@ describe('docs/troubleshooting.md explains', () => {
     expect(firstCells(states).toSorted()).toEqual([...nodeStates, 'unreachable'].toSorted())
   })
 
-  test('every event in the log that is a warning or worse', () => {
+  test('every log event at warning level or above', () => {
     const bad = Object.entries(nodeEventLevels).flatMap(([name, level]) => (level === 'info' ? [] : [name]))
     expect(firstCells(log).toSorted()).toEqual([...bad, 'requestFailed', 'subscriptionFailed', 'clientConnection'].toSorted())
   })

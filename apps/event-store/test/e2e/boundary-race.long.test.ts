@@ -22,7 +22,7 @@ interface Racer {
   readonly tries: number
 }
 
-test(`64 clients, ${rounds} boundaries: one winner each`, { timeout: 120_000 + rounds * 10_000 }, async () => {
+test(`64 clients race for each of ${rounds} boundaries, and exactly one wins`, { timeout: 120_000 + rounds * 10_000 }, async () => {
   await using cluster = await startCluster()
   const begun = performance.now()
   const tries: number[] = []

@@ -145,13 +145,13 @@ describe('a data folder', { timeout: 120_000 }, () => {
     })
   })
 
-  test('can only be used by one start at a time', async () => {
+  test('can only be used by one `start` at a time', async () => {
     const { code, err } = await run(['start', '--port', String(cluster.port + 5)], { SYNOD_DATA: cluster.data })
     expect(err).toMatch(new RegExp(`process ${cluster.pid} `))
     expect(code).toBe(1)
   })
 
-  test('a second cluster needs other ports', async () => {
+  test('a second cluster needs different ports', async () => {
     const elsewhere = mkdtempSync(join(tmpdir(), 'synod-second-'))
     const { code, err } = await run(['start', '--nodes', '1', '--port', String(cluster.port)], { SYNOD_DATA: elsewhere })
     expect(err).toMatch(new RegExp(`port ${cluster.port} `))
@@ -164,7 +164,7 @@ describe('a data folder', { timeout: 120_000 }, () => {
     expect(await readEverywhere(cluster, ['n1'])).toHaveLength(1)
   })
 
-  test('start names the option to change if the port for JetStream is in use', async () => {
+  test('`start` names the option to change if the port for JetStream is in use', async () => {
     const ports = await reservePortBlock()
     await using other = createServer((socket) => socket.destroy()).listen(ports.port + 20, '127.0.0.1')
     await once(other, 'listening')
@@ -176,7 +176,7 @@ describe('a data folder', { timeout: 120_000 }, () => {
     expect(code).toBe(1)
   })
 
-  test('an existing cluster is not changed by other options', async () => {
+  test('options that conflict with the existing cluster are refused', async () => {
     expect(await cluster.stop('SIGINT')).toBe(0)
     const environment = { SYNOD_DATA: cluster.data }
     const size = await run(['start', '--nodes', '3'], environment)

@@ -30,7 +30,7 @@ function damage(path: string): number {
   return new Set(damaged).size
 }
 
-test('every event can still be read from that node, the damage is reported, and nothing is lost', { timeout: 180_000 }, async () => {
+test('a node with a damaged disk still serves every event, reports the damage, and loses nothing', { timeout: 180_000 }, async () => {
   const acknowledged: Acknowledged[] = []
   const lanes = Array.from({ length: 8 }, async (_, lane) => {
     for (let n = 0; n < events / 8; n++) acknowledged.push(await append(cluster, `lane-${lane}`, { n, text }))
@@ -52,7 +52,7 @@ test('every event can still be read from that node, the damage is reported, and 
     .poll(async () => (await cluster.describe('n1')).nodes.map(({ why }) => why))
     .toEqual([
       undefined,
-      expect.stringMatching(/^\d+ slots of its log were found damaged and fetched again from its peers: check its disk$/),
+      expect.stringMatching(/^\d+ slots? of its log (was|were) found damaged and fetched again from its peers: check its disk$/),
       undefined,
     ])
   const metrics = await (await fetch(`${cluster.operatingUrl('n2')}/metrics`)).text()

@@ -132,7 +132,7 @@ describe('three nodes with their databases, as processes', { timeout: 120_000 },
     }
   })
 
-  test('when the leader is killed during appends, the others continue, nothing is lost or doubled, and it catches up', async () => {
+  test('when the leader is killed during appends, the others continue, nothing is lost or duplicated, and it catches up', async () => {
     const background = appendInBackground(cluster, 4, 'leader')
     await cluster.until('some appends', 20_000, () => (background.acknowledged.length > 50 ? true : undefined))
     const leader = await cluster.leader()
@@ -178,7 +178,7 @@ describe('three nodes with their databases, as processes', { timeout: 120_000 },
     acknowledged.push(await append(cluster, 'again', 1))
   })
 
-  test('when start itself is killed, the nodes end, and the next start takes over their databases', async () => {
+  test('when `start` itself is killed, the nodes exit, and the next `start` takes over their databases', async () => {
     const { nodes } = await cluster.describe()
     await cluster.killSupervisor()
     await cluster.until('the nodes to end', 15_000, async () => {

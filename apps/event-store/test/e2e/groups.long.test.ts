@@ -43,7 +43,7 @@ class ConsumerOutput {
   }
 }
 
-test(`${consumers} consumers, ${streams} streams, ${events} events`, { timeout: 180_000 + events * 10 }, async () => {
+test(`${consumers} consumers handle ${events} events of ${streams} streams in order`, { timeout: 180_000 + events * 10 }, async () => {
   await using cluster = await startCluster()
   await using client = connect({ nodes: cluster.urls })
   await client.groups.put(group, { filter: { categories: ['account'] }, partitions: 32, ackDeadlineMs: 4_000, attemptsMax: 20 })

@@ -121,7 +121,7 @@ class History {
   }
 }
 
-test('while nodes are killed, clients see the history of a single store', { timeout: 180_000 }, async () => {
+test('while nodes are killed, clients see a history that a single store could have produced', { timeout: 180_000 }, async () => {
   await using cluster = await startCluster()
   const history = new History(cluster)
   const running = Promise.all(Array.from({ length: clients }, (_, at) => history.client(`c${at + 1}`)))

@@ -20,7 +20,7 @@ afterAll(async () => {
 }, 60_000)
 
 test(
-  'with JetStream, nothing is lost or doubled when a node, the NATS server, or all of them are restarted',
+  'with JetStream, nothing is lost or duplicated when a node, the NATS server, or all of them are restarted',
   { timeout: 180_000 },
   async () => {
     expect(await cluster.describe('n2')).toMatchObject({ role: 'replica', leader: null, protocol: '@synod/consensus-jetstream' })
@@ -45,7 +45,7 @@ test(
   },
 )
 
-test('start also runs a NATS server for a switch to JetStream that has options', async () => {
+test('`start` also runs a NATS server for a switch to JetStream with options', async () => {
   await using single = await startCluster({ nodes: 1, environment: { NATS_URL: '' } })
   const wanted = ['--consensus', '@synod/consensus-jetstream', '--options', '{"replicas":1}']
   expect(await runSynod(['switch', ...wanted, '--wait', '30'], single.urls)).toMatchObject({ code: 0 })

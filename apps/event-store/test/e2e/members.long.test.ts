@@ -16,7 +16,7 @@ afterAll(async () => {
   await cluster?.remove()
 }, 60_000)
 
-test('a fourth node is added and one of the first is removed, and both requests can be repeated', { timeout: 480_000 }, async () => {
+test('a fourth node is added, an original one is removed, and both requests can be repeated', { timeout: 480_000 }, async () => {
   const background = appendInBackground(cluster, 4, 'members')
   await cluster.until('some appends', 30_000, () => (background.acknowledged.length > 200 ? true : undefined))
 

@@ -38,7 +38,7 @@ describe('nodes that communicate over NATS', { timeout: 180_000 }, () => {
     expect(readdirSync(data)).toEqual([])
   })
 
-  test('when NATS is down for ten seconds under load, nothing is lost or doubled, and no node restarts', async () => {
+  test('when NATS is down for ten seconds under load, nothing is lost or duplicated, and no node restarts', async () => {
     const credentials = { user: 'synod', password: 'p@ss/word' }
     let nats: NatsServer = await startNats({ credentials })
     try {
@@ -80,7 +80,7 @@ describe('nodes that communicate over NATS', { timeout: 180_000 }, () => {
     }
   })
 
-  test('the NATS server of start is restarted when it is killed, and ends with start', async () => {
+  test('`start` restarts its NATS server if it is killed, and stops it on exit', async () => {
     const running = await started({ NATS_URL: '' })
     const background = appendInBackground(running, 4, 'own')
     const more = async (count: number): Promise<void> => {

@@ -30,7 +30,7 @@ afterAll(async () => {
   rmSync(data, { recursive: true, force: true, maxRetries: 5 })
 }, 60_000)
 
-test('can be named in --consensus, --transport and synod switch', { timeout: 240_000 }, async () => {
+test('third-party packages can be used with --consensus, --transport and synod switch', { timeout: 240_000 }, async () => {
   const given = ['--consensus', name, '--transport', transport]
   const started = new LocalCluster({
     data,

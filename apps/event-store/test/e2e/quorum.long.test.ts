@@ -46,7 +46,7 @@ describe('three nodes, some of which are dead, wiped or foreign', { timeout: 120
     expect(answer.nodes[2]).toMatchObject({ id: 'n3', pid: null, state: 'unreachable' })
   })
 
-  test('with two of three dead, the last one answers 503 in time with the reason, and still serves local reads', async () => {
+  test('with two of three dead, the last one promptly answers 503 with the reason, and still serves local reads', async () => {
     await cluster.kill('n2')
     const url = cluster.url('n1')
     // The first request may wait for a quorum that no longer exists, but even that request must be answered in time.
@@ -120,7 +120,7 @@ describe('three nodes, some of which are dead, wiped or foreign', { timeout: 120
   })
 })
 
-test('the only node has lost its journal, and serves again after `start --keep-history`', { timeout: 120_000 }, async () => {
+test('a single node that has lost its journal serves again after `start --keep-history`', { timeout: 120_000 }, async () => {
   await using single = await startCluster({ nodes: 1 })
   await single.stop()
   rmSync(join(single.data, 'n1', 'journal-n1'), { recursive: true })

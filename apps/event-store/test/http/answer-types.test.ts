@@ -8,7 +8,7 @@ import type * as inConsole from '@synod/console/cluster-answer'
 import type { ClusterAnswer, ClusterNode } from '../../src/node/http/json/cluster-json.ts'
 import type { EventJson } from '../../src/node/http/json/event-shapes.ts'
 
-test('the client knows the fields of an event as the node sends them', () => {
+test('the client declares the same event fields as the node sends', () => {
   expectTypeOf<EventJson>().toExtend<ClientEventJson>()
   expectTypeOf<keyof ClientEventJson>().toEqualTypeOf<keyof EventJson>()
 })

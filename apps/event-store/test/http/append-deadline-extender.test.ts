@@ -7,7 +7,7 @@ test.each([
   ['applies a slot in every fourth period', (times: number) => Math.ceil(times / 4), 17],
   ['applies one slot and then gets stuck', (times: number) => Math.min(times, 1), 5],
   ['applies no slot', () => 0, 1],
-])('an append behind 32 MiB waits only for a working node: the node %s', (_, appliedAfter, expected) => {
+])('an append queued behind 32 MiB gets more time only while the node makes progress: the node %s', (_, appliedAfter, expected) => {
   let times = 0
   const node = { status: () => ({ state: 'serving', appliedSlot: appliedAfter(times) }) } as NodeView
   const extendsDeadline = appendDeadlineExtender(node, { bytes: 32 * 1024 * 1024 }, 100)

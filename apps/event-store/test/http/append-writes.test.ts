@@ -55,7 +55,7 @@ test('the store gets the whole request, with the exact data, and its answer is r
   ])
 })
 
-describe('is refused with 400 and the place of the mistake if', () => {
+describe('a request is refused with 400 and the location of the mistake if', () => {
   test.each([
     ['the body is empty', '', /the body is empty/],
     ['it is not JSON', '{', /not JSON/],
@@ -137,7 +137,7 @@ test('the details of an error name the write, the event and the field', async ()
   expect(body).toMatchObject({ write: 0, event: 0, field: 'id' })
 })
 
-describe('409', () => {
+describe('a 409 answer', () => {
   const violations = [
     { kind: 'revision', stream: 'a', expected: 'noStream', actual: 3 },
     { kind: 'revision', stream: 'b', expected: 4, actual: 'noStream' },
@@ -169,13 +169,13 @@ test.each([
   ['event_id_conflict', 409],
   ['idempotency_key_reused', 409],
   ['unavailable', 503],
-] as const)('%s is %i', async (code, status) => {
+] as const)('the error %s gets status %i', async (code, status) => {
   served.store.onAppend = () => Promise.reject(new EventStoreError(code, 'why'))
   const answer = await append({ writes: [{ stream: 'a', events }] })
   expect({ status: answer.status, code: answer.body.code }).toEqual({ status, code })
 })
 
-test('the key must be one value that is not empty, and query parameters are refused', async () => {
+test('an empty Idempotency-Key is refused, and so are query parameters', async () => {
   expect((await append({ writes: [{ stream: 'a', events }] }, { 'idempotency-key': '' })).status).toBe(400)
   expect((await post(`${served.url}/append?expected=any`, '{}')).body).toMatchObject({ parameter: 'expected' })
 })

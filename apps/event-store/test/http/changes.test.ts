@@ -26,7 +26,7 @@ test.each([
   ['members', { remove: 'n3' }, { kind: 'remove', node: 'n3' }],
   ['members', { force: { without: ['n2', 'n3'] } }, { kind: 'force', without: ['n2', 'n3'] }],
   ['members', { force: {} }, { kind: 'force', without: [] }],
-])('%s %j', async (path, body, change) => {
+])('POST /cluster/%s with %j requests the matching change', async (path, body, change) => {
   expect(await post(`${served.operatingUrl}/cluster/${path}`, JSON.stringify(body))).toMatchObject({ status: 200, body: configuration })
   expect(served.changes.at(-1)).toEqual(change)
 })
@@ -119,7 +119,7 @@ test.each(['{"__proto__":5}', '{"tagsMax":5,"unknown":5}'])('limits %s are refus
   expect(asked).not.toHaveBeenCalled()
 })
 
-test('who asks for a change is logged before it begins, because the change may complete after a 503', async () => {
+test('a request for a change is logged before the change begins, because it may complete after a 503', async () => {
   const operated = vi.fn<Audit['operated']>()
   await using own = await serve({}, { audit: { denied: () => undefined, operated } })
   own.onReconfigure = () => Promise.reject(new LogError('unavailable', `${operated.mock.calls.length} logged`))

@@ -49,7 +49,7 @@ async function open(
 }
 
 describe.each([
-  ['a loglet of somebody’s own', undefined],
+  ['a custom loglet', undefined],
   ['Multi-Paxos', { package: '@synod/consensus-paxos', options: { mode: 'multi' } }],
   ['basic Paxos', { package: '@synod/consensus-paxos', options: { mode: 'basic' } }],
 ])('one node in one process with %s', (name, consensus) => {
@@ -104,7 +104,7 @@ describe.each([
     ['1', 201],
     ['streamExists', 201],
     ['any', 201],
-  ])('expected=%s of a stream at 1: %i', async (expected, status) => {
+  ])('an append with expected=%s to a stream at revision 1 gets %i', async (expected, status) => {
     const stream = `expected-${expected}`
     await post(at(`/streams/${stream}`), JSON.stringify([1, 2].map((data) => ({ type: 'A', data }))))
     const answer = await post(at(`/streams/${stream}?expected=${expected}`), one(1))
@@ -117,7 +117,7 @@ describe.each([
     }
   })
 
-  test('streamExists for a missing stream: 409 with noStream', async () => {
+  test('expecting streamExists for a missing stream gets 409 with the actual revision noStream', async () => {
     const answer = await post(at('/streams/none?expected=streamExists'), one(1))
     expect(answer).toMatchObject({
       status: 409,
@@ -125,7 +125,7 @@ describe.each([
     })
   })
 
-  test('the same key gets the same answer, and belongs to one request', async () => {
+  test('a retry with the same idempotency key gets the same answer, and another request cannot reuse the key', async () => {
     const headers = { 'idempotency-key': randomUUID() }
     const first = await post(at('/streams/keyed?expected=noStream'), one(1), headers)
     expect(first.status).toBe(201)
@@ -133,7 +133,7 @@ describe.each([
     expect(await post(at('/streams/keyed'), one(2), headers)).toMatchObject({ status: 409, body: { code: 'idempotency_key_reused' } })
   })
 
-  test('the same ids are a retry, and some of them are a conflict', async () => {
+  test('repeating all event ids is a retry, but repeating only some is a conflict', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
     const first = await post(at('/streams/ids?expected=noStream'), one(1, { id: a }))
     expect(await post(at('/streams/ids?expected=noStream'), one(1, { id: a.toUpperCase() }))).toMatchObject({
@@ -166,12 +166,12 @@ describe.each([
     ['an invalid content type', '/streams/s', '[{"type":"A","dataBase64":"","contentType":"png"}]', 400, 'invalid_argument'],
     ['JSON as bytes', '/streams/s', '[{"type":"A","dataBase64":"e30=","contentType":"application/json"}]', 400, 'invalid_argument'],
     ['an event of more than 1 MiB', '/streams/s', one('x'.repeat(1_048_600)), 413, 'too_large'],
-    ['a stream’s name of more than 512 bytes', `/streams/${'x'.repeat(513)}`, one(1), 413, 'too_large'],
-    ['a stream’s name that is reserved', '/streams/%24system', one(1), 400, 'invalid_argument'],
-    ['a type that is reserved', '/streams/s', JSON.stringify([{ type: '$x', data: 1 }]), 400, 'invalid_argument'],
+    ['a stream name of more than 512 bytes', `/streams/${'x'.repeat(513)}`, one(1), 413, 'too_large'],
+    ['a reserved stream name', '/streams/%24system', one(1), 400, 'invalid_argument'],
+    ['a reserved type', '/streams/s', JSON.stringify([{ type: '$x', data: 1 }]), 400, 'invalid_argument'],
     ['65 tags', '/streams/s', one(1, { tags: Array.from({ length: 65 }, String) }), 413, 'too_large'],
-    ['no name', '/streams/', one(1), 400, 'invalid_argument'],
-  ])('%s', async (_what, path, body, status, code) => {
+    ['no stream name', '/streams/', one(1), 400, 'invalid_argument'],
+  ])('an append with %s is refused', async (_what, path, body, status, code) => {
     expect(await post(at(path), body)).toMatchObject({ status, body: { code } })
   })
 
@@ -187,7 +187,7 @@ describe.each([
     expect(await (await fetch(at('/streams/bytes'))).text()).toContain(`"data":${data},`)
   })
 
-  test('a subscription gets events appended meanwhile once and in order', async () => {
+  test('a subscription gets concurrently appended events once and in order', async () => {
     const controller = new AbortController()
     const response = await fetch(at('/streams/followed/subscription'), { signal: controller.signal })
     const appending = Promise.all(Array.from({ length: 50 }, (_, n) => post(at('/streams/followed'), one(n))))

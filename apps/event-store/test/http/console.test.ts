@@ -21,7 +21,7 @@ test('the page is checked for a new version each time, and may only load its own
   expect(again.status).toBe(304)
 })
 
-test('its files never change, so browsers keep them', async () => {
+test('the files of the console are cached as immutable', async () => {
   const page = await (await fetch(served.url)).text()
   const files = [...page.matchAll(/(?:src|href)="\.(\/assets\/[^"]+)"/g)].map(([, path]) => path)
   expect(files.length).toBeGreaterThanOrEqual(3)
@@ -31,7 +31,7 @@ test('its files never change, so browsers keep them', async () => {
   }
 })
 
-test('nothing else can be read through it, and pages of other sites cannot load it', async () => {
+test('no other files can be read through /assets, and pages of other sites cannot load the console', async () => {
   const { status } = await fetch(`${served.url}/assets/..%2f..%2fpackage.json`)
   expect(status).toBeGreaterThanOrEqual(400)
   expect((await fetch(`${served.url}/assets/`)).status).toBeGreaterThanOrEqual(400)

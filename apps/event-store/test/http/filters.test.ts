@@ -90,7 +90,7 @@ function stepping(head: number, matches: readonly number[]): (options: QueryOpti
 const positions = (body: Record<string, unknown>): number[] => (body.events as { position: number }[]).map(({ position }) => position)
 
 describe('a filtered page', () => {
-  test('says up to where events were considered', async () => {
+  test('reports the position up to which events were considered', async () => {
     const { body } = await ask(`${served.url}/events?types=A&limit=7&direction=backward&from=50`)
     expect(body).toMatchObject({ considered: 42, isEnd: true })
     expect(served.store.queries[0]).toMatchObject({ limit: 7, direction: 'backward', from: 50, consistency: 'linearizable' })
@@ -165,7 +165,7 @@ describe('a filtered page', () => {
     expect(await ask(`${served.url}/events?types=A`)).toMatchObject({ status: 503, body: { code: 'busy', considered: 10 } })
   })
 
-  test('says where to continue if the only filter is what the caller may read', async () => {
+  test('says where to continue if the read is filtered only by the rights of the caller', async () => {
     const store = new ScriptedStore()
     store.onQuery = async (options) => {
       if (store.queries.length < 3) return stepping(10_000, [])(options)
@@ -192,13 +192,13 @@ describe('a filtered page', () => {
 })
 
 describe('atLeast', () => {
-  test.each(['/streams/s', '/events'])('%s', async (path) => {
+  test.each(['/streams/s', '/events'])('is validated and passed to the store for %s', async (path) => {
     await ask(`${served.url}${path}?atLeast=17&consistency=local`)
     expect(served.store.reads[0]).toMatchObject({ atLeast: 17, consistency: 'local' })
     expect((await ask(`${served.url}${path}?atLeast=-1`)).body).toMatchObject({ code: 'invalid_argument', parameter: 'atLeast' })
   })
 
-  test('of a filtered read', async () => {
+  test('is passed to the store for a filtered read', async () => {
     await ask(`${served.url}/events?types=A&atLeast=17`)
     expect(served.store.queries[0]).toMatchObject({ atLeast: 17 })
   })

@@ -195,7 +195,7 @@ test('the limit on connections holds on every address if the host is localhost',
   for (const host of ['127.0.0.1', '[::1]']) await expect(ask(`http://${host}:${served.port}/health/live`)).rejects.toThrow('fetch failed')
 })
 
-test('a client that sends nothing, and never closes its connection, loses its place', async () => {
+test('a client that sends nothing, and never closes its connection, gets 408 and stops counting towards the limit', async () => {
   served = await serve({ connectionsMax: 1, requestMillisecondsMax: 100 })
   const idle = await open(true)
   const answer: Buffer[] = []

@@ -14,17 +14,17 @@ const many = (entry: string, count: number): string => `[${`${entry},`.repeat(co
 const writes = '"writes":[{"stream":"a","events":[{"type":"A","data":1}]}]'
 
 test.each([
-  ['events of many writes', 'POST', '/append', `{"writes":${many(`{"stream":"a","events":${many('0', 4000)}}`, 40)}}`],
+  ['events across its writes', 'POST', '/append', `{"writes":${many(`{"stream":"a","events":${many('0', 4000)}}`, 40)}}`],
   ['checks', 'POST', '/append', `{${writes},"checks":${many('0', 140_000)}}`],
   ['events that must be visible', 'POST', '/append', `{${writes},"visible":${many('{}', 140_000)}}`],
-  ['tags of a condition', 'POST', '/append', `{${writes},"condition":{"failIfEventsMatch":{"items":[{"tags":${many('""', 140_000)}}]}}}`],
-  ['tags of events', 'POST', '/streams/a', many(`{"type":"A","data":1,"tags":${many('""', 4000)}}`, 40)],
-  ['types of a group', 'PUT', '/groups/g', `{"filter":{"items":[{"types":${many('0', 140_000)}}]}}`],
+  ['tags in a condition', 'POST', '/append', `{${writes},"condition":{"failIfEventsMatch":{"items":[{"tags":${many('""', 140_000)}}]}}}`],
+  ['tags across its events', 'POST', '/streams/a', many(`{"type":"A","data":1,"tags":${many('""', 4000)}}`, 40)],
+  ['types in a group filter', 'PUT', '/groups/g', `{"filter":{"items":[{"types":${many('0', 140_000)}}]}}`],
   ['positions to replay', 'POST', '/groups/g/replay', `{"positions":${many('0', 140_000)}}`],
-])('too many %s', async (_, method, path, body) => {
+])('a request with too many %s gets 413', async (_, method, path, body) => {
   expect(await ask(served.url + path, { method, body })).toMatchObject({
     status: 413,
-    body: { code: 'too_large', message: 'the lists of the request have more than 131072 entries in all: split it' },
+    body: { code: 'too_large', message: 'the request has more than 131072 array elements in total: split it' },
   })
   expect(served.store.appends).toEqual([])
 })
@@ -43,11 +43,11 @@ test.each([
   ['repeated keys', 'POST', '/streams/a', `[{"type":"A",${joined(140_000, () => '"data":0')}}]`],
   ['keys in a list', 'POST', '/append', `{${writes},"visible":${many('{"stream":"a","revision":0,"position":1}', 50_000)}}`],
   ['keys in custom metadata', 'PUT', '/streams/a/metadata', `{"custom":{"data":{${distinctKeys(140_000)}}}}`],
-  ['keys for a request that is not an append', 'PUT', '/streams/a/metadata', `{"custom":{${distinctKeys(10_000)}}}`],
-])('too many %s', async (_, method, path, body) => {
+  ['keys for a route other than append', 'PUT', '/streams/a/metadata', `{"custom":{${distinctKeys(10_000)}}}`],
+])('a request with too many %s gets 413', async (_, method, path, body) => {
   expect(await ask(served.url + path, { method, body })).toMatchObject({
     status: 413,
-    body: { code: 'too_large', message: expect.stringMatching(/^the objects of the request have more than \d+ keys/) as string },
+    body: { code: 'too_large', message: expect.stringMatching(/^the request has more than \d+ object keys/) as string },
   })
 })
 

@@ -130,7 +130,7 @@ describe('a read', () => {
     expect((await ask(`${served.url}/events?consistency=local`)).status).toBe(200)
   })
 
-  test('ends in time', async () => {
+  test('times out with 503 if the store does not answer', async () => {
     served.store.onRead = () => new Promise(() => {})
     const { status, body } = await ask(`${served.url}/events`)
     expect({ status, code: body.code }).toEqual({ status: 503, code: 'unavailable' })

@@ -35,7 +35,7 @@ async function answerTo(request: number): Promise<NodeMessage> {
 }
 
 describe('an append to several streams', () => {
-  test('a retry has no effect and gets the same answer, by its key and by its ids', async () => {
+  test('has no effect and gets the same answer if it is retried with the same idempotency key', async () => {
     const ids = ['a', 'b'].map(() => crypto.randomUUID())
     const body = {
       writes: [
@@ -90,7 +90,7 @@ describe('an append to several streams', () => {
     expect(await attempt(Number(body.position))).toMatchObject({ kind: 'appended', revisions: [1] })
   })
 
-  test('if sixteen compete for one name, one wins', async () => {
+  test('succeeds for only one of sixteen clients that compete for the same name', async () => {
     const claims = await Promise.all(
       Array.from({ length: 16 }, (_, at) =>
         append({
@@ -136,7 +136,7 @@ describe('filters', () => {
     expect(overHttp.body).toMatchObject({ isEnd: true, considered: node.life.status().position })
   })
 
-  test('select the events of a subscription, and checkpoints move past the others', async () => {
+  test('select the events of a subscription', async () => {
     const request = ++requests
     const filter = { categories: ['followed'] }
     client.send({ kind: 'subscribe', request, filter, start: { kind: 'beginning' }, creditBytes: 1_000_000 })
@@ -148,7 +148,7 @@ describe('filters', () => {
     client.send({ kind: 'cancel', request })
   })
 
-  test('select server-sent events, and `id` moves past the others', async () => {
+  test('select server-sent events, and `id` advances past the events that do not match', async () => {
     const { body } = await append({ writes: [write('sse-1', event('Wanted', 'sse')), write('sse-2', event('Other', 'sse'))] })
     const controller = new AbortController()
     const response = await fetch(`${node.url}/events/subscription?types=Wanted&tags=sse`, { signal: controller.signal })
@@ -183,7 +183,7 @@ describe('a stream', () => {
   const put = (path: string, body: unknown): Promise<Answer> => ask(node.url + path, { method: 'PUT', body: JSON.stringify(body) })
   const destroy = (path: string): Promise<Answer> => ask(node.url + path, { method: 'DELETE' })
 
-  test('has a length and metadata, can be deleted and used again, and tombstoned', async () => {
+  test('has a length and metadata, and can be deleted, used again and tombstoned', async () => {
     await append({ writes: [write('kept', ...Array.from({ length: 5 }, () => event('A')))] })
     expect((await get('/streams/kept/info')).body).toMatchObject({
       firstRevision: 0,

@@ -76,7 +76,7 @@ describe('a stream', () => {
   test.each([
     ['stream_not_found', 404],
     ['stream_tombstoned', 410],
-  ] as const)('%s is %i, also for HEAD', async (code, status) => {
+  ] as const)('the error %s gets status %i, for both GET and HEAD', async (code, status) => {
     served.store.onStreamInfo = () => Promise.reject(new EventStoreError(code, 'why'))
     expect((await ask(`${served.url}/streams/s/info`)).status).toBe(status)
     expect((await ask(`${served.url}/streams/s`, { method: 'HEAD' })).status).toBe(status)
@@ -113,7 +113,7 @@ describe('a stream', () => {
     ['?hard=true', { isHard: true, expected: 'any' }],
     ['?hard=false&expected=7', { isHard: false, expected: 7 }],
     ['?expected=streamExists', { isHard: false, expected: 'streamExists' }],
-  ])('DELETE%s', async (query, options) => {
+  ])('DELETE%s passes its options to the store', async (query, options) => {
     expect(await destroy(`/streams/s${query}`)).toMatchObject({ status: 200, body: { stream: 's', state: 'open' } })
     expect(served.store.retention.asked).toEqual([['delete', 's', options]])
   })
@@ -182,7 +182,7 @@ describe('a group', () => {
     ['group_not_found', 404],
     ['group_exists', 409],
     ['busy', 503],
-  ] as const)('%s is %i', async (code, status) => {
+  ] as const)('the error %s gets status %i', async (code, status) => {
     served.store.groups.onAny = () => Promise.reject(new EventStoreError(code, 'why'))
     const { status: answered, body } = await put('/groups/g', {})
     expect({ answered, code: body.code }).toEqual({ answered: status, code })

@@ -21,7 +21,7 @@ function untilAborted(signal: AbortSignal | undefined): Promise<void> {
 }
 
 describe('a subscription', () => {
-  test('sends id, event and one line of data, with events in the form of a read', async () => {
+  test('sends id, event and one line of data, with events in the same format as a read', async () => {
     const response = await fetch(`${served.url}/events/subscription`)
     expect(response.headers.get('content-type')).toMatch(/^text\/event-stream/)
     const messages = (await response.text()).split('\n\n').filter((part) => part !== '' && !part.startsWith(':'))
@@ -30,7 +30,7 @@ describe('a subscription', () => {
     expect(messages).toEqual([`id: 42@0c:5a1e9572\nevent: event\ndata: ${event}`, 'id: 42@0c\nevent: caughtUp\ndata: {"position":42}'])
   })
 
-  test('refuses to resume after a message of another log', async () => {
+  test('refuses to resume from a Last-Event-ID of another log', async () => {
     const response = await fetch(`${served.url}/events/subscription`, { headers: { 'last-event-id': '42@0badc0de' } })
     expect(response.status).toBe(409)
     expect(await response.json()).toMatchObject({
@@ -58,7 +58,7 @@ describe('a subscription', () => {
     ['/events/subscription', { 'last-event-id': '42@0c' }, { after: { position: 42, log: '0c' } }],
     ['/events/subscription', { 'last-event-id': '42@0c:f1' }, { after: { position: 42, log: '0c', fingerprint: 'f1' } }],
     ['/events/subscription?from=5', { 'last-event-id': '' }, { from: 5 }],
-  ])('%s with %j', async (path, headers, expected) => {
+  ])('passes the starting point of %s with the headers %j to the store', async (path, headers, expected) => {
     await (await fetch(served.url + path, { headers })).text()
     const { signal: _signal, room, ...asked } = served.store.subscriptions[0] ?? {}
     expect(asked).toEqual(expected)
@@ -169,7 +169,7 @@ describe('a subscription', () => {
     await expect.poll(async () => (await fetch(`${own.url}/events/subscription`, { signal: AbortSignal.timeout(500) })).status).toBe(200)
   })
 
-  test('takes no place if its client disconnects while the credential is being checked', async () => {
+  test('does not count towards the limit if its client disconnects while the credential is being checked', async () => {
     const asked = Promise.withResolvers<Socket>()
     const checked = Promise.withResolvers<void>()
     const identify: Access['identify'] = ({ socket }) => {
@@ -187,7 +187,7 @@ describe('a subscription', () => {
   })
 
   // Node.js 22 never closes a response that is queued behind another, so Synod has to close it.
-  test('takes no place if its client disconnects while it waits behind another answer', async () => {
+  test('does not count towards the limit if its client disconnects while it waits behind another answer', async () => {
     await using own = await serve()
     own.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {
       yield { kind: 'caughtUp', position: 42 }

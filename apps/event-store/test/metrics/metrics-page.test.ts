@@ -16,7 +16,7 @@ function documented(): Map<string, string> {
   return new Map(rows.map(([, name = '', type = '']) => [name, type]))
 }
 
-describe('the page of metrics', async () => {
+describe('the documentation of the metrics', async () => {
   await using node = await openNode('metrics page')
   const families = await node.scrape()
 
@@ -76,7 +76,7 @@ describe('the page of metrics', async () => {
     expect(valueOf(families, sample)).toBe(0)
   })
 
-  test('the rules and the dashboard query exported metrics, by labels that the page names', () => {
+  test('the rules and the dashboard query only exported metrics and documented labels', () => {
     const queried = queriedMetrics()
     expect(queried.length).toBeGreaterThan(40)
     const missing = queried.flatMap(({ name, labels }) => {

@@ -68,7 +68,7 @@ describe('GET /metrics', () => {
     expect(seconds).toBeLessThan(60)
   })
 
-  test('counts reads, batches, commits, answers', async () => {
+  test('counts reads, batches, commits and answers', async () => {
     const one = '[{"type":"A","data":1}]'
     const counted = await grown(
       [

@@ -21,6 +21,6 @@ test.each([
   [{ dropped_doppelganger: 3 }, {}],
   [{}, { strangersRefused: 3 }],
   [{}, { messagesFromStrangers: 1, messagesMisaddressed: 2 }],
-])('the alert sees what the log (%j) or the transport (%j) has refused', (log, transport) => {
+])('the alert covers refusals by the log (%j) and by the transport (%j)', (log, transport) => {
   expect(alertedValues(log, transport)).toContain(3)
 })

@@ -57,7 +57,7 @@ async function founded(): Promise<NodeConfig> {
 
 const notAllowed = /its config does not allow .*: choose one of .*@synod\/consensus-raft.*consensus\.allowed in .*n1\.json/
 
-test('a request to switch to a file of this machine is refused, and the file is never run', async () => {
+test('a request to switch to a file on this machine is refused, and the file is never run', async () => {
   const life = await open(await founded())
   await waitUntilServing(life)
   for (const protocol of [trap, './trap.mjs', `${solo}/../../../${trap}`, 'node:repl', 'typescript'])
@@ -70,7 +70,7 @@ test('a request to switch to a file of this machine is refused, and the file is 
   expect(existsSync(marker)).toBe(false)
 })
 
-test('a frame from a peer that asks for the package does not load it either', async () => {
+test('a peer cannot make the node load a package that is not allowed', async () => {
   const config = await founded()
   await open({ ...config, peers: { ...config.peers, n2: { address: `${folder}/n2`, url: 'http://127.0.0.1:2' } } })
   const stranger = await memory.open({

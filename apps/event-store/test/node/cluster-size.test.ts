@@ -45,5 +45,5 @@ test('the warning about an even size counts the members, not the peers in the co
     if (line.includes('"opened"')) break
   }
   expect(lines.at(-1)).toContain('"opened"')
-  expect(lines.join('\n')).toContain('2 nodes survive no more failures than 1 would')
+  expect(lines.join('\n')).toContain('2 nodes tolerate no more failures than 1 would')
 })

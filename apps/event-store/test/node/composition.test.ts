@@ -33,7 +33,7 @@ function composition(...asks: readonly boolean[]) {
   return { node, said, failed: failed.promise, steady: steady.promise }
 }
 
-test('a node that asks to be opened again is closed first', async () => {
+test('a node that asks to be reopened is closed first', async () => {
   const { node, said, steady } = composition(true, false)
   await node.open()
   await steady
@@ -41,14 +41,14 @@ test('a node that asks to be opened again is closed first', async () => {
   expect(said).toEqual(['opened 1', 'n3 joins', 'closed 1', 'opened 2', 'closed 2'])
 })
 
-test('a node that asks too often fails', { timeout: 20_000 }, async () => {
+test('a node fails if it asks to be reopened too often', { timeout: 20_000 }, async () => {
   const { node, said, failed } = composition(true, true, true, true, true, true, true)
   await node.open()
   expect(await failed).toBe(restart)
   expect(said.filter((line) => line.startsWith('opened'))).toHaveLength(6)
 })
 
-test('a node that was closed is not opened again', async () => {
+test('a node that was closed is not reopened', async () => {
   const { node, said } = composition(true, true, false)
   await node.open()
   await node.close()
@@ -75,7 +75,7 @@ async function closingWith(close: OpenNode['close']) {
   return { node, failures, fail }
 }
 
-test('a store that fails while the node is closed is reported, and the shutdown continues', async () => {
+test('a store failure while the node is closing is reported, and the shutdown continues', async () => {
   const full = new StoreError('disk_full', 'the disk is full')
   const { node, failures } = await closingWith(() => Promise.reject(full))
   await node.close()

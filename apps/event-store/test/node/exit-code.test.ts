@@ -9,14 +9,14 @@ import { composeNode } from '../../src/node/compose-node.ts'
 import { nodeExitCode } from '../../src/node/node-exit-code.ts'
 
 test.each([
-  { what: 'a log of a newer build', error: new StoreError('unknown_version', ''), code: 78 },
-  { what: 'a read side of a newer build', error: new ReadSideError('unknown_version', ''), code: 78 },
+  { what: 'a log written by a newer build', error: new StoreError('unknown_version', ''), code: 78 },
+  { what: 'a read side written by a newer build', error: new ReadSideError('unknown_version', ''), code: 78 },
   { what: 'a read side of another node', error: new ReadSideError('other_node', ''), code: 78 },
   // A restart repairs some damage, such as lost commits after a failover of Postgres, or a damaged file of keys.
   { what: 'a damaged store', error: new StoreError('damaged', ''), code: 70 },
   { what: 'a full disk', error: new StoreError('disk_full', ''), code: 70 },
   { what: 'a read side that has lost flushes', error: new ReadSideError('flushes_lost', ''), code: 70 },
-])('$what ends a node with $code', ({ error, code }) => {
+])('$what makes a node exit with $code', ({ error, code }) => {
   expect(nodeExitCode(error)).toBe(code)
 })
 
@@ -24,12 +24,12 @@ test.each([
 test.skipIf(process.platform !== 'linux').each([
   { authority: '/proc/self/mem', code: 1 },
   { authority: '/nowhere/authority.pem', code: 78 },
-])('a node that cannot read the certificate $authority ends with $code', ({ authority, code }) => {
+])('a node that cannot read the certificate $authority exits with $code', ({ authority, code }) => {
   const open = (): unknown => openCertificates({ id: 'n1', cluster: 'c1', tls: { mode: 'require', authority } }, 'node.json', () => {})
   expect(open).toThrow(expect.toSatisfy((error: Error) => nodeExitCode(error) === code))
 })
 
-test('a node ends with 78 if the queue of its transport could never hold a large message', async () => {
+test('a node exits with 78 if the queue of its transport could never hold a large message', async () => {
   const adapters = { package: join(import.meta.dirname, '../fixtures/memory-adapters.ts') }
   const compose = async (queueBytesMax: number) => {
     const config = nodeConfigSchema.parse({

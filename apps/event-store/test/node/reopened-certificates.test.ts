@@ -10,7 +10,7 @@ import { soloCluster, soloConfig, soloPeer } from '../fixtures/solo-config.ts'
 
 const solo = join(import.meta.dirname, '../fixtures/solo-loglet.ts')
 
-test('a node that opens again keeps its certificate, although the file is damaged by now', async () => {
+test('a node that reopens keeps its certificate, even if the file has since been damaged', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-certificates-'))
   const created = new CertificateFolder({ folder, cluster: soloCluster })
   await created.createAuthority(10)

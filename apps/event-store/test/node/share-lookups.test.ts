@@ -27,7 +27,7 @@ function lookUp(host: string): Promise<unknown> {
   return new Promise((resolve) => dns.lookup(host, { all: true }, (error, found) => resolve(error ?? found)))
 }
 
-test('a peer whose name gets no answer occupies only one thread, however often it is dialled', async () => {
+test('a peer whose DNS lookup hangs occupies only one thread, however often it is dialled', async () => {
   const held = holdLookups()
   const addresses = new Map([
     ['n1', `127.0.0.1:${await freePort()}`],

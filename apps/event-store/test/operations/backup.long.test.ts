@@ -125,7 +125,7 @@ test('a node takes backups on its own when they are due, and reports how old the
   await failing.stop()
 })
 
-test('a later backup shares what has not changed, and a damaged page is found before it is restored', { timeout: 120_000 }, async () => {
+test('a later backup reuses unchanged pages, and a damaged page is detected before it is restored', { timeout: 120_000 }, async () => {
   expect(await runSynod(['backup', folder, '--keep', '1'], urlsOf(original))).toMatchObject({
     code: 0,
     out: expect.stringMatching(/deleted 1 older/) as string,

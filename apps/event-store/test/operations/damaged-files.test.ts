@@ -39,7 +39,7 @@ function openAccess(path: string, warn: (message: string) => void = () => {}): A
   return new AccessFile({ path, cluster, passes: { holderOf: async () => undefined }, warn })
 }
 
-describe.for(['empty', 'all zeros', 'cut in half', 'a folder'])('a file that is %s', (how) => {
+describe.for(['empty', 'all zeros', 'cut in half', 'a folder'])('a file that is %s is refused with advice', (how) => {
   function damage(path: string): void {
     const bytes = readFileSync(path)
     rmSync(path)
@@ -93,7 +93,7 @@ describe.for(['empty', 'all zeros', 'cut in half', 'a folder'])('a file that is 
     await expectRefusal(join(folder, 'certificates', name), 'ConfigError', open)
   })
 
-  test('an access file keeps a node from starting, and changes no rights at a running node', async () => {
+  test('an access file, which keeps a node from starting but changes no rights on a running node', async () => {
     const { file, tokenFile } = await createOwnAccess(folder)
     vi.useFakeTimers()
     onTestFinished(() => void vi.useRealTimers())
@@ -162,7 +162,7 @@ test('a checkpoint is saved in the target of a symbolic link, even if that targe
   }
 })
 
-test('a grant does not replace a link to an access file whose disk is not mounted', async () => {
+test('granting access does not replace a link to an access file whose disk is not mounted', async () => {
   const deployed = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../deploy/config/node.json'), 'utf8')) as object
   const config = written('node.json', JSON.stringify({ ...deployed, id: 'n1', cluster, access: 'access.json' }))
   symlinkSync('volume/access.json', join(folder, 'access.json'))

@@ -79,7 +79,7 @@ function accepted(config: string, environment: Variables): ReturnType<typeof rea
   return read
 }
 
-test('all images have an exact version, and Node is the one that the tests use', () => {
+test('all images are pinned to an exact version, and Node has the version that the tests use', () => {
   const files = ['compose/Dockerfile', 'compose/compose.yaml', 'compose/three-nodes.yaml', 'kubernetes/synod.yaml'].map(text).join('\n')
   const images = [...files.matchAll(/^(?:FROM| *image:) (\S+)/gm)].map(([, image = '']) => image).filter((image) => image !== 'synod')
   const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { devDependencies: { node: string } }
@@ -165,7 +165,7 @@ describe('a node with HTTPS and an access file', () => {
     certificates?.remove()
   })
 
-  test('is healthy for Docker, like one without', async () => {
+  test("passes Docker's health check, as does a node without them", async () => {
     const [, command = ''] = /^HEALTHCHECK .* CMD (\[.*\])$/m.exec(text('compose/Dockerfile')) ?? []
     const [, ...given] = JSON.parse(command) as string[]
     const check = async (port: number): Promise<unknown> => {

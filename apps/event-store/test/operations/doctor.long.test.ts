@@ -67,7 +67,7 @@ async function mend(name: Finding['name']): Promise<void> {
   for (const command of own) expect(await runSynod(command.split(' ').slice(1), urls)).toMatchObject({ code: 0 })
 }
 
-test('the database of an idle node refuses connections', { timeout: 120_000 }, async ({ onTestFinished }) => {
+test('the doctor finds that the database of an idle node refuses connections', { timeout: 120_000 }, async ({ onTestFinished }) => {
   const { database, host, port, user, password } = databases[2]!
   const admin = new Client({ host, port, user, password, database: 'postgres' })
   await admin.connect()
@@ -83,7 +83,7 @@ test('the database of an idle node refuses connections', { timeout: 120_000 }, a
   await expect.poll(names).toEqual([])
 })
 
-test('a node is down, has lost its store, or has moved, and then two are down', { timeout: 180_000 }, async () => {
+test('the doctor finds a node that is down, has lost its store or has moved, and a lost quorum', { timeout: 180_000 }, async () => {
   // On a busy machine, the nodes may be electing another leader.
   await expect
     .poll(() => runSynod(['doctor'], urls))
@@ -120,7 +120,7 @@ test('a node is down, has lost its store, or has moved, and then two are down', 
   })
 })
 
-test('a clock is off, an upgrade was not finished, and groups stand still', { timeout: 180_000 }, async () => {
+test('the doctor finds a clock that is off, an unfinished upgrade, and stalled groups', { timeout: 180_000 }, async () => {
   machines.install('n2', '--import', lateClock, main)
   machines.install('n3', '--import', nextBuild, main)
   for (const id of ['n2', 'n3']) machines.start(id)

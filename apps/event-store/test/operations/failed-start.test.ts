@@ -34,7 +34,7 @@ test.for([
   { of: 'store', host: 'localhost', more: { store: { package: '@synod/log-postgres', options: atLocalhost } } },
   { of: 'readSide', host: 'localhost', more: { readSide: { package: '@synod/events-postgres', options: atLocalhost } } },
   { of: 'http', host: 'n1.invalid', more: { insecure: true } },
-])('a failed DNS lookup for $of names http.host only if the listener has failed', async ({ of, host, more }) => {
+])('the error for a failed DNS lookup for $of mentions http.host only if the listener failed', async ({ of, host, more }) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-failed-'))
   const { file } = await writeSoloConfig(folder.path, more)
   const given = [join(import.meta.dirname, '../../src/main.ts'), 'node', '--found', '--config', file, '--http-host', host]

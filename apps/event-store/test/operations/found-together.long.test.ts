@@ -9,7 +9,7 @@ let machines: ThreeMachines
 beforeAll(async () => void (machines = await ThreeMachines.prepare()), 60_000)
 afterAll(() => machines?.[Symbol.asyncDispose](), 60_000)
 
-test('nodes with empty databases found a cluster when all of them run, and never again', { timeout: 120_000 }, async () => {
+test('nodes with empty databases found a cluster once all are running, and never a second one', { timeout: 120_000 }, async () => {
   machines.drawIds()
   for (const id of ['n1', 'n2']) machines.start(id, '--found')
   const reason = async (): Promise<string> => (await fetch(`${machines.url('n1')}/health/ready`)).text()

@@ -269,7 +269,7 @@ function usedBytes(): number {
   return heapUsed + arrayBuffers
 }
 
-test(`${inputs} hostile inputs on every port`, { timeout: Math.min(30_000 + inputs * 30, millisecondsMax) }, async () => {
+test(`a node survives ${inputs} hostile inputs on its ports`, { timeout: Math.min(30_000 + inputs * 30, millisecondsMax) }, async () => {
   const round = async (count: number): Promise<void> => {
     const connected = Math.min(count, connectedInputsMax)
     await Promise.all([

@@ -18,7 +18,7 @@ const lanes = 8
 const thinkMs = 100
 const yearSeconds = 365 * 86_400
 
-test('an open cluster gets all locks and new certificates under load, without a failed append', { timeout: 600_000 }, async () => {
+test('an open cluster is secured and gets new certificates under load, without a failed append', { timeout: 600_000 }, async () => {
   await using machines = await ThreeMachines.prepare()
   machines.drawIds()
   for (const id of machines.ids) {

@@ -274,7 +274,7 @@ const provoked = [...cases, ...refusedPages]
 /** Documented answers that this test does not provoke. This 503 comes only from a node that is stopping. */
 const unprovoked = ['get /connection 503']
 
-describe('the document', () => {
+describe('the OpenAPI document', () => {
   test('is valid OpenAPI 3.1 and has the version of the package', async () => {
     const validator = new Validator()
     expect(await validator.validate({ ...document })).toMatchObject({ valid: true })
@@ -283,7 +283,7 @@ describe('the document', () => {
     expect(document.info.version).toBe(manifest.version)
   })
 
-  test('has exactly the routes, and HEAD exists for every GET that ends', async () => {
+  test("lists exactly the server's routes, and every GET that is not an endless stream has a HEAD", async () => {
     const limits = nodeConfigSchema.shape.limits.parse({})
     const logger = pino({ level: 'silent' })
     const server = await openHttpServer({ host: '127.0.0.1', port: 0, limits, logger, node: viewOf(served) })
@@ -356,7 +356,7 @@ describe('answers match the document', () => {
     ['DELETE', '/events', 405],
     ['HEAD', '/events/subscription', 405],
     ['GET', '/nowhere', 404],
-  ])('%s %s is %i', async (method, path, status) => {
+  ])('%s %s returns %i', async (method, path, status) => {
     expect((await fetch(served.url + path, { method })).status).toBe(status)
   })
 })

@@ -28,23 +28,23 @@ const own = (): string => `127.0.0.1:${served.port}`
 
 describe('an append', () => {
   test.each([
-    ['of curl', () => ({ 'content-type': 'application/x-www-form-urlencoded' })],
-    ['of a service', () => ({ 'content-type': 'application/json', 'sec-fetch-mode': 'cors' })],
-    ['of somebody’s own address bar', () => ({ 'sec-fetch-site': 'none' })],
-    ['of a page that came from this port', () => ({ origin: `http://${own()}`, 'sec-fetch-site': 'same-origin' })],
-    ['of a page that came from where another member answers', () => ({ origin: 'http://node-two:1', 'sec-fetch-site': 'same-site' })],
+    ['from curl', () => ({ 'content-type': 'application/x-www-form-urlencoded' })],
+    ['from a service', () => ({ 'content-type': 'application/json', 'sec-fetch-mode': 'cors' })],
+    ["from the user's own address bar", () => ({ 'sec-fetch-site': 'none' })],
+    ['from a page served on this port', () => ({ origin: `http://${own()}`, 'sec-fetch-site': 'same-origin' })],
+    ['from a page served by another member', () => ({ origin: 'http://node-two:1', 'sec-fetch-site': 'same-site' })],
   ])('%s is allowed', async (_who, headers) => {
     expect(await ask('POST', '/streams/s', headers())).toBe('201')
   })
 
   test.each([
-    ['of a page elsewhere', { origin: 'https://elsewhere.example', 'content-type': 'text/plain' }],
-    ['of a form without an origin', { origin: 'null', 'content-type': 'application/x-www-form-urlencoded' }],
-    ['of a page at another port of this machine', { origin: 'http://localhost:5173', 'sec-fetch-site': 'same-site' }],
-    ['of another one', { origin: 'http://127.0.0.1:3000' }],
-    ['of a name that only looks like this machine', { origin: 'http://localhost.elsewhere.example' }],
-    ['of a page that hides its origin', { 'sec-fetch-site': 'cross-site' }],
-    ['of a page of a sibling', { 'sec-fetch-site': 'same-site' }],
+    ['from a page on another site', { origin: 'https://elsewhere.example', 'content-type': 'text/plain' }],
+    ['from a form without an origin', { origin: 'null', 'content-type': 'application/x-www-form-urlencoded' }],
+    ['from a page on another port of localhost', { origin: 'http://localhost:5173', 'sec-fetch-site': 'same-site' }],
+    ['from a page on another port of 127.0.0.1', { origin: 'http://127.0.0.1:3000' }],
+    ['from a host name that only looks like this machine', { origin: 'http://localhost.elsewhere.example' }],
+    ['from a page that hides its origin', { 'sec-fetch-site': 'cross-site' }],
+    ['from a page on a sibling domain', { 'sec-fetch-site': 'same-site' }],
   ])('%s is refused', async (_who, headers) => {
     const before = served.store.appends.length
     expect(await ask('POST', '/streams/s', headers)).toBe('403 origin_not_allowed')
@@ -58,7 +58,7 @@ describe('a read', () => {
     expect(await ask('GET', '/events', { origin: 'http://localhost:5173', 'sec-fetch-site': 'same-site' })).toBe('403 origin_not_allowed')
   })
 
-  test('is allowed if somebody follows a link', async () => {
+  test('is allowed if the user follows a link', async () => {
     const link = { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' }
     expect(await ask('GET', '/cluster', link)).toBe('200')
   })
@@ -77,9 +77,9 @@ test('only pages of this cluster can open a client connection', async () => {
   expect(await ask('GET', '/connection', { ...upgrade, host: 'elsewhere.example' })).toBe('403 host_not_allowed')
 })
 
-describe('a host name that a page of another site has bound to this machine', () => {
+describe('a host name that could be used for DNS rebinding', () => {
   test.each(['elsewhere.example', 'elsewhere.example:2113', 'localhost.elsewhere.example', '127.0.0.1.elsewhere.example', 'x@127.0.0.1'])(
-    '%j is refused at both ports',
+    '%j is refused on both ports',
     async (host) => {
       for (const port of [served.port, Number(new URL(served.operatingUrl).port)]) {
         expect(await ask('GET', '/cluster', { host }, port)).toBe('403 host_not_allowed')

@@ -99,7 +99,7 @@ describe('a command', () => {
     await expectDurable('certificates', 'node', 'n1')
   })
 
-  test('prints the new token although it may not read the folder, and so cannot sync it', async () => {
+  test('prints the new token even if it lacks permission to read the folder, and so cannot sync it', async () => {
     wrap(promises, 'open', (call, [path]: [string]) => {
       if (path === disk.path()) throw Object.assign(new Error('permission denied'), { code: 'EACCES', syscall: 'open' })
       return call()
@@ -122,7 +122,7 @@ describe('a command', () => {
     expect(err.match(/[0-9a-f]{32}/g)?.toSorted()).toEqual(written.match(/[0-9a-f]{32}/g)?.toSorted())
   })
 
-  test.runIf(process.getuid?.() === 0)('of root keeps the config file readable for the service', async () => {
+  test.runIf(process.getuid?.() === 0)('run as root keeps the config file readable by the service', async () => {
     const umask = process.umask(0o077)
     onTestFinished(() => void process.umask(umask))
     chownSync(disk.path('node.json'), 1234, 5678)
@@ -242,7 +242,7 @@ describe('a backup', () => {
     return (...more) => runSynodHere(['restore', disk.path('backups'), '--new', '--config', disk.path('node.json'), ...more], [])
   }
 
-  test('is restored as a new cluster by the same command, after a first attempt was interrupted', async () => {
+  test('can be restored as a new cluster by repeating the command after an interrupted attempt', async () => {
     await append()
     await take(disk.path('backups'))
     const restore = prepareRestore()
@@ -274,7 +274,7 @@ describe('a backup', () => {
     expect(await restore('--backup', file)).toMatchObject({ code: 0 })
   })
 
-  test('is not displaced by newer backups of a node that lags behind', async () => {
+  test('is not displaced by newer backups from a lagging node', async () => {
     await append()
     await append()
     const { file } = await take(disk.path('backups'))
@@ -346,7 +346,7 @@ describe('a backup', () => {
     expect(disk.atRisk()).toEqual([])
   })
 
-  test('is durably deleted before its pages are, and they do not come back either', async () => {
+  test('is durably deleted before its pages, which are then durably deleted too', async () => {
     await append()
     const { file } = await take(disk.path())
     await append()
@@ -405,7 +405,7 @@ describe('a backup', () => {
     expect(await takeOnSchedule('backupTaken')).toBeUndefined()
   })
 
-  test('that cannot delete the old ones stays reported as failed, and still counts as the newest', async () => {
+  test('that cannot delete the old ones is reported as failed, but still counts as the newest', async () => {
     await append()
     fs.writeFileSync(join(disk.path(), 'renamed.backup'), '')
     expect(await takeOnSchedule('backupFailed')).toMatch(/was it renamed/)
@@ -431,7 +431,7 @@ describe('a node', () => {
     await writeToJournal(disk.path('n1/journal'))
   })
 
-  test('starts although it may not read a folder above its own', async () => {
+  test('starts even if it lacks permission to read a parent folder', async () => {
     // Simulate the error, because real permissions have no effect if the test runs as root.
     const refuse = (call: () => unknown, [path]: [string]): unknown => {
       if (path === dirname(disk.path())) throw Object.assign(new Error('permission denied'), { code: 'EACCES', syscall: 'open' })
@@ -451,7 +451,7 @@ describe('a node', () => {
     expect(disk.atRisk()).toEqual([])
   })
 
-  test('relies on the keys that a killed process has saved only when they are durable', async () => {
+  test('makes keys saved by a killed process durable before it relies on them', async () => {
     mkdirSync(disk.path('keys'))
     writeFileSync(disk.path('keys/a-0.keys'), 'keys', { flush: true })
     await keyFolder(disk.path('keys')).load()
@@ -499,7 +499,7 @@ test('the folders, certificates and token of `start` are durable before any stor
 })
 
 // The servers sync their own files, which the watcher cannot see.
-describe('a server of `start`', () => {
+describe('a server run by `start`', () => {
   test('Postgres has a durable folder, and its password is durable', async () => {
     const server = await startPostgres({ dataDir: disk.path('postgres') })
     await server.stop()

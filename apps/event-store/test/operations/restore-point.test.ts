@@ -130,7 +130,7 @@ test('a cluster is restored up to an event in the middle of a slot, and up to a 
   await expect(restore({ time: Date.now() + 1e12 })).rejects.toThrow(/the newest backup was taken at/)
 })
 
-test('a restore up to a time does not stop at an append that a node with a fast clock received, and that was refused', async () => {
+test('a restore up to a time does not stop at a refused append that was timestamped by a fast clock', async () => {
   let now = Date.now()
   const clock = vi.spyOn(Date, 'now').mockImplementation(() => now)
   onTestFinished(() => clock.mockRestore())
@@ -175,7 +175,7 @@ test('a restore up to a time is refused if reclaimed slots may have events from 
   await expect(restore({ time })).rejects.toThrow(`Use "--backup ${file}" alone, which ends at position 2`)
 })
 
-test('a restore up to a time leaves out later events that a backup with an earlier date has, and that were then reclaimed', async () => {
+test('a restore up to a time omits later events, even if they are in a backup dated earlier and were then reclaimed', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)
   const events = await all(node.events)
@@ -262,7 +262,7 @@ test('where the log was reclaimed between two backups, the refusal names the nea
   await expect(restore({ time: time.getTime() })).rejects.toThrow(`the state at ${time.toISOString()} cannot be restored`)
 })
 
-test('what was forgotten before the next backup stays forgotten, and its subject can get new events', async () => {
+test('data that was forgotten before the next backup stays forgotten, and its subject can get new events', async () => {
   await using node = await openSoloNode(memory())
   const subjects = ['customer-7', 'customer-8']
   const record = (subject: string): Uint8Array =>
@@ -292,7 +292,7 @@ test('a backup is not restored under the identity of its original log, because o
   expect(await store.genesis()).toBeUndefined()
 })
 
-test('an interrupted restore is continued only with the same events', async () => {
+test('an interrupted restore can only be resumed with the same events', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)
   const earlier = await backUp(node)

@@ -61,7 +61,7 @@ test('a node that starts has time to find its peers before it is reported as una
   expect(alone.after(1)).toEqual(['unavailable {"why":"no quorum"}'])
 })
 
-test('an orderly hand-over is one line, and a lost leader is logged', () => {
+test('an orderly hand-over is logged as one line, and a lost leader is logged separately', () => {
   const node = started()
   node.after(100, { ...serving, leader: 'n2' })
   expect(node.after(1000, { leader: null })).toEqual([])
@@ -83,7 +83,7 @@ test('nothing is logged if the leader is unknown only for a moment', () => {
   expect(node.leaderChanges).toBe(1)
 })
 
-test('a protocol without a leader never loses one', () => {
+test('no lost leader is logged for a leaderless protocol', () => {
   const node = started()
   expect(node.after(100, { ...serving, role: 'replica' })).toEqual([
     'ready {"leader":null,"appliedSlot":10,"position":5,"milliseconds":100}',
@@ -104,7 +104,7 @@ test('falling behind and catching up are logged with slots and durations', () =>
   ])
 })
 
-test('a node that takes no part says why once', () => {
+test('a node that takes no part in consensus logs the reason once', () => {
   const node = started()
   expect(node.after(10, { state: 'wiped', why: 'the store is empty' })).toEqual([
     'takesNoPart {"state":"wiped","why":"the store is empty"}',
@@ -150,7 +150,7 @@ test('slow commits are logged at most once in ten seconds, with their number', (
   expect(lines).toEqual(['storeSlow {"milliseconds":1500,"commits":1}', 'storeSlow {"milliseconds":2000,"commits":3}'])
 })
 
-test('a split log is reported once, although the node serves', () => {
+test('a split log is reported once, even while the node is serving', () => {
   const node = started()
   node.after(100, { ...serving, leader: 'n2' })
   expect(node.after(100, { split: 'n1 goes on apart' })).toEqual(['split {"why":"n1 goes on apart"}'])

@@ -53,7 +53,7 @@ describe('three machines', { timeout: 120_000 }, () => {
     expect(await machines.init('n1', '--new')).toMatchObject({ code: 1, printed: expect.stringMatching(/belongs to node n1/) })
     const founded = await Promise.all(machines.ids.map(async (id) => ({ id, ...(await machines.init(id)) })))
     for (const { id, printed, code } of founded) {
-      expect(printed).toMatch(new RegExp(`^founded the store of ${id} as a member of cluster [0-9a-f]{32} with n1, n2, n3\n$`))
+      expect(printed).toMatch(new RegExp(`^founded the store of ${id} in cluster [0-9a-f]{32}, whose members are n1, n2, n3\n$`))
       expect(code).toBe(0)
     }
     expect(await machines.init('n1')).toMatchObject({ code: 0 })

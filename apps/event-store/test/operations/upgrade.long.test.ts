@@ -17,7 +17,7 @@ const firstSupported = 'packages/log/src/epochs/catch-up.ts'
 const nextBuild = join(root, 'apps/event-store/test/fixtures/next-build.ts')
 
 test(
-  'a cluster of the last commit of main is upgraded under load, and begins to use new formats at the end',
+  'a cluster running the last commit of main is upgraded under load, and then begins to use new formats',
   { timeout: 300_000 },
   async ({ signal }) => {
     await using stack = new AsyncDisposableStack()

@@ -22,7 +22,7 @@ const streams = 500
 const leaderEvery = 10
 const restMsMax = 1_000
 
-test(`${events} events, while instances are killed ${kills} times`, { timeout: 180_000 + events * 10 }, async () => {
+test(`all ${events} events are handled while instances are killed ${kills} times`, { timeout: 180_000 + events * 10 }, async () => {
   await using cluster = await startCluster()
   await using database = await testDatabase()
   await using client = connect<Placed>({ nodes: cluster.urls })

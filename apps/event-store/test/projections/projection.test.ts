@@ -91,7 +91,7 @@ test('waiting does not end before the table exists, even if no event passes the 
   expect(await amounts(await projection.table())).toEqual([])
 })
 
-test('waiting ends when the time is over', async () => {
+test('waiting fails when it times out', async () => {
   const options = booked()
   const position = await book(options, 1)
   await expect(project(options).waitFor(position, { signal: AbortSignal.timeout(50) })).rejects.toMatchObject({ name: 'TimeoutError' })
@@ -111,7 +111,7 @@ test('waiting ends when its signal aborts, even while the database hangs', async
   await expect(waiting).rejects.toThrow('enough')
 })
 
-test('stopping gives up while the database hangs, and can be repeated', async () => {
+test('stopping times out while the database hangs, and can be repeated', async () => {
   const options = booked()
   await using projection = project(options)
   projection.start()
@@ -123,7 +123,7 @@ test('stopping gives up while the database hangs, and can be repeated', async ()
   expect(timeout).toHaveBeenCalledWith(30_000)
 })
 
-test('waiting leaves nothing in memory, even in an instance that never saves', async () => {
+test('waiting leaks no memory, even in an instance that never saves', async () => {
   const options = booked()
   const position = await book(options, 1)
   let polls = 0
@@ -225,7 +225,7 @@ test('a new version is built beside the old one, and replaces it when it has cau
   expect(await amounts(await next.table())).toEqual([100, 200, 300, 400, 500])
 })
 
-test('a new version with another filter waits for the live version to handle the events that it selects', async () => {
+test('waitFor on a new version with a different filter waits for the live version to reach the position', async () => {
   const options = booked()
   const position = await book(options, 1)
   // The live version reaches the position at the third poll.
@@ -251,7 +251,7 @@ test('a new version replaces one that is further ahead in another log', async ()
   expect(await amounts(await next.table())).toEqual([9])
 })
 
-test('a projection that has seen lost events does not continue when the log grows past its position', async () => {
+test('a projection that handled events which were later lost does not resume when the log grows past its position', async () => {
   const errors: Error[] = []
   const options = booked({ onError: (error) => void errors.push(error) })
   await using projection = project(options)
@@ -316,7 +316,7 @@ test('a projection that is behind handles many events in one transaction', async
   expect(transactions.size).toBe(5)
 })
 
-test('a name that cannot be part of the name of a table is refused', () => {
+test('a name that cannot be used in a table name is refused', () => {
   expect(() => project(booked({ name: 'seats; drop table users' }))).toThrow('the name of a projection')
   expect(() => project(booked({ version: 0 }))).toThrow('version must be a positive integer')
 })

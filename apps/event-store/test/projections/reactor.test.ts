@@ -38,7 +38,7 @@ function orders(handle: Options['handle'], more: Partial<Options> = {}): Options
 
 const placed = (amount: number): OrderEvent => ({ type: 'OrderPlaced', data: { amount } })
 
-test('each event has one key, which is the same at every attempt', async () => {
+test('each event has one idempotency key, which is the same for every attempt', async () => {
   const reactions: [number, string, number][] = []
   const errors: string[] = []
   const options = orders(
@@ -64,7 +64,7 @@ test('each event has one key, which is the same at every attempt', async () => {
   await expect.poll(() => reactor.progress()).toEqual({ lag: 0, parked: 0 })
 })
 
-test('two streams may have an event with the same id, and so may two reactors', async () => {
+test('events with the same id get different idempotency keys in different streams and reactors', async () => {
   const keys: string[] = []
   const collect: Options['handle'] = (_, { key }) => void keys.push(key)
   const options = orders(collect)
@@ -135,7 +135,7 @@ test('a follow-up is appended once, when it is due, even if the handler is calle
   expect(overdue[0]!.recordedAt.getTime() - order!.recordedAt.getTime()).toBeGreaterThanOrEqual(700)
 })
 
-test('a follow-up whose id is already in its stream is noted as appended', async () => {
+test('a follow-up whose id is already in its stream is recorded as appended', async () => {
   const overdue = { type: 'PaymentOverdue', data: { amount: 1 }, id: randomUUID() } as const
   const options = orders(({ stream }, { followUp }) => followUp(stream, overdue, { after: 0 }))
   await client.append(`${options.name}-1`, [overdue, placed(2)])
@@ -213,7 +213,7 @@ test('a follow-up that keeps failing leaves no subscriptions open', async () => 
   expect(subscriptions.slice(0, 3)).toEqual([2, 2, 2])
 })
 
-test('follow-ups that keep starting again leave no subscriptions open', async () => {
+test('repeated restarts of the follow-up reader leave no subscriptions open', async () => {
   await using own = connect<OrderEvent>({ nodes: [node.url] })
   const subscriptions: number[] = []
   const options = orders(() => undefined, { client: own, onError: () => void subscriptions.push(own.status().subscriptions) })

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { runSynodHere } from '../command-line/run-synod-here.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
 
-test('`start` gives up on a node with damaged data, runs the others, and says what helps', { timeout: 180_000 }, async () => {
+test('`start` gives up on a node with damaged data, runs the others, and says how to fix it', { timeout: 180_000 }, async () => {
   await using cluster = await startCluster()
   const folder = join(cluster.data, 'n3')
   const { store } = JSON.parse(readFileSync(join(folder, 'config.json'), 'utf8')) as { store: { options: { connectionString: string } } }

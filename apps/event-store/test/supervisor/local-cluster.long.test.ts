@@ -52,7 +52,7 @@ test('`start --consensus` asks again until a serving node says which protocol it
     }`
   const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent(unhelpful)}`
   await using cluster = await startCluster({ nodes: 1, arguments: ['--consensus', '@synod/consensus-raft'], environment: { NODE_OPTIONS } })
-  await expect.poll(() => cluster.printed).toContain('no node says which protocol it runs. Still trying')
+  await expect.poll(() => cluster.printed).toContain('no serving node has reported its protocol. Still trying')
   expect(await cluster.isReady('n1')).toBe(true)
 })
 

@@ -8,7 +8,7 @@ import { SynodProcess } from '../command-line/run-synod.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
 import { ask, post } from '../http/served.ts'
 
-test('`start --host` lets only those in who have the token that it has made', { timeout: 180_000 }, async () => {
+test('`start --host` admits only clients that have the token that it generated', { timeout: 180_000 }, async () => {
   await using cluster = await startCluster({ nodes: 3, arguments: ['--host', '0.0.0.0'] })
   await cluster.until('start to say what clients need', 10_000, () => cluster.printed.includes('NODE_EXTRA_CA_CERTS=') || undefined)
   const path = (variable: string): string => new RegExp(`${variable}=(?:\\$\\(cat )?([^\\n)]+)`).exec(cluster.printed)?.[1] ?? ''

@@ -17,14 +17,14 @@ test.each([
   [1, 'node n2'],
   [51, 'the transport of node n2'],
   [101, 'the operating listener of node n2'],
-])('if the port %i above the first is taken, the error says that it is for %s', async (above, what) => {
+])('if the first port plus %i is taken, the error says that it is for %s', async (above, what) => {
   const first = await firstPort()
   await using stranger = createServer().listen(first + above, host)
   await once(stranger, 'listening')
   await expect(reserveNodePorts(host, first, nodes)).rejects.toThrow(`port ${first + above} at ${host}, for ${what}, is in use`)
 })
 
-test('a database cannot choose the port of a node that does not listen yet', async () => {
+test('a database cannot take the port of a node that is not listening yet', async () => {
   const first = await firstPort()
   const reserved = await reserveNodePorts(host, first, nodes)
   // `firstPort` has already reserved the first port, so only the other ports prove that `reserveNodePorts` reserved
@@ -33,7 +33,7 @@ test('a database cannot choose the port of a node that does not listen yet', asy
   for (const port of reserved) port.release()
 })
 
-test('of two clusters that start on the same ports at once, one is refused before its nodes listen', async () => {
+test('if two clusters start on the same ports at once, one is refused before its nodes listen', async () => {
   const first = await firstPort()
   const reserved = await reserveNodePorts(host, first, nodes)
   onTestFinished(() => reserved.forEach((port) => port.release()))

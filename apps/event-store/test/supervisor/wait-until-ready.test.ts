@@ -53,7 +53,7 @@ test.each([
   [['foreign', 'serving', 'serving']],
   [['serving', 'diverged', 'serving']],
   [['serving', 'serving', 'over']],
-] as const)('%j is ready', async (states) => {
+] as const)('a cluster with the node states %j is ready', async (states) => {
   await using start = await starting(...states)
   await start.ready
   expect(start.lines.filter((line) => line.endsWith('is ready'))).toHaveLength(states.filter((state) => state === 'serving').length)
@@ -66,14 +66,14 @@ test.each([
   [['wiped', 'wiped', 'wiped'], 'n1, n2, n3'],
   [['unavailable', 'wiped', 'wiped'], 'n2, n3'],
   [['unavailable', 'foreign', 'over'], 'n2, n3'],
-] as const)('%j is never ready: this is reported, and it keeps waiting', async (states, out) => {
+] as const)('the node states %j allow no quorum: `start` reports this and keeps waiting', async (states, out) => {
   await using start = await starting(...states)
   expect(await start.said(/no quorum is possible/)).toContain(`2 of 3 nodes are needed, and ${out} cannot take part`)
   if (states[0] === 'unavailable') await start.said(/n1 is not ready. It is unavailable: no quorum answers/)
   expect(start.isReady()).toBe(false)
 })
 
-test('a slow node is reported once, with its own explanation, and awaited', async () => {
+test("`start` reports a slow node once, with the node's explanation, and waits for it", async () => {
   await using start = await starting('serving', 'serving', 'unavailable')
   await start.said(/n3 is not ready. It is unavailable: no quorum answers/)
   expect(start.isReady()).toBe(false)

@@ -22,7 +22,7 @@ function eventOf(age: number): RecordedEvent {
   return { ...place, id: '332f01ae-7467-5c37-b1a3-6cd1d9aeb66d', type: 'T', data: null, metadata, tags: [] }
 }
 
-test('an append that is refused says why, and one to several streams names none of them', async () => {
+test('the span of a refused append has the reason, and the span of an append to several streams names no stream', async () => {
   await using node = await openSoloNode()
   await using client = connect({ nodes: [node.url] })
   const events = [1, 2].map((data) => ({ type: 'T', data }))
@@ -39,7 +39,7 @@ test('an append that is refused says why, and one to several streams names none 
   ])
 })
 
-test('a handler that fails says why, and gets its own error', async () => {
+test("a handler's error is recorded in its span and rethrown", async () => {
   const error = new TypeError('no such student')
   await expect(handleEvent('letters', eventOf(0), () => Promise.reject(error), 3)).rejects.toBe(error)
   expect(exporter.getFinishedSpans()).toMatchObject([
@@ -52,12 +52,12 @@ test('a handler that fails says why, and gets its own error', async () => {
   ])
 })
 
-test('a handler gets its own error, even if that cannot be turned into text', async () => {
+test("a handler's error is rethrown even if it cannot be converted to a string", async () => {
   const error = Object.create(null) as Error
   await expect(handleEvent('letters', eventOf(0), () => Promise.reject(error))).rejects.toBe(error)
 })
 
-test('a span does not have the message of a SchemaError, which may quote personal data', async () => {
+test('a span omits the message of a SchemaError, which may quote personal data', async () => {
   await using node = await openSoloNode()
   const validate = (value: unknown) => ({ issues: [{ message: `Invalid email: Received ${JSON.stringify(value)}` }] })
   await using client = connect({ nodes: [node.url], events: { T: { '~standard': { version: 1, vendor: 'test', validate } } } })

@@ -21,7 +21,7 @@ test.for([
   ['Authorization: Basic hunter2==', 512],
   ['{"authorization":"Basic hunter2=="}', 1],
   ['hunter2=a%0Ab', 1],
-] as const)('the malformed headers %s are not repeated after %i appends', async ([headers, appends]) => {
+] as const)('warnings do not quote the malformed headers %s, after %i appends', async ([headers, appends]) => {
   await using collector = await receiveOtlp()
   vi.stubEnv('OTEL_EXPORTER_OTLP_HEADERS', headers)
   const warnings: string[] = []
@@ -40,7 +40,7 @@ test.for([
   expect(warnings.join()).toContain('OTEL_EXPORTER_OTLP_HEADERS')
 })
 
-test('the answer of a collector is not repeated, because it may quote the token that it refuses', async () => {
+test("warnings do not quote a collector's answer, because it may contain the refused token", async () => {
   await using collector = createServer(({ headers }, response) => {
     response.writeHead(401, { connection: 'close' }).end(`the token does not match: ${headers.authorization}`)
   })

@@ -8,7 +8,7 @@ import type { ShopEvent } from '../../src/shop-event.ts'
 const tea = { product: 'tea', cents: 450, stock: 9 }
 const order = { order: '1', customer: 'ada@example.com', product: 'tea', quantity: 2, cents: 900 }
 
-it('shows how many pieces are left', async () => {
+it('shows how many items are left', async () => {
   await using database = await testDatabase()
   const pool = new Pool(database)
   const events: readonly ShopEvent[] = [

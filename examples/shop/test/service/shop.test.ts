@@ -47,7 +47,7 @@ it('does not accept null as a voucher', async () => {
   expect(await ask('PUT', '/orders/2', order)).toMatchObject({ status: 400 })
 })
 
-it('stores no product that the list cannot hold', async () => {
+it('refuses a product that the product list could not store', async () => {
   expect(await ask('PUT', '/products/house', { cents: 2 ** 31, stock: 1 })).toMatchObject({ status: 400 })
   expect(await ask('PUT', '/products/a%00b', { cents: 1, stock: 1 })).toMatchObject({ status: 400 })
 })
@@ -58,7 +58,7 @@ it('refuses an empty order id, and a voucher that is too long for a tag', async 
   expect(await ask('PUT', '/orders/3', { ...order, voucher: 'x'.repeat(300) })).toMatchObject({ status: 400 })
 })
 
-it('stores no unknown fields of a request', async () => {
+it('does not store unknown fields of a request', async () => {
   await ask('PUT', '/products/salt', { cents: 50, stock: 1, junk: 1 })
   await ask('PUT', '/orders/4', { customer: 'ada@example.com', product: 'salt', quantity: 1, junk: 1 })
   await using client = connect({ nodes })
@@ -66,7 +66,7 @@ it('stores no unknown fields of a request', async () => {
     expect(await Array.fromAsync(client.readStream(stream), ({ data }) => Object.hasOwn(data as object, 'junk'))).toEqual([false])
 })
 
-it('takes the name of a product or an order from the path, whatever the body says', async () => {
+it('takes the name of a product or an order from the path, not from the body', async () => {
   await ask('PUT', '/products/milk', { cents: 90, stock: 2, product: null })
   await ask('PUT', '/orders/7', { customer: 'ada@example.com', product: 'milk', quantity: 1, order: '8' })
   const { body } = await ask('DELETE', '/orders/7')

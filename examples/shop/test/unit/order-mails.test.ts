@@ -9,7 +9,7 @@ import type { ShopEvent } from '../../src/shop-event.ts'
 
 const order = { order: '1', customer: 'ada@example.com', product: 'tea', quantity: 2, cents: 900 }
 
-it('confirms an order, and not its cancellation', async () => {
+it('sends a mail for an order, but not for its cancellation', async () => {
   const mails: Mail[] = []
   const send = async (_: string, mail: Mail): Promise<void> => void mails.push(mail)
   await given<ShopEvent>({ type: 'OrderPlaced', data: order }, { type: 'OrderCancelled', data: order }).react(orderMails(send))

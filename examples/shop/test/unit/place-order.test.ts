@@ -31,7 +31,7 @@ it('accepts a voucher once, whatever it is used for', () => {
     .thenAppends({ stream: 'order-2', events: { ...placed(wanted, 225), tags: orderTags(wanted) } })
 })
 
-it('places and cancels an order once, however often it is asked', () => {
+it('places and cancels an order only once, even if the request is repeated', () => {
   given<ShopEvent>(tea, placed(first, 900)).when(placeOrder(first)).thenNothing()
   given<ShopEvent>(tea, placed(first, 900), cancelled(first, 900))
     .when(placeOrder(first))

@@ -74,7 +74,7 @@ export function appendingConformance(test: ClientTest): void {
       expect((await all(texts.readStream(own)))[0]?.data).toBe('{"price":{"cents":5},"rate":0.1}')
     })
 
-    test('with the ids of an earlier one has no effect and returns the same', async ({ client, own }) => {
+    test('with the event ids of an earlier append has no effect, and returns the same result', async ({ client, own }) => {
       const given = { ...event, id: crypto.randomUUID() }
       const first = await client.append(own, given, { expected: 'noStream' })
       await client.append(own, event)
@@ -83,7 +83,7 @@ export function appendingConformance(test: ClientTest): void {
       await expect(client.append(own, [given, event])).rejects.toBeInstanceOf(EventIdConflictError)
     })
 
-    test('is refused if its stream is not as expected, and the error says how it is', async ({ client, own }) => {
+    test('is refused if its stream is not as expected, and the error reports the actual state', async ({ client, own }) => {
       await client.append(own, event)
       const refused = client.append(own, event, { expected: 5n })
       await expect(refused).rejects.toBeInstanceOf(WrongExpectedRevisionError)
@@ -96,7 +96,7 @@ export function appendingConformance(test: ClientTest): void {
   })
 
   describe('an append to several streams', { concurrent: true }, () => {
-    test('is all or nothing, and in the order of its writes', async ({ client, own }) => {
+    test('is atomic, and keeps the order of its writes', async ({ client, own }) => {
       const [a, b] = [`${own}-a`, `${own}-b`]
       await client.append(b, event)
       const appended = await client.append({
@@ -137,7 +137,7 @@ export function appendingConformance(test: ClientTest): void {
       expect(await all(client.readStream(a))).toHaveLength(1)
     })
 
-    test('fails if an event matches its condition, unless it is old enough', async ({ client, own }) => {
+    test('fails if an event after the given position matches its condition', async ({ client, own }) => {
       const append = (after?: bigint) => {
         const failIfEventsMatch = { items: [{ types: ['T'], tags: [own] }] }
         const condition = { failIfEventsMatch, ...(after !== undefined && { after }) }

@@ -6,7 +6,7 @@ const uuid = expect.stringMatching(/^[0-9a-f-]{36}$/) as string
 
 export function causingConformance(test: ClientTest): void {
   describe('metadata', { concurrent: true }, () => {
-    test('connects the events of a decision, and what follows from them', async ({ client, own }) => {
+    test('links the events of a decision to each other and to the events that they cause', async ({ client, own }) => {
       const decider = {
         initialState: () => 0,
         evolve: () => 0,
@@ -31,13 +31,13 @@ export function causingConformance(test: ClientTest): void {
       expect(caused.map(({ metadata }) => metadata)).toEqual(events.map(({ id }) => ({ ...(first.metadata as object), causationId: id })))
     })
 
-    test('does not keep an event from its handler if the correlation id cannot be turned into text', async ({ client, own }) => {
+    test('does not prevent an event from being handled if its correlation id cannot be converted to a string', async ({ client, own }) => {
       await client.append(own, { type: 'T', data: 1, metadata: { correlationId: { toString: 1 } } })
       const [event] = await all(client.readStream(own))
       expect(await handleEvent('loop', event!, ({ data }) => data)).toBe(1)
     })
 
-    test('is added to all events of a call, except where it has the key, or is not an object', async ({ client, own }) => {
+    test('is added to all events of a call, but does not overwrite their own keys or non-object metadata', async ({ client, own }) => {
       await withMetadata({ user: 'ada', correlationId: 'r-1' }, async () => {
         await client.append(own, { type: 'T', data: 1 })
         await withMetadata({ user: 'grace' }, () => client.append(own, { type: 'T', data: 2, metadata: { correlationId: 'own' } }))

@@ -14,7 +14,7 @@ const counted = { type: 'Counted', data: null }
 
 export function decidingConformance(test: ClientTest): void {
   describe('a decision', { concurrent: true }, () => {
-    test('on a stream is made again if another append was faster', async ({ client, own }) => {
+    test('on a stream is retried if another append got there first', async ({ client, own }) => {
       let calls = 0
       const decide = async (events: number): Promise<NewEvent> => {
         if (++calls === 1) await client.append(own, counted)
@@ -26,7 +26,7 @@ export function decidingConformance(test: ClientTest): void {
       expect(events).toEqual(read.events.map((event) => ({ ...event, recordedAt: expect.any(Date) as Date })))
     })
 
-    test('returns the events that it wrote to several streams, in their places', async ({ client, own }) => {
+    test('returns the events that it wrote to several streams, with their revisions and positions', async ({ client, own }) => {
       const [a, b] = [`${own}-a`, `${own}-b`]
       await client.append(b, counted)
       const writes = [a, b, a].map((stream) => ({ stream, events: [{ ...counted, tags: [own] }, counted] }))
@@ -39,7 +39,7 @@ export function decidingConformance(test: ClientTest): void {
       expect(state).toBe(3)
     })
 
-    test('may lead to nothing, or to an error of the caller', async ({ client, own }) => {
+    test("may append nothing, or fail with the decider's own error", async ({ client, own }) => {
       expect(await client.decide(own, { ...count, decide: () => undefined })).toMatchObject({ state: 0, appended: undefined, attempts: 1 })
       const decide = (): never => {
         throw new Taken()
@@ -47,7 +47,7 @@ export function decidingConformance(test: ClientTest): void {
       await expect(client.decide(own, { ...count, decide })).rejects.toBeInstanceOf(Taken)
     })
 
-    test('with an id is made once, and repeated with its first result', async ({ client, own }) => {
+    test('with an id is made only once, and a repeated call returns the first result', async ({ client, own }) => {
       const once = { ...count, decide: (events: number) => (events > 0 ? refuse() : [counted, counted]) }
       const id = randomUUID()
       const first = await client.decide(own, once, { id })
@@ -72,7 +72,7 @@ export function decidingConformance(test: ClientTest): void {
       await expect(client.decide(query, elsewhere, { id: randomUUID() })).rejects.toThrow(/no event of the decision matches/)
     })
 
-    test('with an id may match its query by the subject of an event', async ({ client, own }) => {
+    test('with an id is recognised even if its event matches the query only by its subject', async ({ client, own }) => {
       const write = { stream: own, events: { ...counted, subject: own } }
       const once = { ...count, decide: (events: number) => (events > 0 ? refuse() : write) }
       const [id, query] = [randomUUID(), { items: [{ tags: [own] }] }]
@@ -97,13 +97,13 @@ export function decidingConformance(test: ClientTest): void {
       expect((await client.query(query)).events).toHaveLength(2)
     })
 
-    test('with an id is not mistaken for another one with the id before or after', async ({ client, own }) => {
+    test('with an id is not mistaken for a decision with an adjacent id', async ({ client, own }) => {
       const twice = { ...count, decide: () => [counted, counted] }
       for (const last of ['5', '4', '6']) await client.decide(own, twice, { id: `0190a2b4-0000-7000-8000-00000000000${last}` })
       expect(await client.streamInfo(own)).toMatchObject({ length: 6 })
     })
 
-    test('with an id is known again when its events have other types', async ({ client: old, open, own }) => {
+    test('with an id is still recognised after its events have been upcast to other types', async ({ client: old, open, own }) => {
       const id = randomUUID()
       const left = { ...count, decide: () => ({ type: 'Moved', data: 'out' }) }
       const { appended } = await old.decide(own, left, { id })
@@ -113,13 +113,13 @@ export function decidingConformance(test: ClientTest): void {
       expect(again).toMatchObject({ appended, events: [{ type: 'Left' }, { type: 'Counted' }] })
     })
 
-    test('refuses an id that is not a UUID, and other ids for its events', async ({ client, own }) => {
+    test('refuses an id that is not a UUID, and events with their own ids if it has an id', async ({ client, own }) => {
       const decide = () => ({ ...counted, id: randomUUID() })
       for (const id of ['7', randomUUID()])
         await expect(client.decide(own, { ...count, decide }, { id })).rejects.toBeInstanceOf(InvalidArgumentError)
     })
 
-    test('on a query has one winner of 64', async ({ client, own }) => {
+    test('on a query succeeds for only one of 64 concurrent callers', async ({ client, own }) => {
       const query = { items: [{ tags: [own] }] }
       const decide = (n: number) => (registered: number) => {
         if (registered > 0) throw new Taken()
@@ -132,7 +132,7 @@ export function decidingConformance(test: ClientTest): void {
       expect((await client.query(query)).events).toHaveLength(1)
     })
 
-    test('gives up after as many attempts as are allowed', async ({ client, own }) => {
+    test('gives up after the maximum number of attempts', async ({ client, own }) => {
       const decide = async (): Promise<StreamWrite> => {
         await client.append(own, { ...counted, tags: [own] })
         return { stream: own, events: counted }

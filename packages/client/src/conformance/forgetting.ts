@@ -18,7 +18,7 @@ const dataOf = (events: readonly RecordedEvent[]): unknown[] => events.map(({ da
 
 export function forgettingConformance(test: ClientTest): void {
   describe('a subject', { concurrent: true }, () => {
-    test('has readable data until it is forgotten, and again afterwards', async ({ client, own }) => {
+    test('has readable data until it is forgotten, and data appended later is readable', async ({ client, own }) => {
       const subject = `${own}:ada`
       const event = { type: 'Registered', data: { name: 'ada' }, subject, tags: ['vip', subject], metadata: { by: 'test' } }
       await client.append(own, event)

@@ -20,7 +20,7 @@ export function readingConformance(test: ClientTest): void {
       await expect(read({ from: 3001n })).rejects.toBeInstanceOf(UnknownPositionError)
     })
 
-    test('of all events has their total order', async ({ client, own }) => {
+    test('of all events returns them in order of position', async ({ client, own }) => {
       const { position } = await client.append(`${own}-a`, { type: 'T', data: 0 })
       for (const data of [1, 2, 3]) await client.append(`${own}-${data % 2 === 0 ? 'a' : 'b'}`, { type: 'T', data })
       const events = await all(client.readAll({ from: position }))
@@ -43,7 +43,7 @@ export function readingConformance(test: ClientTest): void {
       expect(results.map(({ done, value }) => (done === true ? 'done' : Number(value.revision)))).toEqual([...upTo(300), 'done', 'done'])
     })
 
-    test('that is local includes what the caller has appended, if it names the position', async ({ client, own }) => {
+    test("with local consistency includes the caller's own append if atLeast is its position", async ({ client, own }) => {
       for (let data = 0; data < 10; data++) {
         const { position } = await client.append(own, { type: 'T', data })
         expect(await all(client.readStream(own, { consistency: 'local', atLeast: position }))).toHaveLength(data + 1)
@@ -73,7 +73,7 @@ export function readingConformance(test: ClientTest): void {
       expect(await read({ categories: [own], items: [{ types: ['Even'], tags: [`${own}20`] }, { types: ['First'] }] })).toEqual([0, 20])
     })
 
-    test('of a query also says up to which position it was applied', async ({ client, own }) => {
+    test('passed to query also returns the position up to which the log was searched', async ({ client, own }) => {
       const filter = { items: [{ tags: [own] }] }
       expect(await client.query(filter)).toMatchObject({ events: [], isEnd: true })
       const events = upTo(10).map((data) => ({ type: 'T', data, tags: [own] }))

@@ -21,7 +21,7 @@ export function subscribingConformance(test: ClientTest): void {
       expect(seen).toEqual([0n, 1n, 2n, 'caughtUp', 3n])
     })
 
-    test('begins at a place, or after a message', async ({ client, own }) => {
+    test('starts at a revision or position, or after a position or checkpoint', async ({ client, own }) => {
       for (let n = 0; n < 5; n++) for (const stream of ['a', 'b']) await client.append(`${own}-${stream}`, { type: 'T', data: n })
       const [whole, stream] = [{ filter: { categories: [own] } }, { stream: `${own}-b` }]
       const places = async (options: SubscribeOptions, count: number): Promise<string[]> =>
@@ -37,12 +37,12 @@ export function subscribingConformance(test: ClientTest): void {
       }
     })
 
-    test('after a position that the log has not reached, or of another log, ends with an error', async ({ client }) => {
+    test('ends with an error if its start is beyond the end of the log or in another log', async ({ client }) => {
       for (const after of [1_000_000_000n, '1@0123456789abcdef'])
         await expect(all(client.subscribe({ after }))).rejects.toBeInstanceOf(UnknownPositionError)
     })
 
-    test('after a checkpoint whose position has another event ends with an error', async ({ client, own }) => {
+    test('ends with an error if a different event is at the position of its checkpoint', async ({ client, own }) => {
       await fill(client, own, 1)
       await fill(client, `${own}-other`, 1)
       const checkpoints: string[] = []

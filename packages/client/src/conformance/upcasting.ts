@@ -54,8 +54,8 @@ const present = [
 ]
 
 export function upcastingConformance(test: ClientTest): void {
-  describe('events of the past', { concurrent: true }, () => {
-    test('are read as those of today, whichever way they are read', async ({ client: old, open, own }) => {
+  describe('events of older releases', { concurrent: true }, () => {
+    test('are upcast by every kind of read', async ({ client: old, open, own }) => {
       await old.append(own, past(own))
       const client = open({ upcast })
       const tagged = { items: [{ tags: [own] }] }
@@ -71,7 +71,7 @@ export function upcastingConformance(test: ClientTest): void {
       expect((await client.decide(tagged, { ...fold, decide: () => undefined })).state).toEqual(present)
     })
 
-    test('are found by the types of today, and only by those', async ({ client: old, open, own }) => {
+    test('are found only by their current types', async ({ client: old, open, own }) => {
       await old.append(own, past(own))
       const client = open({ upcast })
       const read = async (types: readonly string[], limit = Infinity): Promise<unknown[]> =>
@@ -87,7 +87,7 @@ export function upcastingConformance(test: ClientTest): void {
       expect((await takeEvents(client.subscribe({ filter: query }), 1)).map(summary)).toEqual(of('StudentLeft'))
     })
 
-    test('keep their place, and the parts of a split event have ids of their own', async ({ client: old, open, own }) => {
+    test('keep their revision and position, and split parts get distinct ids', async ({ client: old, open, own }) => {
       await old.append(own, past(own))
       const client = open({ upcast })
       const stored = await all(old.readStream(own))
@@ -104,7 +104,7 @@ export function upcastingConformance(test: ClientTest): void {
       expect((await first('StudentLeft'))?.id).toBe(ids[4])
     })
 
-    test('can be followed from the middle of a split event', async ({ client: old, open, own }) => {
+    test('let a subscription resume in the middle of a split event', async ({ client: old, open, own }) => {
       await old.append(own, past(own))
       const client = open({ upcast })
       const follow = async (after: string | undefined): Promise<{ readonly seen: unknown; readonly checkpoint: string }> => {
@@ -121,7 +121,7 @@ export function upcastingConformance(test: ClientTest): void {
       expect(seen).toEqual(present)
     })
 
-    test('count for a condition as what they are today', async ({ client: old, open, own }) => {
+    test('match a condition by their current types', async ({ client: old, open, own }) => {
       await old.append(own, past(own).slice(0, 4))
       const client = open({ upcast })
       const append = (types: string | string[], after?: bigint) => {
@@ -142,7 +142,7 @@ export function upcastingConformance(test: ClientTest): void {
       await expect(append(['Registered', 'StudentEnrolled'])).rejects.toBeInstanceOf(ConditionFailedError)
     })
 
-    test('let a decision start again if an older release was faster', async ({ client: old, open, own }) => {
+    test('make a decision retry if an older release appends first', async ({ client: old, open, own }) => {
       const client = open({ upcast })
       const query = { items: [{ types: ['StudentEnrolled'], tags: [own] }] }
       let calls = 0
@@ -157,7 +157,7 @@ export function upcastingConformance(test: ClientTest): void {
       expect(decided).toMatchObject({ attempts: 2, state: 2, events: [{ data: { student: 'no 2' } }] })
     })
 
-    test('are one event each to a consumer group', async ({ client: old, open, own }) => {
+    test('are delivered to a consumer group one upcast event at a time', async ({ client: old, open, own }) => {
       await old.append(own, past(own))
       const client = open({ upcast })
       const filter = { items: [{ types: ['TeacherAssigned', 'StudentEnrolled'], tags: [own] }] }
@@ -177,7 +177,7 @@ export function upcastingConformance(test: ClientTest): void {
       }
     })
 
-    test('cannot be named by the filter of a group', async ({ open, own }) => {
+    test("cannot be selected by their old types in a group's filter", async ({ open, own }) => {
       const client = open({ upcast })
       const put = (type: string) => client.groups.put(own, { filter: { items: [{ types: [type] }] } })
       await expect(put('Registered')).rejects.toThrow('turns such events into StudentEnrolled: name that instead')
@@ -188,7 +188,7 @@ export function upcastingConformance(test: ClientTest): void {
       await reordered.groups.put(own, { filter: { items: [{ types: ['StudentEnrolled'] }] } })
     })
 
-    test('that cannot be upcast are parked as they are stored, and others continue', async ({ client: old, open, own }) => {
+    test('are parked unchanged if upcasting fails, and do not block other events', async ({ client: old, open, own }) => {
       await old.append(`${own}-broken`, { type: 'Registered', data: null })
       await old.append(own, { type: 'Registered', data: { name: 'ada' } })
       const client = open({ upcast })

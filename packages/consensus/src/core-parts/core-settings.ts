@@ -78,7 +78,7 @@ export function numericOptions<O extends CoreSettings & { readonly [name in keyo
   const given = Object.entries(options ?? {})
   for (const [name, value] of given) {
     if (!Object.hasOwn(defaults, name))
-      throw new RangeError(`${core} has no option ${JSON.stringify(name)}; it has ${Object.keys(defaults).join(', ')}`)
+      throw new RangeError(`${core} has no option ${JSON.stringify(name)}: the options are ${Object.keys(defaults).join(', ')}`)
     const isTimer = name.endsWith('Ms')
     if (isTimer && value === Infinity) continue
     if (!Number.isSafeInteger(value) || Number(value) < 1)

@@ -66,7 +66,7 @@ export function postingsConformance(use: SideUnderTest): void {
     for (const term of [all, rare, termOf('type', 'type 0')]) await checkAll(term, ranges)
   })
 
-  test('many questions are answered in their order', async () => {
+  test('many lookups in one call are answered in order', async () => {
     expect(await use.side.postingsOf([])).toEqual([])
     for (let flush = 0; flush < 20; flush++) await use.flush([Array.from({ length: 60 }, () => 1)])
     await use.flush([Array.from({ length: 1500 }, () => 1)])

@@ -145,7 +145,7 @@ export function readSideConformance(name: string, make: () => Promise<ReadSideUn
       expect(await use.side.slots(1, 10, 10)).toEqual([])
     })
 
-    test('other settings are refused, and change nothing', async () => {
+    test('opening with different settings is refused, and changes nothing', async () => {
       await use.flush([[1]])
       const other = use.another()
       await expect(other.open('idWindow=11 keysMax=10')).rejects.toMatchObject({ code: 'other_settings' })
@@ -265,7 +265,7 @@ function streamListConformance(use: SideUnderTest): void {
     expect(await use.side.streamsWith('b', '', 100)).toEqual([])
   })
 
-  test('the last events of streams are found, also those up to a revision', async () => {
+  test('the last event of each stream is found, optionally up to a given revision', async () => {
     const slot = Array.from({ length: 700 }, (_, event) => (event % 7 === 3 ? 2 : 1))
     await use.flush([slot, [3]])
     await use.flush([[1, 1], slot])

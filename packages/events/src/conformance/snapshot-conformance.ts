@@ -123,7 +123,7 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       await expectRestored(taken)
     })
 
-    test('another snapshot starts over', async () => {
+    test('an interrupted restoration starts over if it is given a different snapshot', async () => {
       await fill()
       const first = await take()
       await restore(first, 'one', 1)

@@ -133,7 +133,7 @@ class History {
       const isBetween = before > (earlier?.position ?? 0)
       const possible = [isBetween ? `"--to-position ${before}"` : earlier && whole(earlier), whole(later)]
       throw new RestorePointError(
-        `${wanted} cannot be restored, because the log before it was reclaimed before the next backup was taken. Use ${possible.filter(Boolean).join(', or ')}`,
+        `${wanted} cannot be restored, because part of the log that it needs had been reclaimed by the time of the next backup. Use ${possible.filter(Boolean).join(', or ')}`,
         { cause: error },
       )
     }

@@ -204,7 +204,7 @@ function pagesOf({ logPages, machinePages }: Manifest): readonly PageDigest[] {
 function parseFile(file: string): Backup {
   const [, day, hour, minute, seconds, node = '', name = ''] = fileForm.exec(file) ?? []
   const takenAt = new Date(`${day}T${hour}:${minute}:${seconds}`)
-  if (Number.isNaN(takenAt.getTime())) throw new SnapshotError('damaged', `${file} does not have the name of a backup: was it renamed?`)
+  if (Number.isNaN(takenAt.getTime())) throw new SnapshotError('damaged', `${file} is not a valid name for a backup: was it renamed?`)
   return { file, takenAt, node: decodeURIComponent(node), name }
 }
 

@@ -60,7 +60,7 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
   if (begun !== undefined && !bytesEqual(begun, mark))
     throw new StoreError(
       'already_founded',
-      `the store of ${node} has a part of another restore: continue that one with the same --backup and position, or use an empty store`,
+      `the store of ${node} contains a different, unfinished restore: continue that restore with the same --backup and position, or use an empty store`,
     )
   await store.writeGenesis({ ...genesis, isRestored: true })
   await installSnapshot({

@@ -32,7 +32,7 @@ export function keptCases(fixture: StoreFixture): void {
   describe('adding slots that a peer has reclaimed', () => {
     const opened = (disk?: LogStoreDisk) => openWithSmallPieces(fixture, disk)
 
-    it('returns the current values of an epoch', async () => {
+    it('returns the current metadata of an epoch', async () => {
       const { store } = await opened()
       expect((await store.meta(0)).size).toBe(0)
       await store.write([
@@ -91,7 +91,7 @@ export function keptCases(fixture: StoreFixture): void {
       await expectIt(next)
     })
 
-    it('replaces accepted slots, however many pieces they have filled', async () => {
+    it('replaces accepted slots, even if they fill several pieces', async () => {
       const { disk, store: writer } = await opened()
       await append(writer, 1, 10)
       for (const index of range(11, 80)) await writer.write([slot(index)])
@@ -121,7 +121,7 @@ export function keptCases(fixture: StoreFixture): void {
       expect((await readAll(next, epoch, 71, 100)).map(({ index }) => index)).toEqual(range(71, 100))
     })
 
-    it('alternates with complete slots, can be reclaimed again, and begins new pieces', async () => {
+    it('can alternate with complete slots, which stay reclaimable and keep forming new pieces', async () => {
       const { disk, store: writer } = await opened()
       await writer.writeKept(epoch, { from: 1, to: 20 }, even(1, 20))
       await append(writer, 21, 30)

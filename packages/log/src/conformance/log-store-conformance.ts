@@ -67,7 +67,7 @@ export function logStoreConformance(suite: LogStoreConformance): void {
     keptCases(fixture)
     repairCases(fixture)
 
-    it('counts what it does', async () => {
+    it('has counters with valid names and values', async () => {
       const { store } = await fixture.opened()
       await store.write([slot(1, 1), slot(1, 2)])
       const counters = Object.entries(store.counters())

@@ -211,7 +211,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
         await cluster.decide('n1', numberedEntry(2))
       })
 
-      it('finds what may have been chosen if a majority is lost, whatever else a survivor was offered', async () => {
+      it('finds a possibly chosen entry after losing a majority, even if a survivor was offered other entries', async () => {
         await open(5)
         await cluster.decide('n1', numberedEntry(0))
         const cut = mostMissed()

@@ -20,7 +20,7 @@ export function openingCases({ newDisk, newStore, opened }: StoreFixture): void 
       expect((await (await newStore(disk)).open(genesis.node, undefined, 3)).boot).toBe(9)
     })
 
-    it('is founded once: writing the same record again has no effect, and a different one is refused', async () => {
+    it('a store is founded once: writing the same record again has no effect, and a different one is refused', async () => {
       const disk = await newDisk()
       const store = await newStore(disk)
       expect(await store.genesis()).toBeUndefined()
@@ -32,14 +32,14 @@ export function openingCases({ newDisk, newStore, opened }: StoreFixture): void 
       expect((await opened(disk)).recovered).toEqual({ boot: 1, genesis, epochs: [] })
     })
 
-    it('remembers that a restore has founded it, even if it is founded again', async () => {
+    it('a store remembers that it was founded by a restore, even if it is founded again', async () => {
       const disk = await newDisk()
       await (await newStore(disk)).writeGenesis({ ...genesis, isRestored: true })
       await (await newStore(disk)).writeGenesis(genesis)
       expect((await opened(disk)).recovered.genesis).toEqual({ ...genesis, isRestored: true })
     })
 
-    it('can be founded while it is open, and the next opening finds the record', async () => {
+    it('a store can be founded while it is open, and the next opening finds the record', async () => {
       const { disk, store } = await opened()
       await store.writeGenesis(genesis)
       await store.close()

@@ -48,7 +48,7 @@ export function reclaimCases(suite: LogStoreConformance, fixture: StoreFixture):
     }
     const last = (pieces: readonly Piece[]): Piece => pieces.at(-1)!
 
-    it('returns adjacent pieces from the first slot on, without the last one', async () => {
+    it('lists contiguous pieces from the first slot on, except for the last piece', async () => {
       const { disk, store, pieces } = await filled()
       expect(pieces[0]?.from).toBe(1)
       for (const [at, { from, to, keptBytes }] of pieces.entries()) {
@@ -157,7 +157,7 @@ export function reclaimCases(suite: LogStoreConformance, fixture: StoreFixture):
       }
     })
 
-    it('refuses wrong pieces, undecided slots and wrong orders, and changes nothing', async () => {
+    it('refuses invalid pieces, undecided slots and parts that are out of order, and changes nothing', async () => {
       const { store, pieces } = await filled()
       const piece = pieces[0]!
       await expect(store.reclaim(epoch, { from: 1, to: piece.to + 1 }, nothing())).rejects.toThrow(RangeError)

@@ -180,7 +180,7 @@ export function repairCases({ newDisk, opened }: StoreFixture): void {
       }
     })
 
-    it('refuses slots that are not decided, because these are votes of this node', async () => {
+    it("refuses undecided slots, because they are this node's votes", async () => {
       const { store } = await opened(await filled())
       await expect(store.repair(1, [peers(total), peers(total + 1)])).rejects.toThrow(RangeError)
       await expect(store.repair(2, [peers(1)])).rejects.toThrow(RangeError)

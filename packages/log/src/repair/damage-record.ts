@@ -24,7 +24,8 @@ export class DamageRecord {
     if (damagedSlots === 0) return undefined
     const rest =
       damagedSlots === repairedSlots ? 'and fetched again from its peers' : `and ${repairedSlots} of them fetched again from its peers`
-    return `${damagedSlots} slots of its log were found damaged ${rest}: check its disk`
+    const found = damagedSlots === 1 ? '1 slot of its log was' : `${damagedSlots} slots of its log were`
+    return `${found} found damaged ${rest}: check its disk`
   }
 
   isLost({ name }: DamagedPart): boolean {

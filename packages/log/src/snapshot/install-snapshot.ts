@@ -353,5 +353,8 @@ async function* undamagedSlots(store: LogStore, epoch: Epoch, from: Index, to: I
 function decoded(bytes: Bytes, { epoch, from, to }: LogPageDigest): LogPage {
   const page = unlessMalformed(() => decodeLogPage(bytes))
   if (page?.epoch === epoch && page.from === from && page.to === to) return page
-  throw new SnapshotError('damaged', `a peer sent a page without the slots ${from} to ${to} of epoch ${epoch} that are in its manifest`)
+  throw new SnapshotError(
+    'damaged',
+    `a peer sent a page that does not match its manifest: it should contain slots ${from} to ${to} of epoch ${epoch}`,
+  )
 }

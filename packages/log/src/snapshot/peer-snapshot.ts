@@ -113,11 +113,11 @@ function decoded<T>(decode: (bytes: Bytes) => T, bytes: Bytes): T {
 function wrong(kind: SnapshotPart, place: number): SnapshotError {
   return new SnapshotError(
     'damaged',
-    `part ${place} of the ${kind} of a snapshot does not have the hash and the length in the peer's manifest`,
+    `part ${place} of the ${kind} of a snapshot does not match the hash or the length in the peer's manifest`,
   )
 }
 
 function refused(reply: SnapshotReply): SnapshotError {
-  const why = reply.kind === 'unable' ? reply.why : reply.kind === 'gone' ? 'it no longer has it' : `it answered ${reply.kind}`
+  const why = reply.kind === 'unable' ? reply.why : reply.kind === 'gone' ? 'the snapshot no longer exists' : `it answered ${reply.kind}`
   return new SnapshotError('unavailable', `a peer could not send its snapshot: ${why}`)
 }

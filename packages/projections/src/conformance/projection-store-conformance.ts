@@ -144,7 +144,7 @@ export function projectionStoreConformance<Db>(suite: ProjectionStoreConformance
       await save(await acquire(), 1n)
     })
 
-    it('knows no versions of a projection that never ran', async () => {
+    it('lists no versions for a projection that never ran', async () => {
       await acquire()
       expect(await database.store().versions(randomUUID())).toEqual([])
     })

@@ -44,17 +44,17 @@ describe('linearizability with the log as the witness', () => {
   }, 180_000)
 
   test.each<[string, HistoryOperation, HistoryOperation]>([
-    ['an append that was called after another had returned stands before it', append('b', 1, 2, 2), append('a', 3, 4, 1)],
-    ['a read misses what was acknowledged before', append('a', 1, 2, 1), tail(3, 4, 0)],
-    ['a read goes back behind an earlier read', tail(1, 2, 1), tail(3, 4, 0)],
-    ['a read sees what was not yet asked for', tail(1, 2, 2), append('b', 3, 4, 2)],
+    ['an append is ordered before one that had already returned', append('b', 1, 2, 2), append('a', 3, 4, 1)],
+    ['a read misses an append that was already acknowledged', append('a', 1, 2, 1), tail(3, 4, 0)],
+    ['a read returns an older state than an earlier read', tail(1, 2, 1), tail(3, 4, 0)],
+    ['a read sees an append that has not been called yet', tail(1, 2, 2), append('b', 3, 4, 2)],
     [
-      'a refusal tells of an older revision than was seen',
+      'a refusal reports an older revision than was already seen',
       append('b', 1, 2, 2),
       { ...append('c', 3, 4, 0), outcome: { kind: 'rejected', actual: 0 }, expected: 7 },
     ],
     [
-      'what nobody answered was called after a return that it stands before',
+      'an unanswered append is ordered before one that had already returned',
       append('b', 1, 2, 2),
       { ...append('a', 3, Infinity, 1), outcome: { kind: 'unknown' } },
     ],
@@ -70,10 +70,10 @@ describe('linearizability with the log as the witness', () => {
   })
 
   test.each<[string, readonly HistoryOperation[], boolean]>([
-    ['may be old', [append('a', 1, 2, 1), append('b', 3, 4, 2), local(5, 6, 0)], true],
-    ['sees what was called before it returned', [append('a', 1, 2, 1), append('b', 5, 8, 2), local(3, 6, 2)], true],
-    ['does not see what was called after it returned', [append('a', 1, 2, 1), append('b', 7, 8, 2), local(3, 6, 2)], false],
-    ['does not see an end that the log never had', [append('a', 1, 2, 1), append('b', 3, 4, 2), local(5, 6, 9)], false],
+    ['may be stale', [append('a', 1, 2, 1), append('b', 3, 4, 2), local(5, 6, 0)], true],
+    ['may see an append that was called before the read returned', [append('a', 1, 2, 1), append('b', 5, 8, 2), local(3, 6, 2)], true],
+    ['must not see a later append', [append('a', 1, 2, 1), append('b', 7, 8, 2), local(3, 6, 2)], false],
+    ['must not see past the end of the log', [append('a', 1, 2, 1), append('b', 3, 4, 2), local(5, 6, 9)], false],
   ])('a local read %s', (_, operations, isFine) => {
     const events = ['a', 'b'].map((identity, revision) => ({ identity, revision, stream: 's', ordinal: 0 }))
     expect(checkLinearizability(operations, new Witness(events)).map(({ kind }) => kind)).toEqual(isFine ? [] : ['linearizability'])

@@ -164,7 +164,7 @@ describe('subscriptions', () => {
   const check = (messages: readonly SeenMessage[], more: { stream?: string; afterPosition?: number } = {}): number =>
     checkSubscription({ subscriber: 'u', from: 0, messages, ...more }, witness).length
 
-  test('complete and ordered deliveries are correct, of all events or one stream, resumed or not', () => {
+  test('complete, ordered deliveries pass, for all events or one stream, resumed or not', () => {
     expect(check([...all, { kind: 'caughtUp', position: end }, { kind: 'checkpoint', position: end }])).toBe(0)
     expect(check([...ofStream, { kind: 'caughtUp', position: end }], { stream: 's1' })).toBe(0)
     expect(check(all.slice(10), { afterPosition: 10 })).toBe(0)
@@ -172,20 +172,20 @@ describe('subscriptions', () => {
   })
 
   test.each<[string, readonly SeenMessage[]]>([
-    ['skipped', all.toSpliced(7, 1)],
-    ['duplicated', all.toSpliced(7, 0, ...all.slice(7, 8))],
-    ['reordered', [...all.slice(0, 3), ...all.slice(4, 5), ...all.slice(3, 4)]],
-    ['a caught up that is not true', [...all.slice(0, 5), { kind: 'caughtUp', position: 6 }]],
-    ['a checkpoint that is not true', [...all.slice(0, 5), { kind: 'checkpoint', position: 6 }]],
-    ['a checkpoint behind the end of the log', [...all, { kind: 'checkpoint', position: end + 1 }]],
-    ['a caught up behind the end of the log', [...all, { kind: 'caughtUp', position: end + 1 }]],
-    ['told of another stream', [...all.slice(0, 5), inAnotherStream(all[5]!)]],
-    ['a checkpoint that goes back', [...all, { kind: 'checkpoint', position: end }, { kind: 'checkpoint', position: end - 1 }]],
+    ['a skipped event is a violation', all.toSpliced(7, 1)],
+    ['a duplicated event is a violation', all.toSpliced(7, 0, ...all.slice(7, 8))],
+    ['reordered events are a violation', [...all.slice(0, 3), ...all.slice(4, 5), ...all.slice(3, 4)]],
+    ['a premature caughtUp is a violation', [...all.slice(0, 5), { kind: 'caughtUp', position: 6 }]],
+    ['a premature checkpoint is a violation', [...all.slice(0, 5), { kind: 'checkpoint', position: 6 }]],
+    ['a checkpoint past the end of the log is a violation', [...all, { kind: 'checkpoint', position: end + 1 }]],
+    ['a caughtUp past the end of the log is a violation', [...all, { kind: 'caughtUp', position: end + 1 }]],
+    ['an event with the wrong stream is a violation', [...all.slice(0, 5), inAnotherStream(all[5]!)]],
+    ['a checkpoint regression is a violation', [...all, { kind: 'checkpoint', position: end }, { kind: 'checkpoint', position: end - 1 }]],
   ])('%s', (_, messages) => {
     expect(check(messages)).toBe(1)
   })
 
-  test('a missing event of one stream', () => {
+  test('a missing event in a subscription to one stream is a violation', () => {
     expect(check(ofStream.toSpliced(2, 1), { stream: 's1' })).toBe(1)
   })
 })

@@ -90,7 +90,7 @@ describe('reads', () => {
     expect(kinds(all(61, [1, 2, 3, 4, 5, 6, 7, 8], { consistency: 'local' }))).toContain('linearizability')
   })
 
-  test('must not show an event again that the same process has omitted, although another process may', () => {
+  test('must not show an event that the same process has already omitted, although another process may', () => {
     const [without, again] = [all(61, [1, 3, 5, 6], { consistency: 'local' }), all(63, [1, 2, 3, 4, 5, 6], { consistency: 'local' })]
     expect(checkStaysHidden([without, again], witness).map(({ kind }) => kind)).toEqual(['comeback'])
     expect(
@@ -153,7 +153,7 @@ describe('a refusal', () => {
     ['unknown_position', { ...of('kept'), from: 5 }, { ...of('kept'), from: 4 }],
     ['event_hidden', { visible: at(4) }, { visible: at(6) }],
     ['stream_not_found', of('other'), of('kept')],
-  ])('with %s needs its reason (%#)', (code, right, wrong) => {
+  ])('with %s is valid only if the log justifies it (%#)', (code, right, wrong) => {
     expect(check(code, right)).toEqual([])
     expect(check(code, wrong)).toEqual(['verdict'])
   })
@@ -264,12 +264,12 @@ describe('changes', () => {
   })
 
   test.each<[string, readonly RetentionOperation[], readonly HistoryOperation[]]>([
-    ['acknowledged and not in the log', [{ ...first, version: 3 }], []],
-    ['not what was asked for', [{ ...first, metadata: { maxCount: 4 } }], []],
-    ['another kind of change', [{ ...deleted, op: 'tombstone', state: 'tombstoned' }], []],
-    ['metadata older than what was acknowledged', [deleted, told], []],
-    ['metadata of a version that there is not', [{ ...told, version: 0 }], []],
-    ['a read that shows what was hidden when it was called', [first], [ofGone(72, [4, 6])]],
+    ['an acknowledged change that is not in the log is a violation', [{ ...first, version: 3 }], []],
+    ['a change that differs from the request is a violation', [{ ...first, metadata: { maxCount: 4 } }], []],
+    ['a change of the wrong kind is a violation', [{ ...deleted, op: 'tombstone', state: 'tombstoned' }], []],
+    ['metadata older than an acknowledged change is a violation', [deleted, told], []],
+    ['metadata of a version that does not exist is a violation', [{ ...told, version: 0 }], []],
+    ['a read that shows an already hidden event is a violation', [first], [ofGone(72, [4, 6])]],
   ])('%s', (_, operations, reads) => {
     expect(check(operations, reads)).toBe(1)
   })

@@ -30,7 +30,7 @@ export function deliveryCases(tested: TransportConformance): void {
       }
     })
 
-    test('frames of 0 bytes, 1 byte, every byte, and frameBytesMax arrive byte for byte', async () => {
+    test('frames arrive unchanged, for every byte value and for sizes from 0 to frameBytesMax', async () => {
       cluster = await Cluster.create(tested, ['n1', 'n2'])
       const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
       const inbox = new Inbox(n2)
@@ -57,7 +57,7 @@ export function deliveryCases(tested: TransportConformance): void {
       expect(inbox.received.some(({ frame }) => Buffer.isBuffer(frame))).toBe(false)
     })
 
-    test('at least nine out of ten frames arrive on a healthy link, unchanged, and no others', async () => {
+    test('at least nine out of ten frames arrive on a healthy link, and none is altered or invented', async () => {
       cluster = await Cluster.create(tested, ['n1', 'n2', 'n3'])
       const [n1, n2, n3] = [await cluster.open('n1'), await cluster.open('n2'), await cluster.open('n3')]
       const inbox = new Inbox(n2)

@@ -149,7 +149,7 @@ export function membershipCases(tested: TransportConformance): void {
     })
 
     test.each((tested.invalidAddresses ?? []).map((address) => ({ address })))(
-      'the address $address is invalid_options, and the peer stays where it is',
+      'the address $address is refused with invalid_options, and the peer keeps its old address',
       async ({ address }) => {
         cluster = await Cluster.create(tested, ['n1', 'n2'])
         const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]

@@ -37,7 +37,7 @@ export function refusalCases(tested: TransportConformance): void {
     })
 
     test.each(tested.invalidOptions.map((options) => ({ options })))(
-      'options $options are invalid_options, and the address stays free',
+      'the options $options are refused with invalid_options, and the address stays free',
       async ({ options }) => {
         cluster = await Cluster.create(tested, ['n1', 'n2'])
         expect(await cluster.refusal('n1', {}, options)).toMatchObject({ code: 'invalid_options' })

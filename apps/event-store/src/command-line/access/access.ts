@@ -108,5 +108,7 @@ function entryOf({ names, path }: AccessDocument, name: string): Entry {
   const entry = names.get(name)
   if (entry !== undefined) return entry
   const known = [...names.keys()].join(', ')
-  throw new InputError(`${path} has no name ${JSON.stringify(name)}${known && `, only ${known}`}: create it with "synod access grant"`)
+  throw new InputError(
+    `${path} does not contain the name ${JSON.stringify(name)}${known && `, only ${known}`}: create it with "synod access grant"`,
+  )
 }

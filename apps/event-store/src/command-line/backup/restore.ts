@@ -39,7 +39,7 @@ async function restoreFrom(
 ): Promise<number> {
   const backups = await folder.backups()
   const backup = named === undefined ? backups.at(-1) : backups.find(({ file }) => file === named)
-  if (backup === undefined) throw new InputError(`there is no backup ${named ?? ''} in ${path}${list(backups)}`)
+  if (backup === undefined) throw new InputError(`there is no backup ${named ?? 'to restore'} in ${path}${list(backups)}`)
   if (named === undefined) await refuseUnclearChoice(folder, backups, path)
   process.stderr.write(`restoring ${printable(backup.file)}\n`)
   const until = untilOf(toPosition, toTime)

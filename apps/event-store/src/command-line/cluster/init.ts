@@ -42,7 +42,7 @@ export function found(
       ? foundNewCluster(configFile, drawCluster(), write)
       : foundFrom(configFile, configFile, write))
     const others = Object.keys(peers).filter((peer) => peer !== id)
-    process.stdout.write(`founded the store of ${id} as a member of cluster ${cluster} with ${Object.keys(peers).join(', ')}\n`)
+    process.stdout.write(`founded the store of ${id} in cluster ${cluster}, whose members are ${Object.keys(peers).join(', ')}\n`)
     if (isNew && others.length > 0)
       process.stdout.write(
         `${configFile} has the new ids: copy "cluster" and "peers" to the config of ${others.join(', ')}, and run "synod ${command()} --config <file>" there\n`,

@@ -38,8 +38,8 @@ export function groupFindings({ groups, nodes }: ObservedCluster, site: Site): r
       findings.push({
         name: 'eventsParked',
         about: group,
-        what: `The group ${group} has set aside ${counted(parked, 'event')} that its consumers could not handle.`,
-        meaning: `Later events with the same key are set aside too.${why === undefined ? '' : ` The group says: ${why}.`}`,
+        what: `The group ${group} has parked ${counted(parked, 'event')} that its consumers could not handle.`,
+        meaning: `Later events with the same key are parked too.${why === undefined ? '' : ` The group says: ${why}.`}`,
         steps: [
           { what: 'Look at the events and the reasons, and correct the consumer:', commands: [site.synod(`groups parked ${name}`)] },
           { what: 'Deliver them again:', commands: [site.synod(`groups replay ${name}`)] },

@@ -94,7 +94,7 @@ function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readon
   return missedBy.map((other) => ({
     name: 'wrongAddress',
     about: other.id,
-    what: `${other.id === id ? 'The doctor' : other.id} does not reach ${id} at ${other.url}, but ${id} answers at ${url}.`,
+    what: `${other.id === id ? 'The doctor' : other.id} cannot reach ${id} at ${other.url}, but ${id} answers at ${url}.`,
     meaning: `The URL that ${other.id} has for ${id} is wrong or blocked. Consensus does not use it, but ${other.id} passes it on to clients.`,
     steps: [site.correct(other.id, `correct peers.${id}.url, and restart the node:`)],
   }))

@@ -71,7 +71,7 @@ const explained: Readonly<Record<string, Explained>> = {
 
 const brokenEpoch: Explained = {
   name: 'notServing',
-  what: 'has read entries that the stream has lost, and takes no part in consensus.',
+  what: 'has read entries that the JetStream stream has since lost, and takes no part in consensus.',
   meaning: 'A restart does not help.',
   // Advise waiting before the store is wiped. The other nodes may not have noticed yet that the JetStream stream has
   // lost entries. If they stop too, this node's store is needed to end the epoch.

@@ -24,7 +24,7 @@ export function addGroups(program: Command): void {
     .addHelpText('after', examples('synod groups list'))
     .action(exitAfter(async (options: ClusterOptions) => (await load()).listGroups(options)))
   clusterOptions(groups.command('show'))
-    .description('Shows the consumers of a group, and why partitions make no progress')
+    .description('Shows the consumers of a group, and why any partitions are stuck')
     .argument('<group>', 'name of the group')
     .addHelpText('after', examples('synod groups show mailer', 'synod groups show mailer --json'))
     .action(exitAfter(async (group: string, options: ClusterOptions) => (await load()).showGroup(group, options)))
@@ -64,7 +64,7 @@ export function addGroups(program: Command): void {
 
 function addCreate(groups: Command): void {
   filterOptions(clusterOptions(groups.command('create')))
-    .description('Creates a group, or replaces its deadline, attempts and parked limit: any that you leave out get their defaults')
+    .description('Creates a group, or updates its deadline, attempt limit and parked limit. Any that you omit are reset to their defaults')
     .argument('<group>', 'name of the group')
     .option('--from <position>', 'first position, inclusive, or end for new events only (default: the beginning)', placeOrEnd)
     .option('--partition-by-tag <prefix>', 'keep events in order by their first tag with this prefix (default: by stream)')

@@ -50,7 +50,7 @@ export class CheckpointFile {
     }
     if (known !== undefined && !isDeepStrictEqual(known.filter, filter)) {
       const name = (of: unknown): string => (of === undefined ? 'no filter' : `filter ${JSON.stringify(of)}`)
-      throw new InputError(`${file} is a checkpoint with ${name(known.filter)}, not with ${name(filter)}: choose another file`)
+      throw new InputError(`${file} was saved with ${name(known.filter)}, but this run has ${name(filter)}: choose another file`)
     }
     // Resolve a symbolic link, because saving would replace the link instead of its target.
     return new CheckpointFile(await followLinks(file), stream, filter, known)

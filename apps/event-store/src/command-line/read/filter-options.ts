@@ -16,7 +16,7 @@ export function filterOptions(command: Command): Command {
     .option('--type <type>', 'only events of this type; if repeated, of any of these types', collected)
     .option('--tag <tag>', 'only events with this tag; if repeated, with all of these tags', collected)
     .option('--prefix <prefix>', 'only streams whose name begins with this; if repeated, with any of these', collected)
-    .option('--category <category>', 'only streams whose name before the first - is this; if repeated, any of these', collected)
+    .option('--category <category>', 'only streams in this category (the name up to the first -); if repeated, in any of these', collected)
 }
 
 /** Returns undefined if no filter option is given. @throws UsageError if filter options are combined with a stream */

@@ -143,7 +143,7 @@ export class AccessFile implements Access {
     if (provider !== this.#provider) return this.#verify(token, hash)
     const first = this.#firstOf(names)
     if (first === undefined)
-      throw unauthenticated(`the token is valid, but the access file has none of its names: ${names.join(', ').slice(0, 256)}`)
+      throw unauthenticated(`the token is valid, but none of its names is in the access file: ${names.join(', ').slice(0, 256)}`)
     // A concurrent request may have verified the same token in the meantime.
     const verified = this.#expiring.get(hash)
     if (verified !== undefined) return verified

@@ -28,6 +28,6 @@ export function clientOf(socket: Socket, cluster: string): string | undefined {
 export function certificateProblem(socket: Socket): string | undefined {
   if (!(socket instanceof TLSSocket) || socket.getPeerX509Certificate() === undefined) return undefined
   return socket.authorized
-    ? 'the certificate of this client names no client of this cluster: create one with "synod certificates client"'
+    ? 'the certificate is not a client certificate for this cluster: create one with "synod certificates client"'
     : `this client's certificate has expired, or is not from the cluster's authority (${String(socket.authorizationError)})`
 }

@@ -138,7 +138,7 @@ export class ConnectionServer {
       })
       .catch((error: unknown) => {
         socket.on('error', onError).destroy()
-        this.#warn('unforeseen', 'a client could not be connected', { err: error })
+        this.#warn('unforeseen', 'a client connection could not be set up', { err: error })
       })
   }
 

@@ -15,7 +15,7 @@ export const logMetrics: readonly SampledMetric[] = [
     'log',
     'offeredAgain',
   ),
-  counter('synod_reads_total', 'Linearizable reads that asked a quorum how far the log has got.', 'log', 'reads'),
+  counter('synod_reads_total', 'Linearizable reads that asked a quorum for the length of the log.', 'log', 'reads'),
   counter(
     'synod_read_rounds_total',
     'Rounds in which this node asked a quorum on behalf of linearizable reads, including failed rounds. Many reads share one round.',

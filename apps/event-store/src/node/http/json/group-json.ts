@@ -13,7 +13,7 @@ const definition = {
     .describe('The position at which the group begins, inclusive. The default is the first event.'),
   partitionBy: z
     .union([z.literal('stream'), z.strictObject({ tagPrefix: textShape })], 'must be stream or {tagPrefix}')
-    .describe('What the key of an event is. Events with the same key are delivered in order.'),
+    .describe('Where an event’s key comes from. Events with the same key are delivered in order.'),
   partitions: integerFrom(1).describe('The number of partitions. It cannot be changed later.'),
   ackDeadlineMs: integerFrom(1).describe(
     'How long a handler may take, in milliseconds. After that the attempt has failed, and the event is delivered again.',

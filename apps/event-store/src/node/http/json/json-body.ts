@@ -33,8 +33,8 @@ export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: stri
   if (bytes.length <= shortBytesMax) return JSON.parse(decodeText(bytes))
   const [skipped, keysMax] = kind === 'append' ? [payloadKeys, appendKeysMax] : [[], jsonKeysMax]
   const { text, entries, keys } = outlineOf(bytes, skipped, keysMax)
-  if (entries > entriesMax) throw tooLarge(`the lists of the request have more than ${entriesMax} entries in all: split it`)
-  if (keys > keysMax) throw tooLarge(`the objects of the request have more than ${keysMax} keys in all: split it`)
+  if (entries > entriesMax) throw tooLarge(`the request has more than ${entriesMax} array elements in total: split it`)
+  if (keys > keysMax) throw tooLarge(`the request has more than ${keysMax} object keys in total: split it`)
   return JSON.parse(text)
 }
 

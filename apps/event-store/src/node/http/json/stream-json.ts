@@ -18,7 +18,7 @@ export const metadataShape = z
   )
   .meta({
     id: 'StreamMetadata',
-    description: 'How long the events of a stream are kept. Without a field there is no such limit.',
+    description: 'How long the events of a stream are kept. If a field is absent, that limit does not apply.',
   }) satisfies z.ZodType<StreamMetadata>
 
 export const metadataStateShape = z
@@ -56,7 +56,7 @@ const listedStreamShape = z
     position: positionShape,
     recordedAt: z.iso.datetime().describe('When the last event was appended, by the clock of the node that received it.'),
   })
-  .meta({ id: 'ListedStream', description: 'A stream, with the place and the time of its last event.' })
+  .meta({ id: 'ListedStream', description: 'A stream, with the revision, position and time of its last event.' })
 
 export const streamPageShape = z
   .object({

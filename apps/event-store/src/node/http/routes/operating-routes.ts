@@ -35,7 +35,7 @@ const reportMilliseconds = 1_300
 const late = 'the change is not done yet and may still continue: send the same request again'
 
 const changed = {
-  answers: { 200: { description: 'The change is complete, and a quorum of the new configuration serves.', json: configurationShape } },
+  answers: { 200: { description: 'The change is complete, and a quorum of the new configuration is serving.', json: configurationShape } },
   refusals: [400, 408, 409, 413, 415, 503],
 }
 const limitsAnswers = { 200: { description: 'The limits that now apply to every node.', json: limitsShape } }

@@ -7,7 +7,10 @@ import { positionShape } from '../json/json-shapes.ts'
 import { servingStore } from './serving.ts'
 
 const forgottenShape = z
-  .object({ subject: z.string(), position: positionShape.describe("The data of the subject's events up to here is gone.") })
+  .object({
+    subject: z.string(),
+    position: positionShape.describe("The data of the subject's events up to this position can no longer be read."),
+  })
   .meta({ id: 'ForgottenSubject' }) satisfies z.ZodType<ForgottenSubject>
 
 export function subjectRoutes(app: App, node: NodeView): void {
