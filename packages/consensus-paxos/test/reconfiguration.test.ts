@@ -174,12 +174,7 @@ describe('switching the protocol', () => {
         const sequence = round * 10 + step
         const proposed = await cluster.propose('n1', `${sequence}`)
         if (proposed.kind !== 'answered') throw new Error('not answered')
-        const slot = await cluster.wait(
-          cluster
-            .node('n3')
-            .log.read()
-            .catch(() => Infinity),
-        )
+        const slot = await cluster.wait(cluster.node('n3').log.read())
         expect(slot).toBeGreaterThanOrEqual(proposed.slot)
       }
       await changed
@@ -344,28 +339,43 @@ describe('changing the members', () => {
       expect(addressOf('n3')).toBeUndefined()
     })
 
-    test('a later request with another address wins, and the earlier request is refused', async () => {
+    test('a request with another address waits for its turn, so the node cannot answer the first request there', async () => {
       cluster = await LogCluster.open()
-      await cluster.crash('n3')
-      const [mistyped, corrected] = [add('n3', 'nowhere'), add('n3', 'n3')]
-      await expect(cluster.wait(mistyped)).rejects.toMatchObject({
-        code: 'refused',
-        message: 'a later request gave n3 a different address, so nowhere was not recorded',
-      })
-      await cluster.start('n3')
+      const stop = new AbortController()
+      const [mistyped, corrected] = [add('n3', 'nowhere', stop.signal), add('n3', 'n3')]
+      await cluster.scheduler.run(5000)
+      expect(addressOf('n3')).toBeUndefined()
+      stop.abort()
+      await expect(cluster.wait(mistyped)).rejects.toThrow('is its address right')
+      // The mistyped command is repeated at once, but the corrected one has waited longer.
+      void add('n3', 'nowhere')
       await cluster.wait(corrected)
       expect(addressOf('n3')).toBe('n3')
     })
 
-    test('an earlier request does not record its address because the node answers at the address of a later one', async () => {
+    test('a request that times out while it waits for its turn names the other address', async () => {
       cluster = await LogCluster.open()
+      void add('n3', 'nowhere')
       const stop = new AbortController()
-      const [mistyped, corrected] = [add('n3', 'nowhere', stop.signal), add('n3', 'n3')]
-      await cluster.wait(corrected)
-      await cluster.scheduler.run(5000)
+      const waiting = add('n3', 'n3', stop.signal)
       stop.abort()
-      await expect(cluster.wait(mistyped)).rejects.toMatchObject({ code: 'refused' })
-      expect(addressOf('n3')).toBe('n3')
+      await expect(cluster.wait(waiting)).rejects.toMatchObject({
+        code: 'unavailable',
+        message: 'another request is trying to reach n3 at nowhere: stop it if that address is wrong',
+      })
+    })
+
+    test('a removed node is reached at the address in the config again after a wrong one was tried', async () => {
+      cluster = await LogCluster.open()
+      await change('n1', { kind: 'remove', node: 'n3' })
+      await cluster.converge()
+      await failToAdd('n3', 'nowhere')
+      const dropped = (): number => cluster.node('n1').transport.counters()['droppedWrongAddress']!
+      await cluster.scheduler.run(100)
+      const before = dropped()
+      cluster.node('n1').transport.send('n3', new Uint8Array(1))
+      await cluster.scheduler.run(100)
+      expect(dropped()).toBe(before)
     })
   })
 
@@ -505,11 +515,13 @@ describe('changing the members', () => {
     cluster = await LogCluster.open()
     await expect(cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'replace', node: 'n9' }))).rejects.toMatchObject({
       code: 'refused',
+      message: expect.stringContaining('n9 is not a member') as string,
     })
     await change('n1', { kind: 'remove', node: 'n3' })
     await change('n1', { kind: 'remove', node: 'n2' })
     await expect(cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'remove', node: 'n1' }))).rejects.toMatchObject({
       code: 'refused',
+      message: expect.stringContaining('n1 is the only member') as string,
     })
   })
 
@@ -583,7 +595,10 @@ describe('changing the members', () => {
     // n1 and n3 would be a quorum, so n1 crashes too. That leaves only n3, which lacks an entry.
     await cluster.crash('n1')
     await cluster.until(() => cluster.node('n3').log.status().state === 'unavailable')
-    await expect(cluster.wait(cluster.node('n3').log.reconfigure({ kind: 'force' }))).rejects.toMatchObject({ code: 'refused' })
+    await expect(cluster.wait(cluster.node('n3').log.reconfigure({ kind: 'force' }))).rejects.toMatchObject({
+      code: 'refused',
+      message: expect.stringMatching(/n[12] does not answer/) as string,
+    })
     expect(cluster.node('n3').log.configuration()).toMatchObject({ epoch: 1 })
   })
 })

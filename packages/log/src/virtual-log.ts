@@ -312,9 +312,10 @@ export class VirtualLog<O> implements OrderedLog<O> {
         network.admit(node)
       },
       connectMembers: () => this.#connectMembers(this.configuration()),
-      disconnectStranger: (node) => {
-        const isMember = this.configuration().voters.some((voter) => voter.node === node)
-        if (isMember || options.peers.includes(node) || network.latestStart(node) !== undefined) return
+      undoConnect: (node) => {
+        if (this.configuration().voters.some((voter) => voter.node === node)) return
+        if (options.peers.includes(node)) return connectNodes(options, network, [{ node }])
+        if (network.latestStart(node) !== undefined) return
         network.removePeer(node)
         options.transport.disconnect(node)
       },

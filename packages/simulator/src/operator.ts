@@ -62,7 +62,7 @@ function move(run: Run, node: SimNode): Change {
   run.tally.add('movesAnnounced')
   run.network.move(node.id)
   node.crash('moved')
-  // Send the request to the other nodes, because the moved node cannot reach them yet.
+  // The moved node cannot reach the others yet, so the operator and the clients must ask another node.
   run.asked.nodes = run.asked.nodes.filter((other) => other !== node)
   return run.reconfigurer.addition(node.id)
 }

@@ -34,24 +34,14 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   /** Connects to every member at its known addresses, unless a new address is being tried for it. */
   readonly connectMembers: () => void
   /**
-   * Undoes `connect` if the node has never answered. Does nothing if the node is a member or is listed in the config.
+   * Undoes `connect` for a node that is not a member. If the node is in the config, its address there is used again.
+   * If it is not, and has never answered, it is disconnected.
    */
-  readonly disconnectStranger: (node: NodeId) => void
+  readonly undoConnect: (node: NodeId) => void
 }
 
 /** A request that is waiting for a node to answer and catch up. */
-interface Admission {
-  readonly change: Extract<Change, { kind: 'add' | 'replace' }>
-  /** True once a later request has given the node a different address. Only the latest address is tried. */
-  isOverruled: boolean
-}
-
-/** Unlike other refusals, this one does not depend on the configuration, so the change is never tried again. */
-class OverruledError extends LogError {
-  constructor(node: NodeId, address: string) {
-    super('refused', `a later request gave ${node} a different address, so ${address} was not recorded`)
-  }
-}
+type Admission = Extract<Change, { kind: 'add' | 'replace' }>
 
 const pauseMs = 50
 /**
@@ -63,6 +53,7 @@ const nearSlots = 64
 export class Reconfiguration {
   readonly #options: ReconfigurationOptions
   readonly #forcedEnd: ForcedEnd
+  /** The requests that are admitting a node, oldest first. */
   readonly #admissions = new Set<Admission>()
 
   constructor(options: ReconfigurationOptions) {
@@ -86,7 +77,7 @@ export class Reconfiguration {
     try {
       return await this.#change(change, signal)
     } catch (error) {
-      if (!(error instanceof LogError && error.code === 'refused') || error instanceof OverruledError) throw error
+      if (!(error instanceof LogError && error.code === 'refused')) throw error
       // A refusal is final, so make sure that it is not based on an outdated configuration.
       await read(signal)
       if (epochs.running.record.configuration === configuration) throw error
@@ -95,15 +86,15 @@ export class Reconfiguration {
   }
 
   /**
-   * Whether a request is waiting for `node` to answer at a given address. Until that request ends, the transport must
-   * try no other address. Otherwise, a moved node would not be found, or a wrong address would seem to work.
+   * Whether a request is waiting for `node` to answer at a given address. While it waits, the transport must try no
+   * other address. Otherwise, a moved node would not be found, or a wrong address would seem to work.
    */
   isTryingAddressOf(node: NodeId): boolean {
-    return this.#admissionsOf(node).some(({ change, isOverruled }) => change.kind === 'add' && !isOverruled)
+    return this.#admissionsOf(node).some(({ kind }) => kind === 'add')
   }
 
   #admissionsOf(node: NodeId): Admission[] {
-    return [...this.#admissions].filter(({ change }) => change.node === node)
+    return [...this.#admissions].filter((admission) => admission.node === node)
   }
 
   async #change(change: Exclude<Change, { kind: 'force' }>, signal: AbortSignal | undefined): Promise<Configuration> {
@@ -251,35 +242,48 @@ export class Reconfiguration {
   }
 
   /** Connects to the node, and resolves when it is ready to become a voter. */
-  async #admit(change: Admission['change'], signal: AbortSignal | undefined): Promise<Voter> {
-    const { connect, connectMembers, disconnectStranger } = this.#options
-    const { node } = change
-    const admission: Admission = { change, isOverruled: false }
-    let voter: Voter | undefined
+  async #admit(change: Admission, signal: AbortSignal | undefined): Promise<Voter> {
+    const { connect, undoConnect, connectMembers } = this.#options
+    // Make a copy, because two concurrent requests may pass the same object.
+    const admission = { ...change }
+    this.#admissions.add(admission)
     try {
-      if (change.kind === 'add') {
-        connect(node, change.address)
-        for (const earlier of this.#admissionsOf(node))
-          if (earlier.change.kind === 'add' && earlier.change.address !== change.address) earlier.isOverruled = true
+      if (admission.kind === 'add') {
+        await this.#waitForTurn(admission, signal)
+        connect(admission.node, admission.address)
       }
-      this.#admissions.add(admission)
-      voter = await this.#catchUp(admission, signal)
-      return voter
-    } finally {
+      const voter = await this.#catchUp(admission, signal)
       this.#admissions.delete(admission)
-      // If the node is already a member, `connect` may have replaced its correct address with a wrong one. Restore the
-      // correct address.
-      if (voter === undefined) connectMembers()
-      // Disconnect, in case the node's name was mistyped. Otherwise, the transport would keep dialling that node until
-      // a restart, and might keep the address reserved for it.
-      if (this.#admissionsOf(node).length === 0) disconnectStranger(node)
+      return voter
+    } catch (error) {
+      this.#admissions.delete(admission)
+      // The node's name or its address may have been mistyped. Undo `connect` first, because the node may have taken
+      // over the address of a member.
+      if (this.#admissionsOf(change.node).length === 0) undoConnect(change.node)
+      connectMembers()
+      throw error
+    }
+  }
+
+  /** Waits until no earlier request gives the node a different address, because only one can be tried at a time. */
+  async #waitForTurn(admission: Extract<Admission, { kind: 'add' }>, signal: AbortSignal | undefined): Promise<void> {
+    const { scheduler, hasEnded } = this.#options
+    for (const earlier of this.#admissionsOf(admission.node)) {
+      if (earlier.kind !== 'add' || earlier.address === admission.address) continue
+      while (this.#admissions.has(earlier)) {
+        if (signal?.aborted === true || hasEnded())
+          throw new LogError(
+            'unavailable',
+            `another request is trying to reach ${earlier.node} at ${earlier.address}: stop it if that address is wrong`,
+          )
+        await pause(scheduler, pauseMs)
+      }
     }
   }
 
   /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
-  async #catchUp(admission: Admission, signal: AbortSignal | undefined): Promise<Voter> {
+  async #catchUp(change: Admission, signal: AbortSignal | undefined): Promise<Voter> {
     const { self, epochs, exchange, scheduler, addresses, state, hasEnded } = this.#options
-    const { change } = admission
     const { node } = change
     const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     const place = change.kind === 'add' && { address: change.address, url: change.url }
@@ -299,7 +303,6 @@ export class Reconfiguration {
     if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
     const question = encode(configurationShape, epochs.chain.first.configuration)
     for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
-      if (place && admission.isOverruled) throw new OverruledError(node, place.address)
       if (signal?.aborted === true || hasEnded()) throw new LogError('unavailable', problem)
       if (epochs.split?.members.includes(node) === true) {
         problem = `${node} has accepted different events since an epoch was ended by force: stop ${node}, give it an empty database and journal folder, and start it again`
@@ -336,8 +339,7 @@ export class Reconfiguration {
           problem = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
           continue
         }
-        // The node may have answered at the address of a later request.
-        if (!admission.isOverruled) return { ...former, ...place, node, incarnation: learner.incarnation }
+        return { ...former, ...place, node, incarnation: learner.incarnation }
       } catch (error) {
         if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
         if (!(error instanceof LogError && error.code === 'unavailable')) throw error

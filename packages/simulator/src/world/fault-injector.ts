@@ -15,6 +15,7 @@ export interface FaultInjectorOptions extends Pick<NodeEnvironment, 'world' | 'p
 
 export class FaultInjector {
   readonly #options: FaultInjectorOptions
+  /** The processes that were already running when a node moved. */
   readonly #withOldConfig = new Set<SimProcess>()
   #isOver = false
 
