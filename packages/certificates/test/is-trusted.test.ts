@@ -21,6 +21,8 @@ test('a certificate is trusted if the authority has issued it, as long as both a
   expect(isTrusted([read(between)], [read(root)])).toBe(true)
   expect(isTrusted([read(between)], [read(await createAuthority('c', 10))])).toBe(false)
   expect(isTrusted([], [read(root)])).toBe(false)
+  // A certificate is never issued to outlive its authority, so the test declares that the authority has expired.
+  expect(isTrusted([read(between)], [Object.defineProperty(read(root), 'validTo', { value: 'Jan 1 2000' })])).toBe(false)
   vi.useFakeTimers({ now: Date.now() + 6 * 86_400_000 })
   expect(isTrusted([read(between)], [read(root)])).toBe(false)
 })

@@ -375,16 +375,18 @@ describe('malformed frames', () => {
     expect(readClientFrame(clientFrame([filtered(many(item).slice(1))]))).toHaveLength(1)
   })
 
-  test('a frame of the largest size with a wrong count uses no memory', () => {
+  test('a frame of the largest size with a wrong count is refused before any item is read', () => {
     const frame = new Uint8Array(frameBytesMax)
     frame.set(nodeFrame([{ kind: 'page', request: 1, events: [], isEnd: true }]))
     const view = new DataView(frame.buffer)
     view.setUint32(5, frame.length - 9)
     view.setUint32(9, 0xffff_ffff)
     expect(() => readNodeFrame(frame)).toThrow(MalformedError)
+    expect(() => readNodeFrame(frame)).toThrow('4294967295 items in')
     view.setUint32(9, 0)
     view.setUint32(13, 0xffff_ffff)
     expect(() => readNodeFrame(frame)).toThrow(MalformedError)
+    expect(() => readNodeFrame(frame)).toThrow('4294967295 items in')
   })
 })
 

@@ -137,6 +137,7 @@ describe('append', () => {
       })
     }
     expect(await rejection(client.append('a', { type: 'T', data: 'x'.repeat(16 * 1024 * 1024) }))).toBeInstanceOf(TooLargeError)
+    expect(client.status().connections).toEqual([])
     expect(nodes[0].handshakes).toBe(0)
   })
 

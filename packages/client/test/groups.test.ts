@@ -180,6 +180,7 @@ describe('calls', { concurrent: true }, () => {
     expect(() => client.readStream(huge)).toThrow(TooLargeError)
     expect(() => client.subscribe({ filter: { items: [{ tags: [huge] }] } })).toThrow(TooLargeError)
     expect(() => client.groups.consume(huge)).toThrow(TooLargeError)
+    expect(client.status().connections).toEqual([])
     expect(nodes[0].handshakes).toBe(0)
   })
 

@@ -22,6 +22,7 @@ describe('reading', { concurrent: true }, () => {
     fill(nodes[0], 'a', 5000)
     const client = world.client(nodes)
     const events = client.readStream('a')
+    expect(client.status().connections).toEqual([])
     expect(nodes[0].handshakes).toBe(0)
     for await (const { revision } of events) if (revision === 100n) break
     expect(nodes[0].messages('read').map(({ from, limit }) => [from, limit])).toEqual([[undefined, 256]])

@@ -166,6 +166,7 @@ describe('finding nodes', { concurrent: true }, () => {
     nodes[1]!.announce()
     nodes[1]!.leader = 'n2'
     nodes[1]!.announce()
+    await until(() => expect(client.status().connections).not.toContainEqual(expect.objectContaining({ node: 'n2', isServing: true })))
     await client.append('a', event)
     expect(client.status().leader).toBe('n1')
   })
@@ -238,7 +239,10 @@ describe('retrying', { concurrent: true }, () => {
         return true
       }
     }
-    await client.append('a', event)
+    // The first client still avoids the leader, but only for a while. A new client stays with the leader.
+    const before = nodes[0].messages('append').length
+    await world.client([nodes[0]]).append('a', event)
+    expect(nodes.map((node) => node.messages('append').length)).toEqual([before + 4, 2])
     expect(nodes[0].store.stream('a')).toHaveLength(3)
   })
 
@@ -349,7 +353,7 @@ describe('when the time is up', { concurrent: true }, () => {
     const error = await rejection(client.append('a', { ...event, id }))
     expect(error).toBeInstanceOf(UnavailableError)
     expect(error).toMatchObject({ code: 'unavailable', outcomeUnknown: false, eventIds: [id] })
-    expect((error as Error).message).toMatch(/nothing was written.*|cannot be reached/)
+    expect((error as Error).message).toContain('nothing was written')
   })
 
   it('says that the outcome is unknown if the append was sent, and its ids make a retry safe', async ({ world }) => {

@@ -157,6 +157,7 @@ describe('events declared as schemas', () => {
     expect(await rejection(client.append('c', { type: 'CourseClosed', data: {} }))).toMatchObject({ code: 'schema_mismatch', issues: [] })
     // @ts-expect-error a string is no number of seats
     expect(await rejection(client.append('c', { type: 'CourseOpened', data: { seats: 'two' } }))).toBeInstanceOf(SchemaError)
+    expect(client.status().connections).toEqual([])
     expect(nodes[0].handshakes).toBe(0)
   })
 

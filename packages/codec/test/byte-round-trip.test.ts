@@ -15,7 +15,7 @@ const field: fc.Arbitrary<Field> = fc.oneof(
   fc.record({ kind: fc.constant('u32'), value: fc.integer({ min: 0, max: 0xffff_ffff }) }),
   fc.record({ kind: fc.constant('u53'), value: fc.maxSafeNat() }),
   fc.record({ kind: fc.constant('bool'), value: fc.boolean() }),
-  fc.record({ kind: fc.constantFrom('bytes', 'raw'), value: fc.uint8Array({ maxLength: 300 }) }),
+  fc.record({ kind: fc.constantFrom('bytes', 'raw'), value: fc.uint8Array({ maxLength: 300, size: 'max' }) }),
   fc.record({ kind: fc.constant('string'), value: fc.string({ unit: 'binary', maxLength: 200 }) }),
 )
 
@@ -185,7 +185,7 @@ describe('hostile bytes only cause a MalformedError', () => {
     )
   })
 
-  test('a length beyond the end or the limit allocates no memory', () => {
+  test('a length beyond the end or the limit', () => {
     const huge = new ByteWriter().u32(0xffff_ffff).u8(1).finish()
     expect(() => new ByteReader(huge).bytes()).toThrow(MalformedError)
     expect(() => new ByteReader(huge).string()).toThrow(MalformedError)

@@ -125,7 +125,7 @@ function command(text: string): Envelope {
   return { version: 1, principal: '', body: new TextEncoder().encode(text), blobs: [] }
 }
 
-test('switching streams while commands are proposed executes each command once and in order, even at a node that was down', async () => {
+test('switching streams while commands are proposed executes each command once, in the same order everywhere, even at a node that was down', async () => {
   const logs = new Logs()
   for (const id of members) await logs.start(id)
   await logs.until(() => [...logs.logs.values()].every((log) => log.status().state === 'serving'))

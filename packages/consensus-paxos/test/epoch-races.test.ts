@@ -92,6 +92,7 @@ test('a node that was down while all members in its config were replaced gets a 
   await cluster.start('n1', ['n1', 'n2', 'n3'])
   await cluster.change('n4', { kind: 'add', node: 'n1', address: 'n1', url: 'http://n1' })
   await cluster.until(() => cluster.node('n1').log.status().state === 'serving')
+  expect(cluster.snapshotsTaken()).toBeGreaterThan(0)
   expect(cluster.node('n1').list).toEqual(cluster.node('n4').list)
 })
 

@@ -239,6 +239,7 @@ test('a voter enters the new epoch if it installs a snapshot that was flushed am
   await cluster.until(() => isUnavailable(behind))
   await beginForcedEpoch(leader, [lost])
   await cluster.until(() => cluster.node(behind).list.includes('forced'))
+  expect(cluster.snapshotsTaken()).toBeGreaterThan(0)
   await cluster.until(() => cluster.node(behind).log.status().epoch === 2)
   expect(await cluster.propose(behind, 'on')).toMatchObject({ kind: 'answered' })
 })

@@ -35,7 +35,7 @@ describe('bug 16: a command that is offered again is executed once, in whichever
     }
   })
 
-  test('bug 16: a node that started from a snapshot knows which entries were executed, and continues', async () => {
+  test('bug 16: a node that started from a snapshot continues, and executes each command once', async () => {
     cluster = await LogCluster.open({ pieceBytes })
     for (const body of numbers(30)) await cluster.propose('n1', body)
     await cluster.converge()
@@ -43,6 +43,7 @@ describe('bug 16: a command that is offered again is executed once, in whichever
     await cluster.wipe('n3')
     await cluster.change('n1', { kind: 'replace', node: 'n3' })
     await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
+    expect(cluster.snapshotsTaken()).toBeGreaterThan(0)
     for (const id of cluster.members) expect(await cluster.propose(id, id)).toMatchObject({ kind: 'answered' })
     await cluster.converge()
     for (const id of cluster.members) expect(cluster.node(id).list).toEqual([...numbers(30), 'n1', 'n2', 'n3'])

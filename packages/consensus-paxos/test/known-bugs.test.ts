@@ -205,33 +205,30 @@ test('bug 12: old answers neither keep a leader in office nor confirm a read', (
   expect(lab.node('n1').reads.has(read)).toBe(false)
 })
 
-test.each(['heartbeat', 'accept', 'commit'] as const)(
-  'bug 12: a repeated %s of a dead leader does not prevent an election, even hours later',
-  (kind) => {
-    const lab = new Lab({})
-    lab.elect('n1')
-    const said: Packet[] = []
-    for (let turn = 0; turn < 20; turn++) {
-      lab.node('n1').offer(value(`v${turn}`))
-      lab.tick(25)
-      lab.flow((packet) => {
-        if (packet.from === 'n1' && packet.message.kind === kind) said.push(packet)
-        return true
-      })
-    }
-    expect(said.length).toBeGreaterThan(4)
-    lab.node('n1').crash()
-    lab.pool = []
-    const since = lab.now
-    const leads = (id: string): boolean => lab.node(id).role?.role === 'leader'
-    while (!leads('n2') && !leads('n3') && lab.now - since < 10_000) {
-      lab.tick(25, ['n2', 'n3'])
-      for (const packet of said) lab.deliver(packet)
-      lab.flow(({ from, to }) => from !== 'n1' && to !== 'n1')
-    }
-    expect(lab.now - since).toBeLessThanOrEqual(electionMsMax * 2)
-  },
-)
+test.each(['heartbeat', 'accept', 'commit'] as const)('bug 12: a repeated %s of a dead leader does not prevent an election', (kind) => {
+  const lab = new Lab({})
+  lab.elect('n1')
+  const said: Packet[] = []
+  for (let turn = 0; turn < 20; turn++) {
+    lab.node('n1').offer(value(`v${turn}`))
+    lab.tick(25)
+    lab.flow((packet) => {
+      if (packet.from === 'n1' && packet.message.kind === kind) said.push(packet)
+      return true
+    })
+  }
+  expect(said.length).toBeGreaterThan(4)
+  lab.node('n1').crash()
+  lab.pool = []
+  const since = lab.now
+  const leads = (id: string): boolean => lab.node(id).role?.role === 'leader'
+  while (!leads('n2') && !leads('n3') && lab.now - since < 10_000) {
+    lab.tick(25, ['n2', 'n3'])
+    for (const packet of said) lab.deliver(packet)
+    lab.flow(({ from, to }) => from !== 'n1' && to !== 'n1')
+  }
+  expect(lab.now - since).toBeLessThanOrEqual(electionMsMax * 2)
+})
 
 test('bug 14: an answer to an earlier boot does not confirm a read of this one, even if their numbers are equal', () => {
   const lab = new Lab({})
@@ -398,7 +395,16 @@ test.each([1, 2, 3, 4])(
     world.run(10_000)
     expect(leads(world, others)).toBe(true)
     expect(old.role?.role).toBe('follower')
+    // A node with a working disk would stand for election once it hears from no leader.
+    let stands = false
+    world.drop = ({ from, to, message }) => {
+      stands ||= from === old.id && message.kind === 'preVote'
+      return to === old.id
+    }
+    expect(world.run(electionMsMax * 2, () => stands)).toBe(false)
     world.unstall(old.id)
+    expect(world.run(electionMsMax * 2, () => stands)).toBe(true)
+    world.drop = () => false
     expect(world.run(5_000, () => old.delivered === world.oracle.deliveredHigh)).toBe(true)
   },
 )

@@ -338,6 +338,11 @@ export class LogCluster {
     return last
   }
 
+  /** Returns how many snapshots the running nodes have taken since they started. */
+  snapshotsTaken(): number {
+    return [...this.#nodes.values()].reduce((sum, { log }) => sum + (log.counters()['snapshots_taken'] ?? 0), 0)
+  }
+
   /** Waits until all running nodes have applied the same slots. */
   async converge(): Promise<void> {
     const status = (): string[] => [...this.#nodes.values()].map(({ log }) => `${log.status().applied} ${log.status().hash}`)

@@ -425,6 +425,7 @@ test.each(['next', 'later'])(
     cluster.disks('n2').log.setBack(copies[which === 'next' ? ends.indexOf(piece.from - 1) : 0]!, 'a copy was restored')
     await cluster.wait(cluster.start('n2'))
     await expectAll(60)
+    expect(cluster.snapshotsTaken()).toBeGreaterThan(0)
   },
 )
 

@@ -175,19 +175,26 @@ test('a decision does not make the leader resend the next slot more often than e
   expect(lab.packets('accept').filter(({ message }) => message.slots.some(({ index }) => index === 2))).toEqual([])
 })
 
-test('a leader that is asked to step down finishes its work, refuses more, and the most complete node takes over at once', () => {
-  const lab = new Lab({})
-  lab.elect('n1')
-  lab.tick(100)
-  lab.flow()
-  const id = lab.node('n1').offer(value('x'))
-  lab.node('n1').step({ kind: 'stepDown' })
-  expect(lab.node('n1').offers.get(lab.node('n1').offer(value('y')))).toBe('refused')
-  lab.flow()
-  expect(lab.node('n1').offers.get(id)).toBe('offered')
-  expect(lab.node('n1').role?.role).toBe('follower')
-  expect([...lab.nodes.values()].filter((node) => node.role?.role === 'leader').length).toBe(1)
-})
+test.each(['n2', 'n3'])(
+  'a leader that is asked to step down finishes its work, refuses more, and the most complete node, %s, takes over at once',
+  (complete) => {
+    const lab = new Lab({})
+    lab.elect('n1')
+    // The other follower misses an entry, but it still answers heartbeats.
+    lab.node('n1').offer(value('missed'))
+    lab.flow(among('n1', complete))
+    lab.pool = []
+    lab.tick(100)
+    lab.flow()
+    const id = lab.node('n1').offer(value('x'))
+    lab.node('n1').step({ kind: 'stepDown' })
+    expect(lab.node('n1').offers.get(lab.node('n1').offer(value('y')))).toBe('refused')
+    lab.flow()
+    expect(lab.node('n1').offers.get(id)).toBe('offered')
+    expect(lab.node('n1').role?.role).toBe('follower')
+    expect([...lab.nodes.values()].filter((node) => node.role?.role === 'leader').map((node) => node.id)).toEqual([complete])
+  },
+)
 
 test('a leader that learns a decision other than its own proposal sends nothing more under its ballot', () => {
   const lab = new Lab({})
@@ -223,8 +230,19 @@ test('a node that is far behind gets no pre-votes until it has caught up', () =>
   world.run(500)
   expect(leader.delivered).toBe(200)
   world.crash(leader.id)
+  // Only the node that is behind can stand for election. It returns when the other node no longer waits for the leader.
+  let askedThrough = 0
+  const replies: { isBehind: boolean; granted: boolean }[] = []
+  world.drop = ({ from, message }) => {
+    if (message.kind === 'preVote' && from === away) askedThrough = message.decidedThrough
+    if (message.kind === 'preVoteReply') replies.push({ isBehind: askedThrough < 195, granted: message.granted })
+    return message.kind === 'preVote' && from === other
+  }
+  world.run(2_000)
   world.start(away!)
   expect(world.run(8_000, () => world.leader !== undefined)).toBe(true)
+  expect(replies[0]).toEqual({ isBehind: true, granted: false })
+  expect(replies.find(({ granted }) => granted)).toEqual({ isBehind: false, granted: true })
   expect(world.run(3_000, () => world.node(away!).delivered >= 200)).toBe(true)
   expect(world.node(other!).delivered).toBeGreaterThanOrEqual(200)
 })

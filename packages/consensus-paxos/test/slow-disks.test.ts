@@ -70,6 +70,7 @@ test('a new member gets a snapshot and the later entries from slow peers', async
   await cluster.startEmpty('n4')
   await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' }), 120_000)
   await cluster.until(() => cluster.node('n4').list.length === 7)
+  expect(cluster.snapshotsTaken()).toBeGreaterThan(0)
 })
 
 test('a member that has missed the end of an epoch fetches the rest from slow peers, and does not restart', async () => {

@@ -45,7 +45,7 @@ test('the first leader leads, and another one takes over after its crash', () =>
   const led = later(start('multi'), 150)
   expect(led.members.map((id) => led.node(id).role?.role)).toEqual(['follower', 'leader', 'follower'])
   led.crash('n2').runTo(4_000)
-  expect(led.members.map((id) => led.node(id).role?.role)).toContain('leader')
+  expect(['n1', 'n3'].map((id) => led.node(id).role?.role)).toContain('leader')
   expect(led.node('n2').core).toBeUndefined()
 })
 

@@ -81,33 +81,30 @@ describe('bug 12: outdated messages do not count', () => {
     expect(lab.node('n1').reads.has(read)).toBe(false)
   })
 
-  test.each(['heartbeat', 'append', 'commit'] as const)(
-    'a repeated %s of a dead leader does not prevent an election, even hours later',
-    (kind) => {
-      const lab = new Lab()
-      lab.elect('n1')
-      const said: Packet[] = []
-      for (let turn = 0; turn < 20; turn++) {
-        lab.node('n1').offer(value(`v${turn}`))
-        lab.tick(25)
-        lab.flow((packet) => {
-          if (packet.from === 'n1' && packet.message.kind === kind) said.push(packet)
-          return true
-        })
-      }
-      expect(said.length).toBeGreaterThan(4)
-      lab.node('n1').crash()
-      lab.pool = []
-      const since = lab.now
-      const leads = (id: string): boolean => lab.node(id).role?.role === 'leader'
-      while (!leads('n2') && !leads('n3') && lab.now - since < 10_000) {
-        lab.tick(25, ['n2', 'n3'])
-        for (const packet of said) lab.deliver(packet)
-        lab.flow(among('n2', 'n3'))
-      }
-      expect(lab.now - since).toBeLessThanOrEqual(electionMsMax * 2)
-    },
-  )
+  test.each(['heartbeat', 'append', 'commit'] as const)('a repeated %s of a dead leader does not prevent an election', (kind) => {
+    const lab = new Lab()
+    lab.elect('n1')
+    const said: Packet[] = []
+    for (let turn = 0; turn < 20; turn++) {
+      lab.node('n1').offer(value(`v${turn}`))
+      lab.tick(25)
+      lab.flow((packet) => {
+        if (packet.from === 'n1' && packet.message.kind === kind) said.push(packet)
+        return true
+      })
+    }
+    expect(said.length).toBeGreaterThan(4)
+    lab.node('n1').crash()
+    lab.pool = []
+    const since = lab.now
+    const leads = (id: string): boolean => lab.node(id).role?.role === 'leader'
+    while (!leads('n2') && !leads('n3') && lab.now - since < 10_000) {
+      lab.tick(25, ['n2', 'n3'])
+      for (const packet of said) lab.deliver(packet)
+      lab.flow(among('n2', 'n3'))
+    }
+    expect(lab.now - since).toBeLessThanOrEqual(electionMsMax * 2)
+  })
 
   test('an acknowledgement from an earlier term, or a vote in an earlier election, is not counted', () => {
     const lab = new Lab()
@@ -312,7 +309,16 @@ describe('bug 22: partial connectivity', () => {
       world.run(10_000)
       expect(leads(world, others)).toBe(true)
       expect(world.node(leader).role?.role).toBe('follower')
+      // A node with a working disk would stand for election once it hears from no leader.
+      let stands = false
+      world.drop = ({ from, to, message }) => {
+        stands ||= from === leader && message.kind === 'requestVote'
+        return to === leader
+      }
+      expect(world.run(electionMsMax * 2, () => stands)).toBe(false)
       world.unstall(leader)
+      expect(world.run(electionMsMax * 2, () => stands)).toBe(true)
+      world.drop = () => false
       expect(world.run(5_000, () => world.node(leader).delivered === world.oracle.deliveredHigh)).toBe(true)
     },
   )

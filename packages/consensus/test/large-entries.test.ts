@@ -93,6 +93,7 @@ describe('a large entry', () => {
     for (let times = 0; times < 2; times++) void n1.offer(large)
     expect(await rig.scheduler.runUntil(() => rig.entries.length === 6, 10_000)).toBe(true)
     expect(rig.entries.every(isLarge)).toBe(true)
+    expect(rig.beatsLateMs.length).toBeGreaterThan(40)
     expect(Math.max(...rig.beatsLateMs)).toBeLessThan(300)
     // Each part of the entry was sent once to each of the two peers.
     expect(n1.counters()['entryPartsSent']).toBe((2 * large.length) / (128 * 1024))
@@ -105,6 +106,7 @@ describe('a large entry', () => {
     const length = 1.25 * 1024 * 1024
     for (let at = 0; at < 4; at++) void n1.offer(large.subarray(at, at + length))
     expect(await rig.scheduler.runUntil(() => rig.entries.length === 4, 5_000)).toBe(true)
+    expect(rig.beatsLateMs.length).toBeGreaterThan(40)
     expect(Math.max(...rig.beatsLateMs)).toBeLessThan(800)
     expect(n1.counters()['entryPartsSent']).toBe((4 * length) / (128 * 1024))
   })

@@ -60,7 +60,7 @@ describe('by size', () => {
     expect(isAccepted(quorums)).toBe(first + second > count)
   })
 
-  test('empty, unreachable and fractional quorums are refused', () => {
+  test('empty and unreachable quorums are refused, and so is a fractional size that is too small', () => {
     expect(() => bySize(names(3), 0, 3).check()).toThrow(QuorumError)
     expect(() => bySize(names(3), 3, 0).check()).toThrow(QuorumError)
     expect(() => bySize(names(3), 4, 2).check()).toThrow(QuorumError)
@@ -68,7 +68,7 @@ describe('by size', () => {
     expect(() => bySize(names(4), 1.5, 2).check()).toThrow(QuorumError)
   })
 
-  test('non-members do not count, and no member counts twice', () => {
+  test('non-members do not count', () => {
     const quorums = majority(['a', 'b', 'c'])
     expect(quorums.phase1(new Set(['a', 'x', 'y', 'z']))).toBe(false)
     expect(quorums.phase1(new Set(['a', 'b']))).toBe(true)

@@ -19,7 +19,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 const text = fc.string({ unit: 'binary', maxLength: 60 })
-const bytes = fc.uint8Array({ maxLength: 200 })
+const bytes = fc.uint8Array({ maxLength: 200, size: 'max' })
 const uuid = fc.uint8Array({ minLength: 16, maxLength: 16 })
 const event: fc.Arbitrary<EventToRecord> = fc
   .record(
@@ -125,7 +125,7 @@ describe('a malformed record', () => {
 
   test.each<[string, Uint8Array]>([
     ['of another version', record.with(0, 2)],
-    ['with a flag that does not exist', record.with(25, 16)],
+    ['with a flag that does not exist', record.with(25, record[25]! | 64)],
     ['with a content type for missing metadata', record.with(25, 4)],
     ['with a flag for a missing content type', record.with(25, 3)],
     ['with metadata but no metadata flag', record.with(25, 0)],

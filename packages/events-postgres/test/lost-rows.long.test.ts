@@ -77,7 +77,7 @@ test('restoring a snapshot clears known damage, and rows that are lost later are
   await expect(open()).rejects.toMatchObject(damageIn('cells'))
 })
 
-test('a read side that has lost its mark is damaged, and the error advises renaming it, which can be undone', async () => {
+test('a read side that has lost its mark is damaged, and opens empty once it is renamed as the error advises', async () => {
   const { open, sql } = await filled()
   await sql('delete from synod_events.mark')
   await expect(open()).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('rename its read side') as string })

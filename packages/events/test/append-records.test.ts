@@ -45,8 +45,8 @@ describe('records that the caller encoded', () => {
 
   test('are refused if two of them have the same id in one stream, but not if only the hashes of their ids are the same', async () => {
     const { store } = await openNode()
-    // These two ids have the same hash. For them, the hash is (31 × the third 32-bit word) xor the fourth word.
-    const [one, other] = [Uint8Array.from({ length: 16, 11: 1, 15: 31 }), Uint8Array.from({ length: 16, 11: 2, 15: 62 })]
+    // These two ids have the same hash with every odd factor, because the top bits of two 32-bit words cancel out.
+    const [one, other] = [Uint8Array.from({ length: 16, 15: 1 }), Uint8Array.from({ length: 16, 8: 0x80, 12: 0x80, 15: 1 })]
     const append = (...streams: readonly (readonly [string, Uint8Array])[]): Promise<unknown> =>
       store.append({ writes: streams.map(([stream, id]) => ({ stream, records: [record({}, id)] })) })
     expect(await append(['a', one], ['a', other], ['b', one])).toMatchObject({ position: 3 })
@@ -118,7 +118,8 @@ test.each<[string, (bytes: Uint8Array) => Uint8Array]>([
   ['a byte too few', (bytes) => bytes.subarray(0, -1)],
   ['a byte too many', (bytes) => Uint8Array.of(...bytes, 0)],
   ['another version', (bytes) => bytes.with(0, 2)],
-  ['another content', (bytes) => bytes.with(recordTypeAt - 1, 8)],
+  ['a flag for a missing principal', (bytes) => bytes.with(recordTypeAt - 1, 8)],
+  ['a flag that does not exist', (bytes) => bytes.with(recordTypeAt - 1, 64)],
   ['a type that is not UTF-8', (bytes) => bytes.with(recordTypeAt + 4, 0xff)],
 ])('an invalid record is refused: %s', async (_, spoil) => {
   const { store, machine } = await openNode()

@@ -404,8 +404,9 @@ describe('invalid requests are refused before they are proposed', () => {
       'too_large',
     ],
   ])('%s', async (_, request, code) => {
-    const { store } = await openNode()
+    const { store, log } = await openNode()
     await expect(store.append(toRequest({ writes: [write('a')], ...request }))).rejects.toMatchObject({ code })
+    expect(log.slots).toHaveLength(0)
     expect(store.position()).toBe(0)
   })
 })

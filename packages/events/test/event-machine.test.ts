@@ -7,6 +7,7 @@ import { appendVerdicts } from '../src/machine/verdict.ts'
 import { appendEvents, event, openNode, uuid } from './node.ts'
 
 const nothing = new Uint8Array()
+const validRecord = encodeRecord(event('T'), parseUuid(uuid(1))!, 0)
 
 function applyOne(
   machine: ReturnType<typeof createEventMachine>,
@@ -36,12 +37,12 @@ describe('the machine', () => {
 
   test.each([
     ['no body after the kind', Uint8Array.of(1), []],
-    ['an unknown part', Uint8Array.of(1, 16, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1), [nothing]],
-    ['an empty list of checks', Uint8Array.of(1, 1, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1, 0, 0), [nothing]],
+    ['an unknown part', Uint8Array.of(1, 16, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1), [validRecord]],
+    ['an empty list of checks', Uint8Array.of(1, 1, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1, 0, 0), [validRecord]],
     ['a body cut short', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 9, 97), []],
     ['no writes', Uint8Array.of(1, 0, 0, 0), []],
-    ['an unknown kind of expectation', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 9, 0, 0, 0, 1), [nothing]],
-    ['more events than blobs', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 2), [nothing]],
+    ['an unknown kind of expectation', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 9, 0, 0, 0, 1), [validRecord]],
+    ['more events than blobs', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 2), [validRecord]],
     ['an invalid event', Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1), [new Uint8Array(60)]],
   ])('answers %s with a verdict of malformed, and continues', async (_, body, blobs) => {
     const machine = createEventMachine({ readSide: memoryReadSide() })

@@ -64,7 +64,7 @@ const machine = fc.record({
 test('the store behaves like the model', async () => {
   await fc.assert(
     fc.asyncProperty(
-      fc.array(step, { minLength: 5, maxLength: 60 }),
+      fc.array(step, { minLength: 5, maxLength: 60, size: 'max' }),
       machine,
       fc.constantFrom(1, 3, 512),
       async (steps, machineLimits, subscriptionPageEventsMax) => {

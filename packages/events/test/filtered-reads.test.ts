@@ -110,7 +110,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 test('reads return the same events as the model', async () => {
   await fc.assert(
     fc.asyncProperty(
-      fc.array(step, { minLength: 5, maxLength: 40 }),
+      fc.array(step, { minLength: 5, maxLength: 40, size: 'max' }),
       fc.record({
         tailBytesMax: fc.constantFrom(1, 600, 100_000),
         flushEventsMax: fc.constantFrom(1, 5, 1000),

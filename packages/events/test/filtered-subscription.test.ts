@@ -100,7 +100,7 @@ class Reader {
 test('a filtered subscription delivers the same events as the model under random operations', async () => {
   await fc.assert(
     fc.asyncProperty(
-      fc.array(step, { minLength: 5, maxLength: 40 }),
+      fc.array(step, { minLength: 5, maxLength: 40, size: 'max' }),
       fc.tuple(drawnFilter, drawnFilter, fc.constant<EventFilter>({ items: [{ tags: ['rare'] }] })),
       fc.record({
         tailBytesMax: fc.constantFrom(1, 600, 100_000),

@@ -228,6 +228,7 @@ test.each([1, 2, 3])(
     for (let position = 1; position <= rounds * 300; position++)
       if (!aside.has(position) && !world.acknowledged.has(position)) missing.push(position)
     expect(missing).toEqual([])
+    expect(world.settled.size).toBeGreaterThan(0)
     expect([...aside].filter((position) => world.settled.has(position))).toEqual([])
 
     // Parked events are replayed in order within each stream. This time, the consumer acknowledges everything.

@@ -229,7 +229,7 @@ const step = fc.oneof(
 
 test('groups match the model after every command, repetition, flush and restart', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
+    fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60, size: 'max' }), async (steps) => {
       const replica = new Replica()
       const twin = new Replica()
       const model = new Model()

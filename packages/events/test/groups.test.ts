@@ -733,7 +733,7 @@ describe('a consumer', () => {
     await store.close()
   })
 
-  test('ends with an error if its node has no quorum, and other nodes remove it', async () => {
+  test('ends with an error if its node has no quorum, and is removed once there is a quorum again', async () => {
     const { store, log } = await open({}, { limits: { groupHeartbeatMs: 20, groupNodeSilenceMs: 60 } })
     const reader = new Reader(store)
     await reader.assigned(4)

@@ -24,10 +24,11 @@ class Members {
     throw error
   }
 
-  async open(name: string, store: KeyStore | undefined = memoryKeyStore(), used?: string): Promise<Member> {
+  /** A node whose `store` is null cannot store keys. */
+  async open(name: string, store: KeyStore | null = memoryKeyStore(), used?: string): Promise<Member> {
     const forgotten = new Map<string, { count: number }>()
     const { scheduler, onFailure } = this
-    const member = { keys: new NodeKeys({ store, forgotten, scheduler, onFailure }), forgotten, isDown: false }
+    const member = { keys: new NodeKeys({ store: store ?? undefined, forgotten, scheduler, onFailure }), forgotten, isDown: false }
     this.#members.set(name, member)
     member.keys.connect({
       nodes: () => [...this.#members.keys()].filter((other) => other !== name),
@@ -63,6 +64,7 @@ test('a majority has the keys on disk before they are used', async () => {
   await expect(a.keys.offer(['a', 'b', 'c'])).rejects.toThrow('only 1 of 3 nodes can store the keys')
   b.isDown = false
   const tree = await a.keys.offer(['a', 'b', 'c'])
+  expect([...disks[0]!.keys()]).toEqual([`${tree}-0`])
   expect(disks[0]).toEqual(disks[1])
   // Another node offers its own keys at the same time. The log chooses the first offer.
   const other = await b.keys.offer(['a', 'b', 'c'])
@@ -183,6 +185,8 @@ test('a node that stores no keys offers none, but uses those of the others', asy
   const tree = await a.keys.offer(['a', 'b'])
   b.keys.use(tree)
   expect(b.keys.key('x', 0)).toHaveLength(32)
+  const c = await members.open('c', null, tree)
+  expect(c.keys.key('x', 0)).toEqual(b.keys.key('x', 0))
 })
 
 test('a node whose files are damaged fetches the keys from its peers, instead of treating them as forgotten', async () => {

@@ -25,6 +25,7 @@ describe('a store that closes', () => {
     await acknowledgeOne(node)
     await Promise.all([node.store.close(), node.store.close()])
     expect(node.machine.index.groups.get('g')?.consumers.size).toBe(0)
+    expect(node.machine.index.groups.get('g')?.partition(0).isOpen(1)).toBe(false)
   })
 
   test('refuses a subscription that begins while its consumers are leaving', async () => {

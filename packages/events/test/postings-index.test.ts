@@ -29,7 +29,7 @@ const step = fc.oneof(
 
 test('every added posting is either flushed or in memory, exactly once', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 80 }), async (steps) => {
+    fc.asyncProperty(fc.array(step, { maxLength: 80, size: 'max' }), async (steps) => {
       const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5))
       // Each stream remembers where the postings of its category are. To test this, several streams share a category.
       const streams = Array.from({ length: 6 }, (_, at) => new StreamState(`s${at % 2}-${at}`))

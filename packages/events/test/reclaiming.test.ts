@@ -7,7 +7,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import type { StoredRecord, StreamMetadata } from '@synod/event-record'
 import { StoreError } from '@synod/log'
 import { visibleParts } from '../src/reclaim/visible-parts.ts'
-import { appendEvents, event, openNode, take } from './node.ts'
+import { appendEvents, event, eventsOf, openNode, take } from './node.ts'
 import { freshRemains, ReclaimingNode, type NodeRemains } from './reclaiming-node.ts'
 
 const nodes: ReclaimingNode[] = []
@@ -93,6 +93,10 @@ test('a deleted stream is reclaimed completely, and its revisions continue', asy
   await append(node, 'other', 60)
   await node.store.retention.delete('gone', {})
   await node.reclaimAll()
+  // These pieces hold only events of the deleted stream.
+  const firstOfOther = node.remains.storage.slots[60]!.slot
+  const pieces = node.logStore.pieces(1, 1000).filter(({ to }) => to < firstOfOther)
+  expect(new Set(pieces.map(({ keptBytes }) => keptBytes))).toEqual(new Set([0]))
   await append(node, 'gone', 2)
   expect(await revisions(node, 'gone')).toEqual([60, 61])
   expect(await revisions(node, 'other')).toEqual(range(0, 59))
@@ -140,32 +144,37 @@ test('readers see no gap meanwhile, and no hidden event comes back', async () =>
 
 test('a subscription passes over reclaimed events, and continues', async () => {
   const node = await start()
-  await append(node, 's', 80)
-  await append(node, 't', 20)
+  await append(node, 's', 1)
   const messages = node.store.subscribe({})[Symbol.asyncIterator]()
   expect((await messages.next()).value).toMatchObject({ kind: 'events' })
+  // These events are appended after the first page was read, so the subscription does not have them in memory.
+  await append(node, 's', 79)
+  await append(node, 't', 20)
   await node.store.retention.setMetadata('s', { maxCount: 5 })
   await node.reclaimAll()
-  const rest = await take({ [Symbol.asyncIterator]: () => messages }, (message) => message.kind === 'caughtUp')
-  const streams = rest.flatMap((message) => (message.kind === 'events' ? message.events : []))
+  const rest = await take({ [Symbol.asyncIterator]: () => messages }, (message) => eventsOf([message]).at(-1)?.position === 100)
+  const streams = eventsOf(rest)
   expect(streams.filter(({ stream }) => stream === 't').length).toBe(20)
-  expect(streams.filter(({ stream }) => stream === 's').at(-1)?.revision).toBe(79)
+  expect(streams.filter(({ stream }) => stream === 's').map(({ revision }) => revision)).toEqual(range(75, 79))
 })
 
 test('a failure in one piece is reported, and does not affect the others', async () => {
   const node = await start()
+  // The reclaimer has to copy this visible event out of the first piece, and then finds that its slot is damaged.
+  await append(node, 'first', 1)
   await append(node, 's', 60)
   await append(node, 't', 60)
   await node.machine.flush()
   await node.storeSlots()
   const [first] = node.logStore.pieces(1, 1000)
-  node.remains.disk.damage(1, first!.from + 1)
-  await append(node, 'first', 1)
-  await node.store.retention.setMetadata('s', { truncateBefore: 1 })
+  node.remains.disk.damage(1, first!.from)
+  await node.store.retention.setMetadata('s', { truncateBefore: 55 })
   await node.store.retention.setMetadata('t', { truncateBefore: 55 })
   await node.reclaimAll()
   expect(node.logStore.pieces(1, 1000).some(({ keptBytes }) => keptBytes !== undefined)).toBe(true)
-  await vi.waitFor(() => expect(node.passes).toBeGreaterThan(0), 10_000)
+  expect(node.passes).toBeGreaterThan(0)
+  expect(node.logStore.pieces(1, 1000)[0]).toEqual(first)
+  expect(node.warnings[0]).toMatch(/^space could not be reclaimed.*slot 1 of epoch 1 fails its checksum/)
 })
 
 test('a piece that waits for its repair does not keep the later pieces from being reclaimed', async () => {

@@ -1,5 +1,5 @@
 import { serialize } from 'node:v8'
-import { decodeRecord, encodeRecord, parseUuid } from '@synod/event-record'
+import { decodeRecord, encodeRecord, parseUuid, withEncryptedData } from '@synod/event-record'
 import { createEventMachine, memoryKeyStore, type OpenedEventStore } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
 import type { Bytes } from '@synod/codec'
@@ -164,6 +164,11 @@ test('plaintext never gets into the log, and encrypted or forgotten data is not 
   const [forgotten] = await store.readStream('s', local)
   await expect(store.append({ writes: [{ stream: 's', records: [forgotten!.record] }] })).rejects.toMatchObject({
     code: 'invalid_argument',
+  })
+  const encrypted = withEncryptedData(record, 1, () => new Uint8Array(40))
+  await expect(store.append({ writes: [{ stream: 's', records: [encrypted] }] })).rejects.toMatchObject({
+    code: 'invalid_argument',
+    message: expect.stringContaining('has no readable data') as string,
   })
   const body = encodeAppendCommand({ writes: [{ stream: 's', expected: 'any', count: 1 }] })
   expect(await log.propose({ version: 1, principal: '', body, blobs: [record] })).toMatchObject({ output: { kind: 'malformed' } })

@@ -27,6 +27,7 @@ describe('a reader that limits the size of messages', () => {
   test('gets messages that end with the event that reaches the limit', async () => {
     const node = await nodeWith(20)
     const messages = await take(node.store.subscribe({ room: () => 400 }), isCaughtUp)
+    expect(messages.length).toBeGreaterThan(3)
     for (const message of messages.slice(0, -2)) {
       if (message.kind !== 'events') continue
       const sizes = message.events.map(({ record }) => record.length)

@@ -232,10 +232,12 @@ describe('a subscription', () => {
     const node = await openNode()
     const aborting = new AbortController()
     const counts = new Map<number, number>()
+    const tickets = vi.spyOn(node.machine.index.wakeups, 'ticket')
     const all = Array.from({ length: 1000 }, async (_, at) => {
       for await (const message of node.store.subscribe({ stream: `s${at}`, signal: aborting.signal }))
         counts.set(at, (counts.get(at) ?? 0) + (message.kind === 'events' ? message.events.length : 0))
     })
+    while (tickets.mock.calls.length < 1000) await turns()
     await append(node, 's7', 3)
     const last = take(node.store.subscribe({ stream: 's8' }), ({ kind }) => kind === 'events')
     await append(node, 's8', 1)
@@ -250,5 +252,8 @@ describe('a subscription', () => {
     aborting.abort()
     await Promise.all(all)
     expect(woken()).toEqual(expected)
+    // A ticket has a position only if it has fired.
+    const hasFired = tickets.mock.results.map((result) => result.type === 'return' && result.value.position !== undefined)
+    expect(new Set(tickets.mock.calls.filter((_, at) => hasFired[at]).map(([{ stream }]) => stream))).toEqual(new Set(['s7', 's8']))
   })
 })

@@ -107,7 +107,9 @@ it('a disk that fills up during the last write of a new file does not make the j
     await this.truncate(4096)
     return { bytesWritten: 4096, buffer }
   })
-  await (await open(undefined)).close().finally(() => short.mockRestore())
+  onTestFinished(() => short.mockRestore())
+  await (await open(undefined)).close()
+  expect(short).toHaveBeenCalled()
   const again = journaledLogStore(database.store(), { folder })
   stores.push(again)
   expect((await again.open('n1')).setBack).toBeUndefined()

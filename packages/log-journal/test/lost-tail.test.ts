@@ -111,10 +111,17 @@ describe('a database that has lost its last commits', () => {
     expect(opened).toHaveResolvedWith(expect.objectContaining({ boot: 4 }))
   })
 
-  it('is set back if the journal is gone or has been replaced', async () => {
+  it.for(['is gone', 'has been replaced by that of another database'])('is set back if the journal %s', async (how) => {
     await writeAndDie(1, 20)
     await Promise.all(stores.splice(0).map((store) => store.close()))
     await rm(folder, { recursive: true })
+    if (how !== 'is gone') {
+      const right = database
+      database = new StoreWithHistory(genesis)
+      await writeAndDie(1, 25)
+      await stores.pop()!.close()
+      database = right
+    }
     expect((await open()).recovered.setBack).toMatch(/journal .* is gone/)
   })
 

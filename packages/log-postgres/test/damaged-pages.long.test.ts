@@ -76,7 +76,7 @@ it('a write succeeds although it finds a damaged page', async () => {
   await store.close()
 }, 60_000)
 
-it('a vote is lost if its bytes have changed and Postgres has no checksums', async () => {
+it('a vote that fails its checksum is dropped, and the store is set back', async () => {
   await using database = await testDatabase()
   const { connectionString } = database
   const store = postgresLogStore({ connectionString })

@@ -47,6 +47,6 @@ it('an entry is written in full if its next header is in the same transaction', 
     { ...slot, header: first, entry },
     { ...slot, header: second, entry, isEntryThere: true },
   ])
-  for await (const batch of store.read(1, 1, 1)) expect(batch).toEqual([{ index: 1, header: second, entry: new Uint8Array(entry) }])
+  expect(await Array.fromAsync(store.read(1, 1, 1))).toEqual([[{ index: 1, header: second, entry: new Uint8Array(entry) }]])
   await store.close()
 })

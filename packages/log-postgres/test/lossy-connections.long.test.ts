@@ -35,12 +35,14 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
   const [random, faultRandom] = [seededIntegers(seed), seededIntegers(-seed)]
   await using database = await testDatabase()
   let isLossy = false
+  let faultCount = 0
   let delivery: NodeJS.Timeout | undefined
   const proxy = await postgresProxy(database, (message) => {
     const text = message.toString('latin1')
     // Only statements get faults. Statements that make a change final get faults more often.
     if (!isLossy || !/^[QPB]/.test(text) || faultRandom(text.includes('commit\0') || text.includes('delete') ? 4 : 100) > 0)
       return undefined
+    faultCount++
     const fault = faults[faultRandom(faults.length)]
     if (fault === 'lateStatement') {
       clearTimeout(delivery)
@@ -114,6 +116,7 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
     await kinds[random(kinds.length)]!()
     await check()
   }
+  expect(faultCount).toBeGreaterThan(0)
   isLossy = false
   await proxy.deliverLate()
   await reopen()

@@ -79,19 +79,6 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(2))
   })
 
-  it('leaves the writer connected if it was a repair that never reached the server', async () => {
-    await openStore()
-    await store.write([{ op: 'decidedThrough', epoch: 1, index: 1 }])
-    const other = new URL(database.connectionString)
-    const name = other.pathname.slice(1)
-    other.pathname = '/postgres'
-    await run(other.href, `alter database "${name}" allow_connections false`)
-    const copy = { index: 1, header: new Uint8Array(0), entry: Buffer.from('entry 1') }
-    await expect(store.repair(1, [copy])).rejects.toMatchObject({ code: 'unavailable' })
-    await store.write([slot(2)])
-    expect(store.counters()).toMatchObject({ reconnects: 0 })
-  })
-
   it.each(['lostStatement', 'lostAnswer'] as const)('stores reclaimed slots from a peer only once (%s)', async (fault) => {
     await openStore()
     await store.write([slot(5)])
@@ -183,10 +170,15 @@ describe('a write whose answer was lost', () => {
     await other.close()
   })
 
-  it('does not blame another process if the database has lost the latest boot number', async () => {
+  it.each([
+    ['does not blame another process if the database has lost the latest boot number', true],
+    ['is not needed to notice that the database has lost the latest boot number', false],
+  ])('%s', async (_, isLost) => {
     await openStore()
     await run(database.connectionString, 'update synod_log.fence set boot = boot - 1')
+    if (isLost) proxy.arm({ fault: 'lostStatement', ...write })
     await expect(store.write([slot(2)])).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('has lost data') })
+    expect(proxy.armed()).toBe(0)
   })
 
   it('kills the store as unavailable if the server does not come back', async () => {
@@ -223,6 +215,23 @@ describe('a write whose answer was lost', () => {
     await expect(store.write([slot(3)])).rejects.toMatchObject({ code: 'damaged' })
     await expect(store.write([slot(3)])).rejects.toMatchObject({ code: 'damaged' })
   })
+})
+
+it('a repair that cannot open its own connection leaves the writer connected', async () => {
+  await using database = await testDatabase()
+  const store = postgresLogStore({ connectionString: database.connectionString })
+  onTestFinished(() => store.close())
+  await store.open('n1')
+  await store.write([slot(1)])
+  await store.write([{ op: 'decidedThrough', epoch: 1, index: 1 }])
+  const other = new URL(database.connectionString)
+  const name = other.pathname.slice(1)
+  other.pathname = '/postgres'
+  await run(other.href, `alter database "${name}" allow_connections false`)
+  const copy = { index: 1, header: new Uint8Array(0), entry: Buffer.from('entry 1') }
+  await expect(store.repair(1, [copy])).rejects.toMatchObject({ code: 'unavailable' })
+  await store.write([slot(2)])
+  expect(store.counters()).toMatchObject({ reconnects: 0 })
 })
 
 describe('a failover to a standby that lacks the last commit', () => {

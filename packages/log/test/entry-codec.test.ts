@@ -47,9 +47,9 @@ describe('the encoding of an entry', () => {
     )
   })
 
-  it('random bytes are rejected with a MalformedError', () => {
+  it('causes no error other than a MalformedError if the bytes are random', () => {
     fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), (random) => {
+      fc.property(fc.uint8Array({ maxLength: 200, size: 'max' }), (random) => {
         try {
           decodeEntry(random)
         } catch (error) {

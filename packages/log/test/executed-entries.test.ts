@@ -65,7 +65,7 @@ describe('an entry', () => {
     expect(await executed(numbers.map((number) => entry({ number })))).toEqual([3, 1, 5, 4, 2, 6].map((number) => `n2 1/${number}`))
   })
 
-  it('is never executed if more than 64 later ones are missing too', async () => {
+  it('is never executed if 64 later ones are missing too', async () => {
     expect(await executed([1, 67, 2, 3, 66].map((number) => entry({ number })))).toEqual(['n2 1/1', 'n2 1/67', 'n2 1/3', 'n2 1/66'])
   })
 

@@ -151,6 +151,7 @@ it('a lost page is requested again from the same peer, so that the pages that ha
     asked.add(peer)
     return decodeRequest(request).kind === 'machine' && ++pages === 1 ? Promise.reject(new Error('lost')) : able.answer(request)
   })
+  expect(pages).toBe(2)
   expect(asked).toEqual(new Set(['n2']))
   expectInstalled(recovered)
 })

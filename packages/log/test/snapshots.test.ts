@@ -646,6 +646,7 @@ it('a backup keeps the snapshot alive while it looks for old pages on a slow dis
       return answer(request)
     },
   })
+  expect(idleMsMax).toBeGreaterThan(0)
   expect(idleMsMax).toBeLessThan(600_000)
 })
 

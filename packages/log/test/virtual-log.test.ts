@@ -265,8 +265,13 @@ describe('the log', () => {
   it('refuses a configuration that no node could read from the seal', async () => {
     const sequencer = new Sequencer()
     const { log, failures } = await start(sequencer, emptyDisks())
-    const changing = log.reconfigure({ kind: 'add', node: 'n1', address: 'n1', url: `http://n1/${'x'.repeat(65_536)}` })
-    await expect(changing).rejects.toMatchObject({ code: 'refused' })
+    const changing = log.reconfigure({
+      kind: 'switch',
+      protocol: 'another',
+      protocolOptions: JSON.stringify({ note: 'x'.repeat(65_536) }),
+      acceptDurability: 'external',
+    })
+    await expect(changing).rejects.toMatchObject({ code: 'refused', message: expect.stringContaining('too long') as string })
     expect(failures).toEqual([])
     expect(sequencer.entries).toEqual([])
   })
@@ -284,7 +289,10 @@ describe('the log', () => {
       open.push(await openVirtualLog({ self, peers, store, machine, transport, loadLoglet, onFailure: () => {} }))
     }
     machines[0]!.answer(() => Promise.reject(new Error(`x${'😀'.repeat(1000)}`)))
-    await expect(machines[1]!.ask('n1', new Uint8Array(0), 3000)).rejects.toMatchObject({ code: 'refused' })
+    await expect(machines[1]!.ask('n1', new Uint8Array(0), 3000)).rejects.toMatchObject({
+      code: 'refused',
+      message: expect.stringContaining('x😀😀') as string,
+    })
   })
 
   it('asks again if it cannot read the answer of another founder', async () => {
@@ -335,6 +343,8 @@ describe('the log', () => {
     const { log } = await start(new Sequencer(), disks, { cluster: '00'.repeat(16) })
     expect(log.status()).toMatchObject({ state: 'foreign', why: expect.stringMatching(/belongs to cluster cdcd/) as string })
     await expect(log.read()).rejects.toMatchObject({ code: 'unavailable' })
+    // This is the first boot, so the node has not even opened the store.
+    expect(await memoryLogStore(disks.log).open('n1')).toEqual({ boot: 1, genesis, epochs: [] })
   })
 
   it('returns entries and parts of them', async () => {

@@ -71,6 +71,7 @@ test('with certificates, nobody else can send, read, change or repeat a message'
   n2.onFrame((_, frame) => heard.push(new TextDecoder().decode(frame)))
   n1.send('n2', secret)
   await vi.waitFor(() => expect(heard).toContain('a frame with a secret'), 5000)
+  await stranger.flush()
   listening.unsubscribe()
   expect(overheard.length).toBeGreaterThan(3)
   for (const message of overheard) expect(Buffer.from(message).includes(secret)).toBe(false)
@@ -81,7 +82,10 @@ test('with certificates, nobody else can send, read, change or repeat a message'
   for (const message of [...overheard, ...changed, ...forged]) stranger.publish(subject, message)
   await counted(n2, { messagesUnproven: messagesUnproven! + forged.length + 1 })
   await stranger.flush()
-  expect(n2.counters()).toMatchObject({ framesReceived, linksClosed: 0 })
+  // Once this frame has arrived, n2 has handled all messages of the stranger. It must be the only new frame.
+  n1.send('n2', new TextEncoder().encode('the last frame'))
+  await vi.waitFor(() => expect(heard).toContain('the last frame'), 10_000)
+  expect(n2.counters()).toMatchObject({ framesReceived: framesReceived! + 1, linksClosed: 0 })
   expect(warned).toEqual([expect.stringMatching(/n2 gets messages on .* that do not prove that n1 has sent them: turn on tls/)])
 })
 

@@ -1,6 +1,6 @@
 // Tests the decoder directly, because sending hundreds of thousands of hostile messages through a server would take
 // minutes.
-import { MalformedError, seededIntegers } from '@synod/codec'
+import { bytesEqual, MalformedError, seededIntegers } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
 import {
   decodeMessage,
@@ -115,10 +115,7 @@ function memory(): number {
   return heapUsed + arrayBuffers
 }
 
+/** Whether the bytes are the message with `frames`, cut off at a frame boundary. */
 function isWholeFrames(bytes: Uint8Array): boolean {
-  try {
-    return decodeMessage(bytes).kind === 'frames'
-  } catch {
-    return false // it is malformed, as the test expects
-  }
+  return frames.some((_, count) => bytesEqual(bytes, encodeFrames(head, frames.slice(0, count))))
 }

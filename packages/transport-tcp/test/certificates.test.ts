@@ -1,5 +1,6 @@
 // Tests which senders a node accepts frames from when nodes have certificates. In these tests, a stranger uses the
 // address of a member that is down.
+import { X509Certificate } from 'node:crypto'
 import dns from 'node:dns'
 import { once } from 'node:events'
 import { connect } from 'node:net'
@@ -174,6 +175,11 @@ test('certificates are renewed without losing a link, and new connections use th
   n1.connect('n2', [nodes.addresses.get('n2')!])
   await echoed(n1, 'n2')
   expect(n2.counters()).toMatchObject({ strangersMalformed: 0 })
+  const socket = connectTls({ host: '127.0.0.1', port: nodes.portOf('n2'), ...files.n1.current() })
+  await once(socket, 'secureConnect')
+  const presented = socket.getPeerX509Certificate()?.fingerprint256
+  socket.destroy()
+  expect(presented).toBe(new X509Certificate(files.n2.current().cert).fingerprint256)
 })
 
 test('nobody can resume an earlier connection, because its certificate may have expired since', async () => {

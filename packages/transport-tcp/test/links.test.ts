@@ -95,6 +95,8 @@ describe('a link that stops answering', () => {
     n2.onFrame((from, frame) => n2.send(from, frame))
     await echoed(n1, 'n2')
     await echoed(n1, 'n2')
+    // n2 stops sending frames back, so that they flow in one direction only.
+    n2.onFrame(() => {})
     const sent = performance.now()
     while (performance.now() - sent < 1500) {
       n1.send('n2', new Uint8Array(200_000))
@@ -141,8 +143,13 @@ describe('addresses', () => {
     const web = createServer((socket) => socket.on('error', () => {}).end('HTTP/1.1 400 Bad Request\r\n\r\n'))
     web.listen(nodes.portOf('n2'), '127.0.0.1')
     await once(web, 'listening')
+    // The test removes the random part of the pauses, and reads their lengths from the timers that n1 sets.
+    using _random = vi.spyOn(Math, 'random').mockReturnValue(0)
+    using timers = vi.spyOn(globalThis, 'setTimeout')
     const n1 = await nodes.open('n1', { warn: (message) => warned.push(message) })
-    await counted(n1, { dialsRejected: 2 })
+    await counted(n1, { dialsRejected: 2, dialsFailed: 3 })
+    const pauses = timers.mock.calls.map(([, ms = 0]) => ms).filter((ms) => ms > 0 && ms < 1000)
+    expect(pauses.slice(0, 3)).toEqual([25, 50, 100])
     expect(warned).toHaveLength(1)
     expect(warned[0]).toMatch(/not the greeting of a Synod node/)
     web.close()

@@ -126,7 +126,7 @@ describe('a stranger', () => {
     expect(strangersEvicted! + strangersLate!).toBe(3000)
   })
 
-  test('with connections from one port to two addresses of a node is disconnected from both after a time limit', async () => {
+  test('that connects from one port to two addresses of a node and closes one connection loses the other after a time limit', async () => {
     await nodes.open('spare', { options: { listenHost: '0.0.0.0', greetingMsMax: 500 } })
     const [address] = await freeAddresses(1)
     const from = { localAddress: '127.0.0.1', localPort: Number(address!.split(':')[1]), port: nodes.portOf('spare') }

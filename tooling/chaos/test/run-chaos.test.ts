@@ -37,8 +37,8 @@ afterEach(() => {
 })
 
 /** Runs for a virtual minute. */
-function run(faults: ChaosOptions['faults']): Promise<ChaosResult> {
-  const options = { folder, faults, milliseconds: 60_000, seed: '1', report: () => {}, signal: new AbortController().signal }
+function run(faults: ChaosOptions['faults'], seed = '1'): Promise<ChaosResult> {
+  const options = { folder, faults, milliseconds: 60_000, seed, report: () => {}, signal: new AbortController().signal }
   return runChaos(options as unknown as ChaosOptions)
 }
 
@@ -55,15 +55,18 @@ test('a run fails if the nodes serve but acknowledge no append after a fault', a
 
 test('the seed decides the order of the faults, however many random numbers a fault draws', async () => {
   history.acknowledged.push({ called: Infinity, at: 0 })
-  const orderWith = async (draws: number): Promise<string[]> => {
+  const orderWith = async (draws: number, seed: string): Promise<string[]> => {
     const faults: ChaosOptions['faults'] = ['a', 'b', 'c'].map((name) => ({
       name,
       does: '',
       run: ({ random }) => Promise.resolve(void Array.from({ length: draws }, () => random.unit())),
     }))
-    return (await run(faults)).injected.slice(0, 15).map(({ fault }) => fault)
+    return (await run(faults, seed)).injected.slice(0, 15).map(({ fault }) => fault)
   }
-  expect(await orderWith(1)).toEqual(await orderWith(2))
+  const order = await orderWith(1, '1')
+  expect(order).toHaveLength(15)
+  expect(await orderWith(2, '1')).toEqual(order)
+  expect(await orderWith(1, '2')).not.toEqual(order)
 })
 
 test('a run whose checks throw stops the nodes, and reports the violations found so far', async () => {

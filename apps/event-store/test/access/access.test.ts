@@ -89,7 +89,10 @@ test('each way to authenticate has its own header, because Java’s HttpClient r
 test('a client connection without a credential is closed with the reason', async () => {
   const client = await FrameClient.connect(node.port, { reads: false })
   client.webSocket.resume()
-  expect(await client.closed).toMatchObject({ code: unauthenticatedCode })
+  expect(await client.closed).toMatchObject({
+    code: unauthenticatedCode,
+    reason: expect.stringContaining('requires authentication') as string,
+  })
   const known = await FrameClient.connect(node.port, { token: 'of-orders' })
   known.send(call(1, 'streamInfo', { stream: 'invoice-1', consistency: 'local' }))
   expect(await known.next('refused')).toMatchObject({ code: 'forbidden' })
@@ -140,6 +143,9 @@ test('revoking a token closes the connection that uses it, without a restart of 
     10_000,
   )
   expect(await ask(`${node.url}/events`, { headers: bearer('of-orders') })).toMatchObject({ status: 401 })
+  // The connection that uses another token stays open.
+  other.send({ kind: 'ping' })
+  await other.next('pong')
   await other.close()
 })
 

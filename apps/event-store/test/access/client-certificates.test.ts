@@ -75,5 +75,8 @@ test('a certificate is refused if it is missing, has an unknown name, is from an
 test('a node does not ask for certificates unless its config says so', async () => {
   await using other = await openSoloNode({ accessFile, certificates: certificates.of('n1') })
   const certificate = await shown('order service')
-  expect(await asked('/events', { ...certificate, port: other.port })).toMatchObject({ status: 401 })
+  expect(await asked('/events', { ...certificate, port: other.port })).toMatchObject({
+    status: 401,
+    message: expect.stringContaining('requires authentication') as string,
+  })
 })

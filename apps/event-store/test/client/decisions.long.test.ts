@@ -113,12 +113,18 @@ describe('three nodes', { timeout: 120_000 }, () => {
     }
     const options = { concurrencyMax: 4, signal: enough.signal, onFailure }
     const handling = client.groups.handle('seats', handler, options).catch((error: unknown) => error)
-    const leader = await cluster.leader()
     for (let by = 0; by < 20; by++) {
       await Promise.all(streams.map((stream, n) => of(n).append(stream, { type: 'SeatTaken', data: { by } })))
-      if (by === 10) await cluster.kill(leader)
+      if (by !== 10) continue
+      // A consumer prefers a follower. Its request is the only one that stays open.
+      const own = await cluster.until('the node of the consumer', 30_000, () => {
+        const busy = client.status().connections.filter(({ openRequests }) => openRequests > 0)
+        return busy.length === 1 ? busy[0]?.node : undefined
+      })
+      await cluster.kill(own)
     }
     expect(await handling).toBe(enough)
+    expect(client.status().counters.resumptions).toBeGreaterThan(0)
     for (const known of handled.values()) expect(known).toEqual(Array.from({ length: 20 }, (_, n) => n))
     const { parked } = await client.groups.get('seats')
     expect(parked).toBe(0)

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { grant, revoke } from '../../src/command-line/access/access.ts'
+import { hashOfToken } from '../../src/node/access/token.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { runSynodHere } from './run-synod-here.ts'
 import { jsonLines, main, SynodProcess, type SynodResult } from './run-synod.ts'
@@ -142,7 +143,7 @@ test('adding rights, replacing tokens and removing names leaves the rest of the 
   expect(read().names.orders).toMatchObject({ read: ['order-', 'invoice-'], append: ['order-'], monitor: true, requestsPerSecond: 500 })
   expect(read().names.orders!.tokens).toHaveLength(2)
   await access('revoke', 'orders', '--old-tokens')
-  expect(read().names.orders!.tokens).toHaveLength(1)
+  expect(read().names.orders!.tokens).toEqual([hashOfToken(second.out.trim())])
   expect(second.out.trim()).not.toBe(orders)
   expect((await access('list')).out).toBe(
     'admin  1 token  read [""]  append [""]  manage [""]  groups [""]  monitor true  operate true\n' +
@@ -183,7 +184,8 @@ test('the names keep their order, even if they are numbers, because the order de
 
 test('the name __proto__ is refused, because the nodes would ignore it', async () => {
   const before = readFileSync(file, 'utf8')
-  expect(await runSynodHere(['access', 'grant', '__proto__', '--all', '--config', config], [])).toMatchObject({ code: 1, out: '' })
+  const refused = await runSynodHere(['access', 'grant', '__proto__', '--all', '--config', config], [])
+  expect(refused).toMatchObject({ code: 1, out: '', err: expect.stringContaining('would ignore the name __proto__') as string })
   expect(readFileSync(file, 'utf8')).toBe(before)
 })
 

@@ -105,8 +105,9 @@ describe('usage errors', () => {
   })
 
   test('a token that is passed to --token-file by mistake is not printed', async () => {
-    const { err } = await runSynodHere(['status', '--token-file', 'hunter2'.padEnd(43, 'x')], nowhere)
+    const { out, err } = await runSynodHere(['status', '--token-file', 'hunter2'.padEnd(43, 'x')], nowhere)
     expect(err).toMatch(/^error: the token file cannot be read/)
+    expect(out + err).not.toContain('hunter2')
   })
 
   test.each(['read --type a --type b', 'members force n3 --without n1 --without n2', 'read --limit 1 --limit 1 --json --json'])(

@@ -76,6 +76,7 @@ describe('a package named in a configuration', () => {
 test('the error for an unknown option of a consensus package does not repeat its value', async () => {
   const loading = loadLoglet('@synod/consensus-jetstream', '{"url":"nats://ada:hunter2@nats"}', config)
   await expect(loading).rejects.toThrow('does not accept its options: there is no option url')
+  await expect(loading).rejects.toMatchObject({ message: expect.not.stringContaining('hunter2') as string })
 })
 
 test.each(['{ open() {} }', 'async () => ({ open() {} })'])('a consensus package that exports %s is refused', async (value) => {

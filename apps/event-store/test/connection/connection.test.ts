@@ -106,11 +106,15 @@ describe('a malformed frame', () => {
     expect(sent).toBeLessThan(4 * frameBytesMax)
   })
 
-  test('closes the connection if it violates the WebSocket protocol', async () => {
+  test('closes the connection with 1002 if it violates the WebSocket protocol', async () => {
     const socket = await openRaw()
     const before = served.connections().malformedEnded ?? 0
+    let received = ''
+    socket.on('data', (chunk: Buffer) => (received += chunk.toString('hex')))
     socket.write(Uint8Array.of(0xf2, 0x80, 0, 0, 0, 0))
     await once(socket, 'close')
+    // A close frame begins with 0x88, its length and its code. The code 1002 is 0x03ea.
+    expect(received).toMatch(/^(..)*88..03ea/)
     expect(served.connections().malformedEnded).toBe(before + 1)
   })
 
@@ -380,6 +384,7 @@ test('all deadlines share one timer, even if one begins when another ends', () =
   onTestFinished(() => void vi.useRealTimers())
   const deadlines = new Deadlines(100)
   const again = (): void => void deadlines.begin(again)
+  again()
   again()
   vi.advanceTimersByTime(1000)
   expect(vi.getTimerCount()).toBe(1)

@@ -24,10 +24,12 @@ test('an event of the largest size that a cluster can set is appended, read and 
   }
   expect(delivered).toEqual([true])
   await client.groups.put('g')
+  const consumed: boolean[] = []
   for await (const delivery of client.groups.consume('g')) {
-    expect(isWhole(delivery.event.data)).toBe(true)
+    consumed.push(isWhole(delivery.event.data))
     break
   }
+  expect(consumed).toEqual([true])
 })
 
 test('JSON with a million different keys is checked quickly', async () => {

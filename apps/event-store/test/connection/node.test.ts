@@ -85,7 +85,8 @@ describe('an append', () => {
     expect(second).toMatchObject(answer)
     const events = [100, 101].map((id) => ({ id: `00000000-0000-4000-8000-${id.toString(16).padStart(12, '0')}`, type: 'A', data: 1 }))
     const overHttp = await post(`${node.url}/streams/again?expected=noStream`, JSON.stringify(events))
-    expect(overHttp).toMatchObject({ status: 201, body: { revision: 1 } })
+    expect(answer).toMatchObject({ kind: 'appended', revisions: [1] })
+    expect(overHttp).toMatchObject({ status: 201, body: { revision: 1, position: answer.position } })
   })
 
   test.each([

@@ -112,7 +112,7 @@ describe('a read', () => {
     expect(client.messages.map(({ kind }) => kind)).toEqual(['topology', 'pong'])
   })
 
-  test('is refused if it times out, whether or not the store reacts', async () => {
+  test('is refused if it times out, even if the store does not react', async () => {
     served.store.onRead = () => new Promise(() => {})
     client.send(...Array.from({ length: 8 }, (_, at) => read(at + 1)))
     for (let request = 1; request <= 8; request++) expect(await client.next('refused')).toMatchObject({ request, code: 'unavailable' })

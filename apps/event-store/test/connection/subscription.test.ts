@@ -163,6 +163,10 @@ describe('a subscription', () => {
     await client.next('pong')
     expect(client.messages.map(({ kind }) => kind)).toEqual(['topology', 'caughtUp', 'pong'])
     expect(served.connections().subscriptions).toBe(0)
+    // The connection has room for all eight subscriptions again.
+    client.send(...Array.from({ length: 8 }, (_, at) => subscribe(at + 2)))
+    const messages = await client.until((message) => 'request' in message && message.request === 9)
+    expect(messages.at(-1)).toMatchObject({ kind: 'caughtUp' })
   })
 
   test('ends when its client disconnects', async () => {

@@ -10,7 +10,7 @@ let cluster: LocalCluster
 beforeAll(async () => void (cluster = await startCluster({ arguments: ['--no-restart'] })), 120_000)
 afterAll(() => cluster?.remove(), 60_000)
 
-test('a node that missed 50,000 events catches up from its peers while appends continue', { timeout: 180_000 }, async () => {
+test('a node that missed 50,000 events catches up from its peers, and then gets new events', { timeout: 180_000 }, async () => {
   const leader = await cluster.leader()
   const dead = leader === 'n1' ? 'n2' : 'n1'
   await cluster.kill(dead)

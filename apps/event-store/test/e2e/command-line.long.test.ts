@@ -62,6 +62,10 @@ describe('the command line', { timeout: 60_000 }, () => {
     expect(code).toBe(78)
     const init = await run(['init', '--config', join(data, 'nope.json')])
     expect(init.code).toBe(1)
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-invalid-'))
+    writeFileSync(join(folder.path, 'node.json'), '[]')
+    const invalid = await run(['node', '--config', join(folder.path, 'node.json')])
+    expect(invalid).toMatchObject({ code: 78, err: expect.stringContaining('must contain one JSON object') as string })
   })
 
   // On Linux, reading the beginning of /proc/self/mem always fails with EIO.

@@ -62,6 +62,9 @@ test(`${target} events are delivered without gaps`, { timeout: 120_000 + target 
   const seen = connections.map(({ messages }) => messages)
   const caughtUp = seen.filter((messages) => messages.some(({ kind }) => kind === 'caughtUp')).length
   expect(caughtUp).toBeGreaterThan(0)
+  // `followOn` treats every error as a dead node, so check that no filter was refused every time.
+  const served = connections.filter(({ messages }) => messages.length > 0).map(({ filter }) => filter)
+  expect(filters.filter(({ filter }) => !served.includes(filter))).toEqual([])
 
   // No event matches this filter, but the checkpoint must still reach the end.
   const quiet = await open(cluster.url('n1'), 'tags=nobody', undefined, (messages) =>

@@ -33,8 +33,11 @@ test('a fourth node is added, an original one is removed, and both requests can 
     nodes: [{}, {}, {}, { id: 'n4', url, state: 'serving' }],
   })
 
-  const removed = await runSynod(['members', 'remove', 'n3', '--json'], cluster.urls)
-  expect(JSON.parse(removed.out)).toMatchObject({ epoch: 3, members: [{ id: 'n1' }, { id: 'n2' }, { id: 'n4', url }] })
+  const remove = ['members', 'remove', 'n3', '--json']
+  for (const given of [remove, remove]) {
+    const removed = await runSynod(given, cluster.urls)
+    expect(JSON.parse(removed.out)).toMatchObject({ epoch: 3, members: [{ id: 'n1' }, { id: 'n2' }, { id: 'n4', url }] })
+  }
   await cluster.until('n3 to say what it is', 20_000, async () => {
     const answer = await fetch(`${cluster.url('n3')}/health/ready`)
     return answer.status === 503 && /not a member/.test(await answer.text()) ? true : undefined

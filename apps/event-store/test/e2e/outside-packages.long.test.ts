@@ -39,7 +39,7 @@ test('third-party packages can be used with --consensus, --transport and synod s
   })
   cluster = started
   await started.start()
-  expect(await started.describe()).toMatchObject({ protocol: name, mode: 'chair', leader: 'n1', epoch: 1 })
+  expect(await started.describe()).toMatchObject({ protocol: name, mode: 'chair', leader: 'n1', epoch: 1, transport })
   const background = appendInBackground(started, 4, 'outside')
   const more = (count: number): Promise<true> => {
     const enough = background.acknowledged.length + count

@@ -70,7 +70,7 @@ describe('three nodes, some of which are dead, wiped or foreign', { timeout: 120
     requireAcknowledged(await readEverywhere(cluster), acknowledged)
   })
 
-  test('a node with the store of another node or cluster takes no part, says so, and does not change the store', async () => {
+  test('a node with the store of another node or cluster takes no part, and says so', async () => {
     await cluster.stop()
     await using postgres = await startPostgres({ dataDir: join(cluster.data, 'n1', 'postgres') }).then((server) => ({
       ...server,

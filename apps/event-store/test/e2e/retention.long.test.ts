@@ -24,12 +24,14 @@ const padding = 'x'.repeat(2_000)
 interface State {
   isOver: boolean
   appended: number
+  /** The first revision that the last truncation or deletion of each stream has left visible. */
+  readonly firstKept: Map<number, number>
 }
 
 test('hidden events stay hidden, pages have no gaps, and all nodes agree', { timeout: 600_000 }, async () => {
   await using cluster = await startCluster()
   await using client = connect({ nodes: cluster.urls })
-  const state: State = { isOver: false, appended: 0 }
+  const state: State = { isOver: false, appended: 0, firstKept: new Map() }
   for (let stream = 0; stream < streams; stream++) {
     if (stream % 6 === 0) await client.setStreamMetadata(name(stream), { maxCount: kept })
     if (stream % 6 === 1) await client.setStreamMetadata(name(stream), { maxAgeSeconds: 3 })
@@ -67,6 +69,8 @@ test('hidden events stay hidden, pages have no gaps, and all nodes agree', { tim
     if (stream % 6 === 0) expect(revisions.length).toBe(kept)
     if (stream % 6 === 1 || stream % 6 === 4) expect({ stream, revisions }).toEqual({ stream, revisions: [] })
   }
+  expect(state.firstKept.size).toBeGreaterThan(0)
+  for (const [stream, first] of state.firstKept) expect({ stream, first: of(stream)[0] }).toEqual({ stream, first })
   await followed.upTo(BigInt(visible.at(-1)?.position ?? 0))
   const missing = visible.filter(({ position }) => !positions.has(position))
   expect(missing).toEqual([])
@@ -93,6 +97,8 @@ async function write(cluster: LocalCluster, client: Client, stream: number, stat
     if (n % 10 !== 9) continue
     if (stream % 6 === 2) await again(() => client.setStreamMetadata(name(stream), { truncateBefore: revision - 5n }))
     if (stream % 6 === 3) await again(() => client.deleteStream(name(stream)))
+    if (stream % 6 === 2) state.firstKept.set(stream, Number(revision) - 5)
+    if (stream % 6 === 3) state.firstKept.set(stream, Number(revision) + 1)
   }
   if (stream % 6 === 3) await client.append(name(stream), { type: 'Logged', data: { n: -1, padding } })
   if (stream % 6 === 4) await again(() => client.deleteStream(name(stream), { isHard: true }))

@@ -2,6 +2,8 @@
  * Tests `POST /append`: what is passed on to the store, which requests are refused before they reach the store, and how
  * the store's errors are reported.
  */
+import { once } from 'node:events'
+import { connect } from 'node:net'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { decodeRecord } from '@synod/event-record'
 import { ConditionFailedError, EventStoreError, WrongExpectedRevisionError } from '@synod/events'
@@ -184,4 +186,10 @@ test('a node that does not serve refuses the request without reading the body', 
   served.state = 'unavailable'
   const { status, body } = await append('{')
   expect({ status, code: body.code }).toEqual({ status: 503, code: 'unavailable' })
+  // The rest of this body never arrives.
+  const socket = connect(served.port, '127.0.0.1')
+  socket.write('POST /append HTTP/1.1\r\nhost: localhost\r\ncontent-length: 100\r\n\r\n{')
+  const [answer] = (await once(socket, 'data')) as [Buffer]
+  socket.destroy()
+  expect(answer.toString()).toMatch(/^HTTP\/1\.1 503 /)
 })

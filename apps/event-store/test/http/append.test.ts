@@ -166,6 +166,13 @@ describe('an append', () => {
     })
     const unknown = await ask(`${served.url}/streams/s`, { method: 'POST', body: stream, duplex: 'half' } as RequestInit)
     expect({ status: unknown.status, code: unknown.body.code }).toEqual({ status: 413, code: 'too_large' })
+    // `fetch` would open another connection without saying so.
+    const socket = connect(served.port, '127.0.0.1')
+    socket.write(wholeRequest(large))
+    socket.write('POST /streams/s HTTP/1.1\r\nhost: localhost\r\ntransfer-encoding: chunked\r\n\r\n')
+    socket.write(`${large.length.toString(16)}\r\n${large}\r\n0\r\n\r\n`)
+    socket.write('GET /health/live HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n')
+    expect((await text(socket)).match(/(?<=HTTP\/1\.1 )\d+/g)).toEqual(['413', '413', '200'])
   })
 
   test('answers 413 before the body has arrived', async () => {
@@ -287,6 +294,8 @@ describe('an append', () => {
     const { status, body } = await append('[{"type":"A","data":1}]')
     expect({ status, code: body.code }).toEqual({ status: 500, code: 'internal' })
     expect(JSON.stringify(body)).not.toContain('secret')
+    served.store.onAppend = new ScriptedStore().onAppend
+    expect((await append('[{"type":"A","data":1}]')).status).toBe(201)
   })
 
   test.each([['heeds the signal'], ['heeds nothing']])('times out with 503 when the store %s', async (how) => {

@@ -94,7 +94,16 @@ describe.each([
 
   test('an append is atomic and returns the place of its last event', async () => {
     const body = JSON.stringify([1, 2, 3].map((data) => ({ type: 'A', data })))
-    expect((await post(at('/streams/batch'), body)).body).toMatchObject({ revision: 2 })
+    const appended = await post(at('/streams/batch'), body)
+    expect(appended.body).toMatchObject({ revision: 2 })
+    // Only the store refuses the reserved type of the second event. The first event must not be written either.
+    const partlyValid = JSON.stringify(['A', '$x'].map((type) => ({ type, data: 4 })))
+    expect((await post(at('/streams/batch'), partlyValid)).status).toBe(400)
+    expect((await ask(at('/streams/batch'))).body.events).toMatchObject([
+      { data: 1 },
+      { data: 2 },
+      { data: 3, position: appended.body.position },
+    ])
   })
 
   test.each([

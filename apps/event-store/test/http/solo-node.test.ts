@@ -56,6 +56,14 @@ describe('an append to several streams', () => {
     expect(await append(changed, { 'idempotency-key': 'several' })).toMatchObject({ status: 409, body: { code: 'idempotency_key_reused' } })
   })
 
+  test('has no effect and gets the same answer if it is retried with the same event ids and without a key', async () => {
+    const writes = ['left', 'right'].map((stream) => write(stream, { ...event('A'), id: crypto.randomUUID() }))
+    const first = await append({ writes })
+    expect(first).toMatchObject({ status: 201, body: { revisions: [0, 0] } })
+    expect(await append({ writes })).toMatchObject({ status: 201, body: first.body })
+    expect(positions(await get('/events?prefix=left,right'))).toHaveLength(2)
+  })
+
   test('writes nothing if a requirement is violated, and lists all violations', async () => {
     const { body: before } = await append({ writes: [write('conflicting', event('T', 'seat:1'))] })
     const { status, body } = await append({
@@ -247,8 +255,9 @@ describe('a group', () => {
       { event: { stream: 'work-1', revision: 1 }, reason: 'follows' },
     ])
     expect((await get('/groups')).body).toMatchObject({ groups: [{ group: 'g', consumers: [{ consumer: 'me' }] }] })
+    const deliveries = client.messages.filter(isOf('groupEvents')).length
     expect(await post(`${group}/replay`, '{}')).toMatchObject({ status: 200, body: { replayed: 2 } })
-    await vi.waitFor(() => expect(client.messages.filter(isOf('groupEvents')).length).toBeGreaterThan(1), 10_000)
+    await vi.waitFor(() => expect(client.messages.filter(isOf('groupEvents')).length).toBeGreaterThan(deliveries), 10_000)
     const listed = ++requests
     client.send(call(listed, 'listGroups', {}))
     expect(await answerTo(listed)).toMatchObject({ kind: 'result', result: expect.stringContaining('"group":"g"') as string })

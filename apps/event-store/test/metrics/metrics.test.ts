@@ -33,12 +33,14 @@ async function grown(samples: readonly string[], act: () => Promise<unknown>): P
 }
 
 describe('GET /metrics', () => {
-  test('returns text in version 0.0.4, and HEAD returns the same headers', async () => {
+  test('returns text in version 0.0.4, and HEAD returns the same content type', async () => {
     const response = await fetch(`${node.operatingUrl}/metrics`)
     expect(response.status).toBe(200)
     expect(response.headers.get('content-type')).toBe('text/plain; version=0.0.4; charset=utf-8')
     expect(await response.text()).toMatch(/^# HELP synod_/)
-    expect((await fetch(`${node.operatingUrl}/metrics`, { method: 'HEAD' })).status).toBe(200)
+    const head = await fetch(`${node.operatingUrl}/metrics`, { method: 'HEAD' })
+    expect(head.status).toBe(200)
+    expect(head.headers.get('content-type')).toBe(response.headers.get('content-type'))
   })
 
   test('counts appends by outcome, in seconds', async () => {

@@ -53,6 +53,7 @@ test('a node that was closed is not reopened', async () => {
   await node.open()
   await node.close()
   expect(said.at(-1)).toMatch(/^closed/)
+  expect(said).toEqual(['opened 1', 'n3 joins', 'closed 1'])
   const count = said.length
   await new Promise((resolve) => setTimeout(resolve, 400))
   expect(said).toHaveLength(count)

@@ -26,6 +26,7 @@ test('a node that reopens keeps its certificate, even if the file has since been
   writeFileSync(created.pathOf('n1'), 'half a fi')
   await expect(composeNode(config, import.meta.filename, callbacks)).rejects.toThrow(/node-n1.pem has no certificate/)
   const node = await composeNode(config, import.meta.filename, { ...callbacks, certificates })
+  expect(node.certificateExpiresAt?.()).toBeDefined()
   expect(node.certificateExpiresAt?.()).toEqual(certificates?.expiresAt)
   await node.close()
   rmSync(folder, { recursive: true })

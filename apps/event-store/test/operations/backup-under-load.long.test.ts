@@ -113,7 +113,7 @@ async function expectSameEvents(one: ThreeMachines, other: ThreeMachines, last: 
   return count
 }
 
-test('a backup under load has all events up to its position, and hardly slows down appends', { timeout: 1_200_000 }, async () => {
+test('a backup under load has all events up to its position', { timeout: 1_200_000 }, async () => {
   await using original = await ThreeMachines.prepare()
   original.drawIds()
   for (const id of original.ids) {

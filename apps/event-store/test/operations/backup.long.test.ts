@@ -62,7 +62,7 @@ test('a new cluster has the events, streams and groups that the old one had at a
   expect(await restored.run('n1', 'restore', folder, '--new', '--to-position', '302')).toMatchObject({
     code: 0,
     printed: expect.stringMatching(
-      /with n1, n2, n3[^]*run "synod restore '.*' --backup .* --to-position 302 --config <file>" there/,
+      /whose members are n1, n2, n3[^]*run "synod restore '.*' --backup .* --to-position 302 --config <file>" there/,
     ) as string,
   })
   restored.copyIds('n1')
@@ -125,7 +125,7 @@ test('a node takes backups on its own when they are due, and reports how old the
   await failing.stop()
 })
 
-test('a later backup reuses unchanged pages, and a damaged page is detected before it is restored', { timeout: 120_000 }, async () => {
+test('a later backup replaces the older one, and a damaged page is detected before it is restored', { timeout: 120_000 }, async () => {
   expect(await runSynod(['backup', folder, '--keep', '1'], urlsOf(original))).toMatchObject({
     code: 0,
     out: expect.stringMatching(/deleted 1 older/) as string,

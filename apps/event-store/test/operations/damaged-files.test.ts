@@ -1,5 +1,5 @@
 /** Damages each of the small files that Synod reads. The error must name the file, and say what to do. */
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -121,6 +121,7 @@ describe.for(['empty', 'all zeros', 'cut in half', 'a folder'])('a file that is 
     // The client cannot tell that a truncated token is wrong. Only a node can, so simulate a node's refusal.
     const refused = credentials.token!().then(() => Promise.reject(credentials.explain(new UnauthenticatedError('unknown'))))
     await expect(refused).rejects.toThrow(tokenFile)
+    await expect(refused).rejects.toThrow(how === 'cut in half' ? advice : /must (contain a|be a file with your) token/)
   })
 
   test('a checkpoint file', async () => {
@@ -168,4 +169,5 @@ test('granting access does not replace a link to an access file whose disk is no
   symlinkSync('volume/access.json', join(folder, 'access.json'))
   const granted = await runSynodHere(['access', 'grant', 'orders', '--all', '--config', config], [])
   expect(granted).toMatchObject({ out: '', err: expect.stringContaining('access.json is a link to a missing file') as string })
+  expect(readlinkSync(join(folder, 'access.json'))).toBe('volume/access.json')
 })

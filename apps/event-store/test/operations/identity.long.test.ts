@@ -43,4 +43,8 @@ test('after all addresses change, the config files are sufficient, and `members 
   await machines.ready(...machines.ids)
   await machines.addAgain(...machines.ids)
   await machines.ready(...machines.ids)
+  // A node looks for a peer at the addresses in its config file and in the log, so an outdated one would be listed too.
+  await expect
+    .poll(async (): Promise<unknown> => (await fetch(`${machines.url('n1')}/node/checkup`)).json())
+    .toMatchObject({ links: ['n2', 'n3'].map((peer) => ({ peer, addresses: [machines.address(peer)] })) })
 }, 300_000)

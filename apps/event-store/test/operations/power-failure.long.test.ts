@@ -88,6 +88,7 @@ describe('a command', () => {
     chmodSync(disk.path('access.json'), 0o640)
     disk.settle()
     await expectDurable('access', 'revoke', 'orders')
+    expect(statSync(disk.path('access.json')).mode & 0o777).toBe(0o640)
   })
 
   test('creates and renews certificates durably, and the nodes can still read them', async () => {
@@ -97,6 +98,7 @@ describe('a command', () => {
     chmodSync(disk.path('certificates/node-n1.pem'), 0o640)
     disk.settle()
     await expectDurable('certificates', 'node', 'n1')
+    expect(statSync(disk.path('certificates/node-n1.pem')).mode & 0o777).toBe(0o640)
   })
 
   test('prints the new token even if it lacks permission to read the folder, and so cannot sync it', async () => {
@@ -106,6 +108,7 @@ describe('a command', () => {
     })
     const granted = await runSynodHere(['access', 'grant', 'orders', '--all', '--config', disk.path('node.json')], [])
     expect(granted).toMatchObject({ code: 0, out: expect.stringMatching(/^[\w-]{43}\n$/) })
+    expect(disk.atRisk()).toContain('the name of access.json')
   })
 
   test('writes the ids of a new cluster durably', () => expectDurable('init', '--new'))
@@ -172,6 +175,7 @@ describe('a command', () => {
     })
     const granted = await runSynodHere(['access', 'grant', 'orders', '--all', '--config', disk.path('node.json')], [])
     expect(granted).toMatchObject({ code: 1, err: expect.stringContaining('EROFS: rename') as string })
+    expect(fs.readdirSync(disk.path())).toContain('access.json.lock')
   })
 
   test('saves a checkpoint durably', async () => {
@@ -325,6 +329,12 @@ describe('a backup', () => {
     const { file } = await take(disk.path())
     writeFileSync(disk.path(`._${file}`), 'attributes')
     expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
+  })
+
+  test('reuses the unchanged pages of an earlier one', async () => {
+    await append()
+    const { bytes } = await take(disk.path())
+    expect((await take(disk.path())).bytes).toBeLessThan(bytes)
   })
 
   test('is durable in a new folder', async () => {

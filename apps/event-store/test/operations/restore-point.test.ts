@@ -140,7 +140,8 @@ test('a restore up to a time does not stop at a refused append that was timestam
     await append(node, number)
     now = time + 60_000
     const records = [encodeRecord({ type: 'Refused', data: new Uint8Array(1) }, new Uint8Array(16), 0)]
-    await expect(node.events.append({ writes: [{ stream: 's', expected: 999, records }] })).rejects.toThrow()
+    const refused = node.events.append({ writes: [{ stream: 's', expected: 999, records }] })
+    await expect(refused).rejects.toMatchObject({ code: 'wrong_expected_revision' })
     now = time
   }
   await append(node, 4)
@@ -258,6 +259,7 @@ test('where the log was reclaimed between two backups, the refusal names the nea
   expect(Number(nearest)).toBeGreaterThan(whole.length - 20)
   expect((await restore({ position: Number(nearest) })).events.slice(0, whole.length)).toEqual(whole.slice(0, Number(nearest)))
   await expect(restore({ position: Number(nearest) + 3 })).rejects.toBeInstanceOf(RestorePointError)
+  await expect(restore({ position: Number(nearest) + 1 })).rejects.toThrow(/had been reclaimed/)
   // The position at this time is unknown, because the times of the events were reclaimed with them.
   await expect(restore({ time: time.getTime() })).rejects.toThrow(`the state at ${time.toISOString()} cannot be restored`)
 })

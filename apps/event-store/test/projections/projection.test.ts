@@ -116,11 +116,21 @@ test('stopping times out while the database hangs, and can be repeated', async (
   await using projection = project(options)
   projection.start()
   await projection.waitFor(await book(options, 1))
-  await using _ = await lockProjections()
+  await using lock = new AsyncDisposableStack()
+  lock.use(await lockProjections())
   using timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
   const message = expect.stringContaining(`${options.name} has not stopped within 30 s`) as string
   await expect(projection.stop()).rejects.toMatchObject({ name: 'TimeoutError', message })
   expect(timeout).toHaveBeenCalledWith(30_000)
+  // The second call waits for the same hanging statement, and succeeds when the database answers.
+  let isStopped = false
+  const again = projection.stop().then(() => (isStopped = true))
+  const blocked = `select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`
+  await expect.poll(async () => (await pool.query(blocked)).rowCount).toBeGreaterThan(0)
+  expect(isStopped).toBe(false)
+  await lock.disposeAsync()
+  await again
+  expect(await projection.progress()).toMatchObject({ active: 0 })
 })
 
 test('waiting leaks no memory, even in an instance that never saves', async () => {

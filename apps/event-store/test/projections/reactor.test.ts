@@ -338,6 +338,7 @@ test('follow-ups are still appended if the client may not hide the old ones', as
   await writer.append(`follow-ups-${options.name}`, notes)
   await leaveFollowUps(writer, options.name, [1])
   await using reactor = react(options)
+  const hide = vi.spyOn(own, 'setStreamMetadata')
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 31 * 24 * 60 * 60 * 1000 })
   try {
     reactor.start()
@@ -347,4 +348,5 @@ test('follow-ups are still appended if the client may not hide the old ones', as
   }
   expect(errors).toEqual([])
   expect(await overdueAmounts(own, options.name)).toEqual([1])
+  expect(hide.mock.settledResults).toMatchObject([{ type: 'rejected', value: { code: 'forbidden' } }])
 })

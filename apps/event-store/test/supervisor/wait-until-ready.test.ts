@@ -6,7 +6,7 @@ type State = Served['state'] | 'over'
 
 /**
  * Serves three nodes in these states and starts waiting for them to be ready. `said(pattern)` resolves with the first
- * reported line that matches.
+ * reported line that matches. `nextRound()` resolves when the nodes are asked for their states again.
  */
 async function starting(...states: readonly State[]) {
   const served = await Promise.all(states.map(() => serve()))
@@ -24,12 +24,20 @@ async function starting(...states: readonly State[]) {
     lines.push(line)
     for (const listener of listeners) listener()
   }
-  const ready = waitUntilReady({ nodes, signal: stopping.signal, report, slowMilliseconds: 200 }).then(() => (isReady = true))
+  let onRound = (): void => {}
+  const issue = async (): Promise<string> => {
+    onRound()
+    return 'pass'
+  }
+  const ready = waitUntilReady({ nodes, passes: { issue }, signal: stopping.signal, report, slowMilliseconds: 0 }).then(
+    () => (isReady = true),
+  )
   return {
     served,
     lines,
     ready,
     isReady: () => isReady,
+    nextRound: () => new Promise<void>((resolve) => (onRound = resolve)),
     said: (pattern: RegExp): Promise<string> =>
       new Promise((resolve) => {
         const look = (): void => {
@@ -70,12 +78,15 @@ test.each([
   await using start = await starting(...states)
   expect(await start.said(/no quorum is possible/)).toContain(`2 of 3 nodes are needed, and ${out} cannot take part`)
   if (states[0] === 'unavailable') await start.said(/n1 is not ready. It is unavailable: no quorum answers/)
+  await Promise.race([start.nextRound(), start.ready])
   expect(start.isReady()).toBe(false)
 })
 
 test("`start` reports a slow node once, with the node's explanation, and waits for it", async () => {
   await using start = await starting('serving', 'serving', 'unavailable')
   await start.said(/n3 is not ready. It is unavailable: no quorum answers/)
+  // The node stays slow for one more whole round, which must not report it again.
+  for (let round = 0; round < 2; round++) await Promise.race([start.nextRound(), start.ready])
   expect(start.isReady()).toBe(false)
   const slow = start.served[2] as Served
   slow.state = 'serving'

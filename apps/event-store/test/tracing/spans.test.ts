@@ -37,6 +37,13 @@ test('the span of a refused append has the reason, and the span of an append to 
     { name: 'append', kind: SpanKind.PRODUCER, status: { code: SpanStatusCode.UNSET }, attributes: { 'messaging.batch.message_count': 4 } },
     { name: 'append a-{id}', status: { code: SpanStatusCode.ERROR }, attributes: { 'error.type': 'wrong_expected_revision' } },
   ])
+  const streams = exporter
+    .getFinishedSpans()
+    .map(({ attributes }) => [attributes['messaging.destination.name'], attributes['messaging.destination.template']])
+  expect(streams).toEqual([
+    [undefined, undefined],
+    ['a-1', 'a-{id}'],
+  ])
 })
 
 test("a handler's error is recorded in its span and rethrown", async () => {

@@ -62,7 +62,7 @@ export function appendingConformance(test: ClientTest): void {
       expect(mixed).not.toHaveProperty('contentType')
     })
 
-    test('keeps the text of numbers, and calls toJSON once', async ({ open, client, own }) => {
+    test('keeps the text of numbers, and does not call toJSON again on its own result', async ({ open, client, own }) => {
       class Money {
         readonly cents = 5
         toJSON(): Money {

@@ -115,8 +115,14 @@ export function decidingConformance(test: ClientTest): void {
 
     test('refuses an id that is not a UUID, and events with their own ids if it has an id', async ({ client, own }) => {
       const decide = () => ({ ...counted, id: randomUUID() })
-      for (const id of ['7', randomUUID()])
-        await expect(client.decide(own, { ...count, decide }, { id })).rejects.toBeInstanceOf(InvalidArgumentError)
+      for (const [id, reason] of [
+        ['7', 'must be a UUID'],
+        [randomUUID(), 'must not have ids of their own'],
+      ] as const) {
+        const decided = client.decide(own, { ...count, decide }, { id })
+        await expect(decided).rejects.toBeInstanceOf(InvalidArgumentError)
+        await expect(decided).rejects.toThrow(reason)
+      }
     })
 
     test('on a query succeeds for only one of 64 concurrent callers', async ({ client, own }) => {

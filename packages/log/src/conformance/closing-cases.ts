@@ -8,8 +8,12 @@ export function closingCases({ newDisk, newStore, opened, recoveredFrom }: Store
   describe('closing', () => {
     it('waits for outstanding writes, is idempotent, and refuses everything afterwards', async () => {
       const { disk, store } = await opened()
-      const writes = Array.from({ length: 20 }, (_, at) => store.write([slot(1, at + 1)]))
+      let acknowledged = 0
+      const writes = Array.from({ length: 20 }, (_, at) => store.write([slot(1, at + 1)]).then(() => acknowledged++))
       await Promise.all([store.close(), store.close()])
+      // The callbacks of the writes may run after those of `close`, but in the same turn of the event loop.
+      await new Promise((resolve) => setImmediate(resolve))
+      expect(acknowledged).toBe(20)
       await Promise.all(writes)
       await store.close()
       await expect(store.write([slot(1, 99)])).rejects.toMatchObject({ name: 'StoreError', code: 'closed' })

@@ -21,6 +21,8 @@ export interface ClusterNode {
   readonly loglet: Loglet
   /** The entries that the node has delivered since its last start, in order. */
   readonly delivered: DecidedEntry[]
+  /** Resolves when the loglet has ended its delivery. */
+  readonly delivery: Promise<void>
   readonly failures: Error[]
   readonly store: LogStore
   readonly transport: Transport
@@ -96,9 +98,9 @@ export class LogletCluster {
       seed: nonce,
       onFailure,
     })
-    const node: ClusterNode = { id, loglet, delivered: [], failures, store, transport }
+    const delivered: DecidedEntry[] = []
+    const node: ClusterNode = { id, loglet, delivered, delivery: collect(loglet, delivered, failures), failures, store, transport }
     this.nodes.set(id, node)
-    void collect(loglet, node.delivered, failures)
     return node
   }
 

@@ -172,8 +172,9 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
 
     it('ends delivery at close, and refuses offers afterwards', async () => {
       await open()
-      const { loglet } = cluster.node('n1')
+      const { loglet, delivery } = cluster.node('n1')
       await cluster.wait(loglet.close())
+      await cluster.wait(delivery)
       await cluster.wait(loglet.close())
       expect(await loglet.offer(numberedEntry(0))).toBe('refused')
       await expect(loglet.barrier()).rejects.toMatchObject({ code: 'closed' })

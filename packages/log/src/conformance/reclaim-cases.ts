@@ -157,7 +157,22 @@ export function reclaimCases(suite: LogStoreConformance, fixture: StoreFixture):
       }
     })
 
-    it('refuses invalid pieces, undecided slots and parts that are out of order, and changes nothing', async () => {
+    it('refuses a piece until a slot after it is decided', async () => {
+      const { disk, store: writer } = await opened()
+      await append(writer, 1, 10)
+      for (let from = 11; from <= 60; from += 10) await writer.write(range(from, from + 9).map(slot))
+      await writer.close()
+      const { store } = await opened(disk)
+      const piece = store.pieces(epoch, 59).find(({ to }) => to > 10)!
+      await expect(store.reclaim(epoch, piece, nothing())).rejects.toThrow(RangeError)
+      await store.write([{ op: 'decidedThrough', epoch, index: piece.to }])
+      await expect(store.reclaim(epoch, piece, nothing())).rejects.toThrow(RangeError)
+      expect((await readAll(store, epoch, 1, 60)).length).toBe(60)
+      await store.write([{ op: 'decidedThrough', epoch, index: piece.to + 1 }])
+      await store.reclaim(epoch, piece, nothing())
+    })
+
+    it('refuses invalid pieces and parts that are out of order, and changes nothing', async () => {
       const { store, pieces } = await filled()
       const piece = pieces[0]!
       await expect(store.reclaim(epoch, { from: 1, to: piece.to + 1 }, nothing())).rejects.toThrow(RangeError)
