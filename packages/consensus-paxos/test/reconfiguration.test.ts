@@ -370,7 +370,7 @@ describe('changing the members', () => {
       await change('n1', { kind: 'remove', node: 'n3' })
       await cluster.converge()
       await failToAdd('n3', 'nowhere')
-      const dropped = (): number => cluster.node('n1').transport.counters()['droppedWrongAddress']!
+      const dropped = (): number => cluster.node('n1').transport.counters()['droppedUnreachable']!
       await cluster.scheduler.run(100)
       const before = dropped()
       cluster.node('n1').transport.send('n3', new Uint8Array(1))

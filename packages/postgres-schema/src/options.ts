@@ -30,7 +30,8 @@ export function checkOptions<D extends { readonly schema: string }>(
     throw invalid('connectionString', 'a URL with one host and a valid port, as in postgres://user:password@host:port/database')
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {
-    if (!(name in defaults)) throw invalid(name, `one of connectionString, ${Object.keys(defaults).join(', ')}`)
+    if (!(name in defaults))
+      throw invalid(name, `left out, because the only options are connectionString, ${Object.keys(defaults).join(', ')}`)
     const min = minimums[name] ?? 1
     if (name === 'schema') {
       if (typeof value !== 'string' || !/^[a-z_][a-z0-9_]{0,47}$/.test(value) || value.startsWith('pg_'))
