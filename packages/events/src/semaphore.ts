@@ -16,8 +16,8 @@ interface WaitingJob {
  * Limits the jobs that run at the same time. Each job has a weight, which is 1 by default. While the running jobs weigh
  * `weightMax` or more, further jobs wait. They begin in the order of their arrival.
  *
- * The exception is a job that has waited for `lateMs`: it begins only if all waiting jobs are late. Otherwise, under
- * sustained overload, every job would begin just before its deadline, and none would finish. A job without a
+ * However, a job that has waited for `lateMs` is *late*, and goes behind all jobs that are not. Without this rule,
+ * sustained overload would make every job begin just before its deadline, and none would finish. A job without a
  * signal has no deadline, so it is never late.
  */
 export class Semaphore {

@@ -261,7 +261,7 @@ export class PartitionFeed {
     return true
   }
 
-  /** Returns the next report for the log. Must not be called again before `applied` or `returned`. */
+  /** Returns the next report for the log. Do not call this again until you have called `applied()` or `returned()`. */
   begin(): PartitionReport {
     const { acknowledged, failures } = (this.#inFlight = this.#pending)
     this.#pending = empty()
