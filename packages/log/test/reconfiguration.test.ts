@@ -20,7 +20,7 @@ it.each([{ kind: 'raiseFormats' }, { kind: 'replace', node: 'n2' }] as const)(
       exchange: { answer() {}, ask: () => Promise.resolve(Uint8Array.of(1)) },
       hasEnded: () => scheduler.now() > 500,
       connectMembers() {},
-      disconnectStranger() {},
+      undoConnect() {},
     }
     let failure: unknown
     new Reconfiguration(options as never).apply(change).catch((error: unknown) => (failure = error))
