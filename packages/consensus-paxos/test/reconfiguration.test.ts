@@ -2,7 +2,8 @@
  * Tests with several epochs and the real core. A seal ends an epoch, and changes the protocol, the members, or both.
  */
 import { EpochChain, type Change, type Configuration } from '@synod/log'
-import { afterEach, describe, expect, test } from 'vitest'
+import { TransportError } from '@synod/transport'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { command, to, LogCluster } from './log-cluster.ts'
 
 let cluster: LogCluster
@@ -363,6 +364,45 @@ describe('changing the members', () => {
         code: 'unavailable',
         message: 'another request is trying to reach n3 at nowhere: stop it if that address is wrong',
       })
+    })
+
+    test('a member gets its address back from another member, if the transport allows only one node at an address', async () => {
+      cluster = await LogCluster.open()
+      // The NATS transport has this rule.
+      const { transport } = cluster.node('n1')
+      const connect = transport.connect.bind(transport)
+      const tried = new Map(cluster.members.map((node) => [node, node]))
+      transport.connect = (peer, addresses) => {
+        if ([...tried].some(([other, address]) => other !== peer && addresses.includes(address)))
+          throw new TransportError('invalid_options', 'the address is taken')
+        tried.set(peer, addresses[0]!)
+        connect(peer, addresses)
+      }
+      const [first, second] = [new AbortController(), new AbortController()]
+      const requests = [add('n2', 'nowhere', first.signal), add('n3', 'n2', second.signal)]
+      await cluster.scheduler.run(100)
+      for (const [at, stop] of [first, second].entries()) {
+        stop.abort()
+        await expect(cluster.wait(requests[at]!)).rejects.toThrow('is its address right')
+      }
+      expect(Object.fromEntries(tried)).toEqual({ n1: 'n1', n2: 'n2', n3: 'n3' })
+    })
+
+    test('the known addresses are used again if the request fails after the node has answered', async () => {
+      cluster = await LogCluster.open()
+      await cluster.crash('n3')
+      cluster.addresses.set('n3', 'moved')
+      await cluster.start('n3')
+      // The epoch cannot be sealed, because n1 cannot write.
+      cluster.writeMs.set('n1', 20_000)
+      using connect = vi.spyOn(cluster.node('n1').transport, 'connect')
+      const stop = new AbortController()
+      const changed = add('n3', 'moved', stop.signal)
+      await cluster.crash('n2')
+      await cluster.scheduler.run(500)
+      stop.abort()
+      await expect(cluster.wait(changed)).rejects.toMatchObject({ code: 'unavailable' })
+      expect(connect.mock.calls.findLast(([peer]) => peer === 'n3')).toEqual(['n3', ['n3']])
     })
 
     test('a removed node is reached at the address in the config again after a wrong one was tried', async () => {

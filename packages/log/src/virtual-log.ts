@@ -313,8 +313,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
       },
       connectMembers: () => this.#connectMembers(this.configuration()),
       undoConnect: (node) => {
-        if (this.configuration().voters.some((voter) => voter.node === node)) return
-        if (options.peers.includes(node)) return connectNodes(options, network, [{ node }])
+        const member = this.configuration().voters.find((voter) => voter.node === node)
+        if (member !== undefined || options.peers.includes(node)) return connectNodes(options, network, [member ?? { node }])
         if (network.latestStart(node) !== undefined) return
         network.removePeer(node)
         options.transport.disconnect(node)

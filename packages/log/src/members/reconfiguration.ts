@@ -34,8 +34,8 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   /** Connects to every member at its known addresses, unless a new address is being tried for it. */
   readonly connectMembers: () => void
   /**
-   * Undoes `connect` for a node that is not a member. If the node is in the config, its address there is used again.
-   * If it is not, and has never answered, it is disconnected.
+   * Undoes `connect`. A member, or a node in the config, is connected at its known addresses again. Any other node is
+   * disconnected if it has never answered, because its name may have been mistyped.
    */
   readonly undoConnect: (node: NodeId) => void
 }
@@ -75,13 +75,13 @@ export class Reconfiguration {
     const { epochs, read } = this.#options
     const { configuration } = epochs.running.record
     try {
-      return await this.#change(change, signal)
+      return await this.#attempt(change, signal)
     } catch (error) {
       if (!(error instanceof LogError && error.code === 'refused')) throw error
       // A refusal is final, so make sure that it is not based on an outdated configuration.
       await read(signal)
       if (epochs.running.record.configuration === configuration) throw error
-      return this.#change(change, signal)
+      return this.#attempt(change, signal)
     }
   }
 
@@ -95,6 +95,19 @@ export class Reconfiguration {
 
   #admissionsOf(node: NodeId): Admission[] {
     return [...this.#admissions].filter((admission) => admission.node === node)
+  }
+
+  /** Makes the change. If that fails, the transport uses the known addresses again. */
+  async #attempt(change: Exclude<Change, { kind: 'force' }>, signal: AbortSignal | undefined): Promise<Configuration> {
+    try {
+      return await this.#change(change, signal)
+    } catch (error) {
+      if (change.kind !== 'add' && change.kind !== 'replace') throw error
+      // Undo `connect` first, because the node may have taken over the address of a member.
+      if (this.#admissionsOf(change.node).length === 0) this.#options.undoConnect(change.node)
+      this.#options.connectMembers()
+      throw error
+    }
   }
 
   async #change(change: Exclude<Change, { kind: 'force' }>, signal: AbortSignal | undefined): Promise<Configuration> {
@@ -243,25 +256,17 @@ export class Reconfiguration {
 
   /** Connects to the node, and resolves when it is ready to become a voter. */
   async #admit(change: Admission, signal: AbortSignal | undefined): Promise<Voter> {
-    const { connect, undoConnect, connectMembers } = this.#options
     // Make a copy, because two concurrent requests may pass the same object.
     const admission = { ...change }
     this.#admissions.add(admission)
     try {
       if (admission.kind === 'add') {
         await this.#waitForTurn(admission, signal)
-        connect(admission.node, admission.address)
+        this.#options.connect(admission.node, admission.address)
       }
-      const voter = await this.#catchUp(admission, signal)
+      return await this.#catchUp(admission, signal)
+    } finally {
       this.#admissions.delete(admission)
-      return voter
-    } catch (error) {
-      this.#admissions.delete(admission)
-      // The node's name or its address may have been mistyped. Undo `connect` first, because the node may have taken
-      // over the address of a member.
-      if (this.#admissionsOf(change.node).length === 0) undoConnect(change.node)
-      connectMembers()
-      throw error
     }
   }
 
