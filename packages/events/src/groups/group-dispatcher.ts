@@ -69,9 +69,9 @@ export class GroupDispatcher {
   #isReconcileDue = false
   #isProgressDue = false
   /**
-   * True after a settlement. One waiting join or leave then goes next, so that settlements cannot starve joins and
-   * leaves. The flag is cleared early if another settlement must come first: when a consumer begins to leave, or when a
-   * settlement has to be repeated.
+   * True if the last command proposed was a `settle`. If a `join` or `leave` command is waiting, it is proposed
+   * next, so that `settle` commands cannot starve it. The flag is cleared early if another `settle` must come first:
+   * when a consumer begins to leave, or when a `settle` has to be repeated.
    */
   #isAfterSettlement = false
   #cancelProgress = (): void => {}

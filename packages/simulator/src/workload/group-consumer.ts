@@ -43,7 +43,7 @@ export function drawGroup(random: Random): WatchedGroup {
       partitions: random.integer(1, 8),
       ackDeadlineMs: Math.round(random.logUniform(300, 5_000)),
       attemptsMax: random.integer(2, 6),
-      // The group parks at most this many events. A partition that needs to park one more stops, and continues when
+      // The group parks at most this many events. If a partition needs to park another event, it stops until
       // `liveness.ts` raises the limit.
       parkedMax: parkedMax <= 8 ? parkedMax : parkedMaxWide,
     },

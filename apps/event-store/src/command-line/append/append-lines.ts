@@ -1,9 +1,11 @@
 /**
  * The command `append` when no stream is given: appends JSON lines from a file or from standard input. It stops at the
- * first bad line, unless --keep-going is given. At the end, it reports which lines were appended. If a line has no
- * event id, one is derived from the source, the line number and the text. So running the command again with the same
- * input and source appends nothing twice, as long as the store still remembers those ids (`idWindow`). The source is
- * `--source` or the path of the file. For standard input or a pipe, the default is a random source.
+ * first bad line, unless --keep-going is given. At the end, it reports which lines were appended.
+ *
+ * Each run has a *source*, a name for its input that `--source` sets. The default is the path of the file, or a random
+ * name for standard input or a pipe. If a line has no event id, one is derived from the source, the line number and the
+ * text. So running the command again with the same input and source appends nothing twice, as long as the store still
+ * remembers those ids (`idWindow`).
  */
 import { randomUUID } from 'node:crypto'
 import { ForbiddenError, type Appended } from '@synod/client'
