@@ -45,6 +45,43 @@ describe('the list of planted faults', () => {
     expect(await typeErrorsOf([...files].map(([file, ofFile]) => ({ file, text: textOf(file), changes: ofFile })))).toEqual([])
   })
 
+  test('names its tests by the beginnings of their titles', () => {
+    // The titles of these faults' tests are put together at run time, so only `pnpm mutants` can check them.
+    const unchecked = new Set([
+      'certificate-unread',
+      'cluster-unchecked',
+      'condition-after-one-early',
+      'condition-after-one-late',
+      'epoch-unchecked',
+      'fast-recovery-chooses-freely',
+      'fast-recovery-forgets-the-silent',
+      'incarnation-unchecked',
+      'lagging-node-delivers-personal-data',
+      'large-writes-take-no-time',
+      'lost-file-of-the-journal-believed',
+      'member-speaks-for-another',
+      'older-vote-counts-as-applied',
+      'personal-data-read-ahead',
+      'reader-caches-an-outdated-stream',
+      'reclaimed-before-every-voter-has-it',
+      'second-vote-in-a-fast-round',
+      'set-back-store-votes',
+      'snapshot-page-unchecked',
+      'state-of-another-log-accepted',
+      'stream-barrier-asks-nobody',
+      'wall-clocks-move-retention-time',
+    ])
+    const suites = globSync(join(root, 'packages/*/src/conformance/**/*.ts')).map(textOf)
+    const missing = plantable
+      .filter(({ name }) => !unchecked.has(name))
+      .flatMap(({ killers }) => killers.filter((killer) => killer.by === 'test'))
+      .filter(({ folder, file, test: title }) => {
+        const texts = [textOf(join(root, folder, 'test', file)), ...suites]
+        return !texts.some((text) => ["'", '"', '`'].some((quote) => text.includes(quote + title)))
+      })
+    expect(missing).toEqual([])
+  })
+
   test('is the same as the list in docs/planted-faults.md', () => {
     const page = textOf(join(root, 'docs/planted-faults.md'))
     const listed = [...page.matchAll(/^\| `([a-z0-9-]+)` \|([^|]*)/gm)].map(([, name, rule]) => `${name}: ${rule!.trim()}`)
