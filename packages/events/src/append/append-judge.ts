@@ -21,6 +21,7 @@ import type { Envelope } from '@synod/log'
 import { readAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
 import type { CommandPart } from '../machine/command-kinds.ts'
 import { shortHashOf, type ConditionWindow } from './condition-window.ts'
+import { mapPacked } from './map-packed.ts'
 import type { RecentKeys } from '../machine/recent-keys.ts'
 import type { IdempotencyKeys } from '../machine/idempotency-keys.ts'
 import type { PostingsIndex } from '../read-side/postings-index.ts'
@@ -82,7 +83,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   streamsOf({ writes, checks, condition, visible }: AppendCommand): readonly string[] {
-    const streams = writes.map(({ stream }) => stream)
+    const streams = mapPacked(writes, ({ stream }) => stream)
     if (checks !== undefined) for (const { stream } of checks) streams.push(stream)
     if (this.#visibility.hidesNothing) return streams
     if (visible !== undefined) for (const { stream } of visible) streams.push(stream)
@@ -113,7 +114,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #judgeEvents(append: AppendCommand, blobs: readonly Bytes[], encrypted: readonly EncryptedData[]): JudgedAppend {
-    const states = append.writes.map(({ stream }) => this.#state(stream))
+    const states = mapPacked(append.writes, ({ stream }) => this.#state(stream))
     // @fault repeated-append
     const before = this.#appendedBefore(append, blobs, states)
     if (before !== undefined) return before
@@ -149,7 +150,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     if (condition !== undefined && this.#isOutdated(condition)) return { kind: 'conditionOutdated' }
     let revisions = this.#violationsOf(writes, states, 0)
     if (checks !== undefined) {
-      const checked = checks.map(({ stream }) => this.#state(stream))
+      const checked = mapPacked(checks, ({ stream }) => this.#state(stream))
       revisions = revisions.concat(this.#violationsOf(checks, checked, writes.length))
     }
     const match = typeof condition?.found === 'object' ? condition.found.position : 0
@@ -219,7 +220,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
 
   #append(writes: readonly CommandWrite[], blobs: readonly Bytes[], states: readonly StreamState[]): AppendVerdict {
     let event = 0
-    const revisions = writes.map(({ count }, write) => {
+    const revisions = mapPacked(writes, ({ count }, write) => {
       const state = states[write]
       if (state === undefined) throw new Error(`write ${write} has no stream`)
       if (state.number === 0) this.#streams.create(state)

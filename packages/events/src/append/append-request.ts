@@ -33,6 +33,7 @@ import {
 import { checkItems, termCount } from '../read/event-filter.ts'
 import { invalid, tooLarge } from '../event-store-error.ts'
 import { findDuplicateId } from './append-judge.ts'
+import { mapPacked } from './map-packed.ts'
 import { formatLimits, type EventLimits } from '../limits/event-limits.ts'
 import type { AppendRequest } from '../event-store.ts'
 
@@ -66,7 +67,7 @@ export function checkAppend(request: AppendRequest, limits: EventLimits, { recor
   const entries = writes.length + (checks?.length ?? 0)
   if (entries > limits.requestStreamsMax) throw tooLarge('writes and checks in a request', entries, limits.requestStreamsMax)
   const command: AppendCommand = {
-    writes: writes.map((write: StreamWrite, at) => checkWrite(write, at, limits)),
+    writes: mapPacked(writes, (write: StreamWrite, at) => checkWrite(write, at, limits)),
     checks: checks === undefined ? undefined : checkChecks(checks, limits),
     condition: condition === undefined ? undefined : checkCondition(condition, limits),
     visible: visible === undefined ? undefined : checkVisible(visible, limits),
