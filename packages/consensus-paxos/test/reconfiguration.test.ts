@@ -366,26 +366,70 @@ describe('changing the members', () => {
       })
     })
 
-    test('a member gets its address back from another member, if the transport allows only one node at an address', async () => {
+    test('a new node is added even though another new node does not answer', async () => {
       cluster = await LogCluster.open()
-      // The NATS transport has this rule.
+      await cluster.startEmpty('n4')
+      void add('n44', 'nowhere')
+      await cluster.wait(add('n4', 'n4'))
+      expect(addressOf('n4')).toBe('n4')
+    })
+
+    // The NATS transport allows only one node at an address.
+    test.each<[string, readonly (readonly [node: string, address: string])[]]>([
+      ['a member is given the address of another', [['n3', 'n2']]],
+      ['a new node is given the address of a member', [['n4', 'n2']]],
+      [
+        'the wrong address of the second member is corrected',
+        [
+          ['n3', 'n2'],
+          ['n3', 'n3'],
+        ],
+      ],
+      [
+        'two members are given the addresses of each other',
+        [
+          ['n3', 'n2'],
+          ['n2', 'n3'],
+        ],
+      ],
+    ])('the address of a member stays reserved for it if %s', async (_name, later) => {
+      cluster = await LogCluster.open()
       const { transport } = cluster.node('n1')
       const connect = transport.connect.bind(transport)
       const tried = new Map(cluster.members.map((node) => [node, node]))
+      const stolen: string[] = []
       transport.connect = (peer, addresses) => {
         if ([...tried].some(([other, address]) => other !== peer && addresses.includes(address)))
           throw new TransportError('invalid_options', 'the address is taken')
+        stolen.push(...addresses.filter((address) => address !== peer && cluster.members.includes(address)))
         tried.set(peer, addresses[0]!)
         connect(peer, addresses)
       }
-      const [first, second] = [new AbortController(), new AbortController()]
-      const requests = [add('n2', 'nowhere', first.signal), add('n3', 'n2', second.signal)]
-      await cluster.scheduler.run(100)
-      for (const [at, stop] of [first, second].entries()) {
+      const requests = [['n2', 'nowhere'] as const, ...later].map(([node, address]) => {
+        const stop = new AbortController()
+        void add(node, address, stop.signal)
+        return stop
+      })
+      for (const stop of requests) {
+        await cluster.scheduler.run(1500)
         stop.abort()
-        await expect(cluster.wait(requests[at]!)).rejects.toThrow('is its address right')
       }
+      await cluster.scheduler.run(5000)
+      expect(stolen).toEqual([])
       expect(Object.fromEntries(tried)).toEqual({ n1: 'n1', n2: 'n2', n3: 'n3' })
+    })
+
+    test('the address in the config is used again after a request that changes nothing', async () => {
+      cluster = await LogCluster.open()
+      await cluster.wait(add('n3', 'n3'))
+      await cluster.converge()
+      await cluster.crash('n1')
+      cluster.addresses.set('n3', 'moved')
+      await cluster.wait(cluster.start('n1'))
+      await cluster.scheduler.run(5000)
+      using connect = vi.spyOn(cluster.node('n1').transport, 'connect')
+      await cluster.wait(add('n3', 'n3'))
+      expect(connect.mock.calls.findLast(([peer]) => peer === 'n3')).toEqual(['n3', ['moved', 'n3']])
     })
 
     test('the known addresses are used again if the request fails after the node has answered', async () => {

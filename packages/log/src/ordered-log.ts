@@ -129,8 +129,8 @@ export interface OrderedLog<O> {
   configuration(): Configuration | undefined
   /**
    * Changes the configuration while the log is running. Resolves with the current configuration when the change is
-   * complete and a quorum is serving. Rejects with a LogError: `refused` with the reason, or `unavailable`. After
-   * `unavailable`, the change may still happen, and the caller can request it again.
+   * complete and a quorum is serving. Rejects with a LogError: `refused` with the reason, `unavailable`, or an error
+   * of `read`. After any error but `refused`, the change may still happen, and the caller can request it again.
    */
   reconfigure(change: Change, options?: { readonly signal?: AbortSignal }): Promise<Configuration>
   status(): LogStatus

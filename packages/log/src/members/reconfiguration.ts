@@ -40,8 +40,15 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   readonly undoConnect: (node: NodeId) => void
 }
 
-/** A request that is waiting for a node to answer and catch up. */
 type Admission = Extract<Change, { kind: 'add' | 'replace' }>
+
+/** A request's attempt to reach a node at the address that the operator has given. */
+interface AddressTrial {
+  readonly node: NodeId
+  readonly address: string
+  /** False while the request is waiting for its turn. */
+  hasBegun: boolean
+}
 
 const pauseMs = 50
 /**
@@ -53,8 +60,8 @@ const nearSlots = 64
 export class Reconfiguration {
   readonly #options: ReconfigurationOptions
   readonly #forcedEnd: ForcedEnd
-  /** The requests that are admitting a node, oldest first. */
-  readonly #admissions = new Set<Admission>()
+  /** The trials that are running or waiting for their turn, oldest first. */
+  readonly #trials = new Set<AddressTrial>()
 
   constructor(options: ReconfigurationOptions) {
     this.#options = options
@@ -67,8 +74,8 @@ export class Reconfiguration {
 
   /**
    * Resolves with the current configuration when the change is complete and a quorum is serving. Rejects with a
-   * LogError: `refused` if the change is impossible, `unavailable` if the signal was aborted or the change is not
-   * complete for another reason. After `unavailable`, the change may still happen, and can be requested again.
+   * LogError: `refused` if the change is impossible, `unavailable` if the change is not complete yet, or an error
+   * of `OrderedLog.read`. After any error but `refused`, the change may still happen, and can be requested again.
    */
   async apply(change: Change, signal?: AbortSignal): Promise<Configuration> {
     if (change.kind === 'force') return this.#forcedEnd.apply(change, signal)
@@ -90,23 +97,20 @@ export class Reconfiguration {
    * other address. Otherwise, a moved node would not be found, or a wrong address would seem to work.
    */
   isTryingAddressOf(node: NodeId): boolean {
-    return this.#admissionsOf(node).some(({ kind }) => kind === 'add')
+    return [...this.#trials].some((trial) => trial.node === node && trial.hasBegun)
   }
 
-  #admissionsOf(node: NodeId): Admission[] {
-    return [...this.#admissions].filter((admission) => admission.node === node)
-  }
-
-  /** Makes the change. If that fails, the transport uses the known addresses again. */
+  /** Makes the change. After an `add`, the transport uses the known addresses again. */
   async #attempt(change: Exclude<Change, { kind: 'force' }>, signal: AbortSignal | undefined): Promise<Configuration> {
+    if (change.kind !== 'add') return this.#change(change, signal)
     try {
       return await this.#change(change, signal)
     } catch (error) {
-      if (change.kind !== 'add' && change.kind !== 'replace') throw error
-      // Undo `connect` first, because the node may have taken over the address of a member.
-      if (this.#admissionsOf(change.node).length === 0) this.#options.undoConnect(change.node)
-      this.#options.connectMembers()
+      if (!this.isTryingAddressOf(change.node)) this.#options.undoConnect(change.node)
       throw error
+    } finally {
+      // This comes after `undoConnect`, because the node may have taken over the address of a member.
+      this.#options.connectMembers()
     }
   }
 
@@ -256,33 +260,39 @@ export class Reconfiguration {
 
   /** Connects to the node, and resolves when it is ready to become a voter. */
   async #admit(change: Admission, signal: AbortSignal | undefined): Promise<Voter> {
-    // Make a copy, because two concurrent requests may pass the same object.
-    const admission = { ...change }
-    this.#admissions.add(admission)
+    if (change.kind === 'replace') return this.#catchUp(change, signal)
+    const trial: AddressTrial = { node: change.node, address: change.address, hasBegun: false }
+    const rivals = [...this.#trials].filter((earlier) => this.#mustTakeTurns(earlier, trial))
+    this.#trials.add(trial)
     try {
-      if (admission.kind === 'add') {
-        await this.#waitForTurn(admission, signal)
-        this.#options.connect(admission.node, admission.address)
-      }
-      return await this.#catchUp(admission, signal)
+      for (const rival of rivals) await this.#waitForEnd(rival, signal)
+      trial.hasBegun = true
+      this.#options.connect(trial.node, trial.address)
+      return await this.#catchUp(change, signal)
     } finally {
-      this.#admissions.delete(admission)
+      this.#trials.delete(trial)
     }
   }
 
-  /** Waits until no earlier request gives the node a different address, because only one can be tried at a time. */
-  async #waitForTurn(admission: Extract<Admission, { kind: 'add' }>, signal: AbortSignal | undefined): Promise<void> {
+  /**
+   * Whether two trials must not overlap. A node can be tried at only one address at a time. A trial for a member
+   * excludes all others, because it frees the member's known address. Over NATS, another node could take that address,
+   * and the member could then not get it back.
+   */
+  #mustTakeTurns(one: AddressTrial, other: AddressTrial): boolean {
+    if (one.node === other.node) return one.address !== other.address
+    return this.#options.epochs.running.record.configuration.voters.some(({ node }) => node === one.node || node === other.node)
+  }
+
+  async #waitForEnd(trial: AddressTrial, signal: AbortSignal | undefined): Promise<void> {
     const { scheduler, hasEnded } = this.#options
-    for (const earlier of this.#admissionsOf(admission.node)) {
-      if (earlier.kind !== 'add' || earlier.address === admission.address) continue
-      while (this.#admissions.has(earlier)) {
-        if (signal?.aborted === true || hasEnded())
-          throw new LogError(
-            'unavailable',
-            `another request is trying to reach ${earlier.node} at ${earlier.address}: stop it if that address is wrong`,
-          )
-        await pause(scheduler, pauseMs)
-      }
+    while (this.#trials.has(trial)) {
+      if (signal?.aborted === true || hasEnded())
+        throw new LogError(
+          'unavailable',
+          `another request is trying to reach ${trial.node} at ${trial.address}: stop it if that address is wrong`,
+        )
+      await pause(scheduler, pauseMs)
     }
   }
 
