@@ -366,12 +366,16 @@ describe('changing the members', () => {
       })
     })
 
-    test('a new node is added even though another new node does not answer', async () => {
+    test.each([
+      ['a new node', 'n44', 'n4'],
+      ['a new node', 'n44', 'n3'],
+      ['a member', 'n2', 'n4'],
+    ])('%s that does not answer (%s) does not hold up a request for %s', async (_name, silent, node) => {
       cluster = await LogCluster.open()
       await cluster.startEmpty('n4')
-      void add('n44', 'nowhere')
-      await cluster.wait(add('n4', 'n4'))
-      expect(addressOf('n4')).toBe('n4')
+      void add(silent, 'nowhere')
+      await cluster.wait(add(node, node))
+      expect(addressOf(node)).toBe(node)
     })
 
     // The NATS transport allows only one node at an address.

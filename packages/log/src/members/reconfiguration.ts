@@ -275,13 +275,20 @@ export class Reconfiguration {
   }
 
   /**
-   * Whether two trials must not overlap. A node can be tried at only one address at a time. A trial for a member
-   * excludes all others, because it frees the member's known address. Over NATS, another node could take that address,
-   * and the member could then not get it back.
+   * Whether two trials must not overlap. A node can be tried at only one address at a time. During its trial, its known
+   * addresses stay reserved for it. NATS allows only one node at an address, so if another node took one of them, that
+   * address could not be restored.
    */
   #mustTakeTurns(one: AddressTrial, other: AddressTrial): boolean {
     if (one.node === other.node) return one.address !== other.address
-    return this.#options.epochs.running.record.configuration.voters.some(({ node }) => node === one.node || node === other.node)
+    return this.#isKnownAddress(one.node, other.address) || this.#isKnownAddress(other.node, one.address)
+  }
+
+  /** Whether the config or the log has this address for the node. */
+  #isKnownAddress(node: NodeId, address: string): boolean {
+    const { addresses, epochs } = this.#options
+    const { voters } = epochs.running.record.configuration
+    return addresses?.get(node) === address || voters.some((voter) => voter.node === node && voter.address === address)
   }
 
   async #waitForEnd(trial: AddressTrial, signal: AbortSignal | undefined): Promise<void> {
