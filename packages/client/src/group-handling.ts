@@ -6,10 +6,10 @@
  *
  * An event may also be delivered again while its handler is running:
  *
- * - Because its deadline has passed. The new delivery is then the next attempt. That attempt begins if the running
- *   handler fails, and is dropped otherwise.
- * - In a new generation, or through another node. The result of the running handler is then used to acknowledge or
- *   reject the new delivery.
+ * - If its deadline has passed, the new delivery is the next attempt. That attempt begins if the running handler fails,
+ *   and is dropped otherwise.
+ * - If it arrives in a new generation or through another node, the result of the running handler is used to acknowledge
+ *   or reject the new delivery.
  *
  * The acknowledgement for a successful handler may reach the node after the generation has ended. If the event is then
  * redelivered to this consumer, it is acknowledged without running the handler a second time.

@@ -47,8 +47,9 @@ export class RowChecker {
   }
 
   /**
-   * Counts the small tables, and schedules the background check. Throws a ReadSideError `damaged` if a count is wrong.
-   * `suspect` is the table whose count was wrong before the restart. It is counted even if it is large.
+   * Counts the rows of each small table, and schedules the background check. Throws a ReadSideError `damaged` if a
+   * count is wrong. `suspect` is the table whose count was wrong before the restart. Its rows are counted even if it is
+   * large.
    */
   async start(boot: number, suspect: string | null): Promise<void> {
     const { rowCheckIntervalMs } = this.#options

@@ -38,9 +38,9 @@ export async function requireBoot(client: ClientBase, schema: string, boot: numb
 /**
  * Begins a transaction whose commit is durable, and locks the fence row. Returns and throws like `requireBoot`.
  *
- * Commit the transaction even if an earlier attempt has already done the work. If that attempt was terminated while it
- * waited for a synchronous standby, its changes are visible, but the standby may lack them. Locking the row writes WAL,
- * so the commit waits until the standby has caught up.
+ * The caller must commit the transaction, even if it is retrying and finds that an earlier attempt has already made its
+ * changes. If that attempt was terminated while it waited for a synchronous standby, its changes are visible, but the
+ * standby may lack them. Locking the row writes WAL, so the commit waits until the standby has caught up.
  */
 export async function beginOwned(client: ClientBase, schema: string, boot: number, lock: Lock): Promise<number> {
   await client.query(`begin; select set_config('synchronous_commit', 'on', true)`)

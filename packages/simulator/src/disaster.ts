@@ -13,9 +13,9 @@ import type { Run } from './run.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 /**
- * How long to wait for the hardest moment to destroy the machines: when the survivors have accepted an entry, but only
- * the machines to be destroyed have applied it. After that, any moment will do, provided that the survivors have
- * accepted every entry that any node has applied.
+ * How long to wait for the worst case before destroying the machines. In the worst case, the survivors have accepted an
+ * entry that only the doomed machines have applied. If that does not happen in time, any moment will do, provided that
+ * the survivors have accepted every entry that any node has applied.
  */
 const undecidedMsMax = 2_000
 const anyMsMax = 10_000

@@ -1,7 +1,7 @@
 /**
- * Provides the events of a list. Reads the newest events backward, and then adds new events as they arrive. If the user
- * has paused the list or scrolled down, the list does not move, and new events are only counted until the user resumes
- * it.
+ * Supplies the events that the console shows in an event list. Reads the newest events backward, and then adds new
+ * events as they arrive. If the user has paused the list or scrolled down, the list does not move, and new events are
+ * only counted until the user resumes it.
  */
 import { StreamNotFoundError, StreamTombstonedError } from '@synod/client'
 import { messageOf } from '@synod/codec'

@@ -86,8 +86,8 @@ export class RecentKeys {
   }
 
   /**
-   * Adds a key before the oldest one, with the number `first - 1`. The stream must not have this key yet. Returns false
-   * if there is no room for it in the window.
+   * Adds a key before the oldest one, and gives it the number `first - 1`. The stream must not have this key yet.
+   * Returns false if there is no room for it in the window.
    */
   addBefore(bytes: Bytes, offset: number, streamNumber: number, revision: number): boolean {
     const count = this.#head - this.#first + 1

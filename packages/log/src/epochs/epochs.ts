@@ -379,10 +379,10 @@ export class Epochs {
     const { self, exchange, scheduler, sources: peers, accepts, diverged, onFailure } = this.#options
     const { epoch } = record.configuration
     const first = this.#provenEnd?.peer
-    // `onGiveUp` is used only if this node stopped voting because a peer proved that the epoch has ended. This node
-    // still has to fetch the epoch's last slots. If that peer cannot send them, the nodes that are still in the epoch
-    // may need this node's vote to recover those slots. To vote again, the node must restart, because its promises are
-    // loaded only when the store is opened.
+    // A node stops voting once a peer proves that the epoch has ended, but it still has to fetch the epoch's last
+    // slots. If that peer cannot send them, `onGiveUp` restarts the node so that it votes again. The nodes that are
+    // still in the epoch may need its vote to recover those slots. A restart is needed because promises are loaded only
+    // when the store is opened.
     const onGiveUp = (reason: string): void =>
       onFailure(
         new LogError(

@@ -46,9 +46,9 @@ export class FrameIntake {
   }
 
   /**
-   * Called with the length of each WebSocket ping or pong, without its header. Its bytes count only if it arrives
-   * between the fragments of a frame. The reason is that each fragment keeps a whole chunk from the socket in memory,
-   * including any pings and pongs in that chunk.
+   * Called with the payload length of each WebSocket ping or pong. Subtracts the ping or pong from the pending bytes,
+   * unless it arrives between the fragments of a frame. In that case it stays counted, because each fragment keeps a
+   * whole chunk from the socket in memory, including any pings and pongs in that chunk.
    */
   onPingOrPong(length: number): void {
     if (!this.#isArriving) this.#pending -= length + 6
