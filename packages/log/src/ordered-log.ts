@@ -130,7 +130,8 @@ export interface OrderedLog<O> {
   /**
    * Changes the configuration while the log is running. Resolves with the current configuration when the change is
    * complete and a quorum is serving. Rejects with a LogError: `refused` with the reason, `unavailable`, or an error
-   * of `read`. After any error but `refused`, the change may still happen, and the caller can request it again.
+   * of `read`. After any error but `refused`, the change may still happen, and the caller can request it again. If
+   * the transport refuses the address of a node to add, rejects with a TransportError `invalid_options`.
    */
   reconfigure(change: Change, options?: { readonly signal?: AbortSignal }): Promise<Configuration>
   status(): LogStatus
