@@ -5,12 +5,12 @@ import { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
 import { beginIncarnation, nextIncarnation, currentIncarnation, trustedIncarnation } from './members/incarnation.ts'
-import { connectNodes, openLogPeers } from './peers/log-peers.ts'
+import { openLogPeers } from './peers/log-peers.ts'
 import { StoreError, type LogStore, type Recovered } from './log-store.ts'
 import { chainKey, installAtNextStart, logValue } from './store/log-values.ts'
 import { machinePeers } from './peers/machine-peers.ts'
 import { LogError, type OrderedLog } from './ordered-log.ts'
-import { answerJoin, answerPrepare } from './members/reconfiguration.ts'
+import { answerJoin, answerPrepare } from './members/admission.ts'
 import { divergence } from './history/divergence.ts'
 import { whyBehindMachine } from './history/behind-machine.ts'
 import { IrreparableError } from './repair/repairer.ts'
@@ -59,7 +59,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   answerPrepare(peers.exchange, options.loadLoglet, self, genesis.incarnation)
   // This node may need a snapshot, and only members of the cluster send snapshots. The nodes listed in the config may
   // all have left the cluster by now. So also connect to the members that are recorded in this node's store.
-  connectNodes(options, peers.network, voters)
+  peers.addressBook.setMembers(voters)
   const recovered = await fetchSnapshot(options, genesis, found, peers)
   const chain = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
   const store: RepairingLogStore = new RepairingLogStore({

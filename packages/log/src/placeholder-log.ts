@@ -6,7 +6,7 @@
  * cluster.
  *
  * Members can ask a node without a genesis record to join. The node then writes a genesis record with a new
- * incarnation, which has no vote yet, and restarts to learn what was decided (reconfiguration.ts). With the option
+ * incarnation, which has no vote yet, and restarts to learn what was decided (admission.ts). With the option
  * `founding`, such nodes can also found a new cluster (found-together.ts).
  */
 import { bytesEqual, type Bytes, decode, encode } from '@synod/codec'
@@ -17,7 +17,7 @@ import { founderShape, foundTogether, planShape, requireSamePlan, type Founding 
 import { openLogPeers } from './peers/log-peers.ts'
 import type { LogExchange } from './peers/log-exchange.ts'
 import { LogError, type LogSpace, type LogStatus, type OrderedLog, type Outcome } from './ordered-log.ts'
-import { answerPrepare, encodeJoined } from './members/reconfiguration.ts'
+import { answerPrepare, encodeJoined } from './members/admission.ts'
 import type { Slot } from './slot.ts'
 import { drawIncarnation } from './members/incarnation.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'

@@ -20,7 +20,7 @@ import { Epochs } from './epochs/epochs.ts'
 import { firstFormats, knownFormats } from './formats.ts'
 import { Health } from './health.ts'
 import { HistoryComparison } from './history/history-comparison.ts'
-import { connectNodes, type LogPeers } from './peers/log-peers.ts'
+import type { LogPeers } from './peers/log-peers.ts'
 import { logSpace } from './store/log-space.ts'
 import type { LogState } from './entries/log-state.ts'
 import { StoreError } from './log-store.ts'
@@ -43,7 +43,8 @@ import { answerKept } from './repair/slot-source.ts'
 import { Proposals } from './entries/proposals.ts'
 import { reclaimOldSlots } from './store/reclaim-old-slots.ts'
 import { Reads } from './entries/reads.ts'
-import { answerJoin, Reconfiguration } from './members/reconfiguration.ts'
+import { answerJoin } from './members/admission.ts'
+import { Reconfiguration } from './members/reconfiguration.ts'
 import type { Slot } from './slot.ts'
 import type { MachineSnapshots } from './snapshot/machine-snapshots.ts'
 import { mayBeginSnapshot } from './snapshot/snapshot-messages.ts'
@@ -112,7 +113,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
         ...node,
         accepts: (from, nodeStart) => this.#histories.accepts(from, nodeStart),
         sources: () => this.#sources(),
-        onOpening: (configuration) => this.#connectMembers(configuration),
+        onOpening: ({ voters }) => peers.addressBook.setMembers(voters),
         onOpened: () => this.#onEpoch(),
         onStatus: () => this.#onLogletStatus(),
       },
@@ -136,7 +137,13 @@ export class VirtualLog<O> implements OrderedLog<O> {
       options.onBatch,
     )
     this.#reads = new Reads(parts)
-    this.#reconfiguration = this.#createReconfiguration()
+    this.#reconfiguration = new Reconfiguration({
+      ...parts,
+      agreesOnHistory: (node) => this.#histories.agrees(node),
+      read: (signal) => this.#reads.read(signal),
+      isUnavailable: () => this.#readiness().state === 'unavailable' && this.#health.hadTimeToElect,
+      hasEnded: () => this.#closing !== undefined || this.#failure !== undefined,
+    })
     const nodeStart = { incarnation: hexToBytes(incarnation), boot, nonce }
     this.#histories = new HistoryComparison({ ...parts, nodeStart, flushed: machine.flushed() })
     this.#scrub = new Scrub({ ...parts, applied: () => state.slot, bytesPerSecond: scrubBytesPerSecond })
@@ -294,35 +301,6 @@ export class VirtualLog<O> implements OrderedLog<O> {
     } finally {
       await this.#options.store.close()
     }
-  }
-
-  #connectMembers({ voters }: Configuration): void {
-    const members = voters.filter(({ node }) => /* @fault tried-address-replaced */ !this.#reconfiguration.isTryingAddressOf(node))
-    connectNodes(this.#options, this.#parts.network, members)
-  }
-
-  #createReconfiguration(): Reconfiguration {
-    const options = this.#options
-    const { network } = this.#parts
-    return new Reconfiguration({
-      ...this.#parts,
-      agreesOnHistory: (node) => this.#histories.agrees(node),
-      connect: (node, address) => {
-        options.transport.connect(node, [address])
-        network.admit(node)
-      },
-      connectMembers: () => this.#connectMembers(this.configuration()),
-      undoConnect: (node) => {
-        const member = this.configuration().voters.find((voter) => voter.node === node)
-        if (member !== undefined || options.peers.includes(node)) return connectNodes(options, network, [member ?? { node }])
-        if (network.latestStart(node) !== undefined) return
-        network.removePeer(node)
-        options.transport.disconnect(node)
-      },
-      read: (signal) => this.#reads.read(signal),
-      isUnavailable: () => this.#readiness().state === 'unavailable' && this.#health.hadTimeToElect,
-      hasEnded: () => this.#closing !== undefined || this.#failure !== undefined,
-    })
   }
 
   /** Starts the background jobs that need an open epoch. */

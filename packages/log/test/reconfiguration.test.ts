@@ -19,8 +19,6 @@ it.each([{ kind: 'raiseFormats' }, { kind: 'replace', node: 'n2' }] as const)(
       epochs: { running: { record }, chain: { first: record } },
       exchange: { answer() {}, ask: () => Promise.resolve(Uint8Array.of(1)) },
       hasEnded: () => scheduler.now() > 500,
-      connectMembers() {},
-      undoConnect() {},
     }
     let failure: unknown
     new Reconfiguration(options as never).apply(change).catch((error: unknown) => (failure = error))

@@ -1,4 +1,5 @@
-import type { NodeId } from '@synod/codec'
+import { decode, unlessMalformed, type Bytes, type NodeId, type Shape } from '@synod/codec'
+import { LogError } from '../ordered-log.ts'
 import type { Configuration } from './configuration.ts'
 
 export interface WantedProtocol {
@@ -39,3 +40,18 @@ export type Change =
    * epoch, by default the current one.
    */
   | { readonly kind: 'force'; readonly without?: readonly NodeId[]; readonly to?: WantedProtocol }
+
+/** Decodes a peer's answer. An answer that this build cannot read counts as lost. */
+export function readAnswer<T>(shape: Shape<T>, answer: Bytes): T {
+  const decoded = unlessMalformed(() => decode(shape, answer))
+  if (decoded === undefined) throw incompleteChangeError()
+  return decoded
+}
+
+export function removedError(self: NodeId): LogError {
+  return new LogError('unavailable', `${self} was removed: send the request to a member`)
+}
+
+export function incompleteChangeError(): LogError {
+  return new LogError('unavailable', 'the change is not complete yet, and may still happen: request it again')
+}

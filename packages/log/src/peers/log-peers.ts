@@ -1,6 +1,5 @@
 import type { Bytes } from '@synod/codec'
-import { TransportError } from '@synod/transport'
-import type { Voter } from '../members/configuration.ts'
+import { AddressBook } from './address-book.ts'
 import { FrameRouter } from './frame-router.ts'
 import { LogExchange, partBytesMax } from './log-exchange.ts'
 import { PeerNetwork } from './peer-network.ts'
@@ -13,6 +12,7 @@ import type { CompleteOptions } from '../virtual-log-options.ts'
 export interface LogPeers {
   readonly router: FrameRouter
   readonly network: PeerNetwork
+  readonly addressBook: AddressBook
   readonly exchange: LogExchange
 }
 
@@ -26,7 +26,7 @@ export function openLogPeers(
   incarnation: string,
   boot: number,
 ): LogPeers {
-  const { self, transport, scheduler, nonce, peers, warn } = options
+  const { self, transport, scheduler, nonce, warn } = options
   const router = new FrameRouter(transport, scheduler, identity)
   if (warn !== undefined) {
     router.onUnknown = (node) => warn(`${self} has no address for ${node}, which is a member: add it to the peers in the config of ${self}`)
@@ -46,32 +46,5 @@ export function openLogPeers(
     partBytesMax,
     warn,
   })
-  for (const peer of peers) network.admit(peer)
-  return { router, network, exchange: new LogExchange(network, scheduler, nonce) }
-}
-
-/**
- * Connects to these nodes. The address of a node may be in the config, in the log, or in both. If the node has moved,
- * either address may be out of date, so the transport tries both.
- */
-export function connectNodes(
-  { self, transport, addresses, warn }: Pick<CompleteOptions<unknown>, 'self' | 'transport' | 'addresses' | 'warn'>,
-  network: PeerNetwork,
-  nodes: readonly Pick<Voter, 'node' | 'address'>[],
-): void {
-  for (const { node, address } of nodes) {
-    const candidates = new Set(
-      [addresses?.get(node), /* @fault announced-address-ignored */ address].filter((known) => known !== undefined),
-    )
-    try {
-      if (node !== self && candidates.size > 0) transport.connect(node, [...candidates])
-    } catch (error) {
-      // An invalid address causes only a warning. An address can become invalid if another node takes it over, or if
-      // the cluster changes its transport. The address still stays in the log forever, so a fatal error would stop this
-      // node again after each restart.
-      if (!(error instanceof TransportError && error.code === 'invalid_options')) throw error
-      warn?.(`${self} cannot connect to ${node}: ${error.message}. Correct the peers in the config of ${self}`)
-    }
-    network.admit(node)
-  }
+  return { router, network, addressBook: new AddressBook(options, network), exchange: new LogExchange(network, scheduler, nonce) }
 }

@@ -1,0 +1,161 @@
+/**
+ * Prepares a node to become a voter. The member that received the operator's request asks the node to join, and repeats
+ * that question until the node has caught up as a learner. This file contains both the questions and the answers.
+ */
+import { bytesEqual, decode, encode, hex, record, u53, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
+import { pause } from '@synod/scheduler'
+import { encodeEntriesQuestion, entriesAnswerCodec } from '../epochs/decided-entries.ts'
+import { firstFormats, formatsShape, formatsText, isKnown, type Formats } from '../formats.ts'
+import type { LogParts } from '../log-parts.ts'
+import { LogError } from '../ordered-log.ts'
+import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
+import type { Slot } from '../slot.ts'
+import { readAnswer, removedError, type Change } from './change.ts'
+import { configurationShape, type Genesis, type Voter } from './configuration.ts'
+
+export interface AdmissionOptions extends LogParts {
+  /** Resolves with true if `node` answers, and its history agrees with this node's history. */
+  readonly agreesOnHistory: (node: NodeId) => Promise<boolean>
+}
+
+type Admission = Extract<Change, { kind: 'add' | 'replace' }>
+
+const pauseMs = 100
+/**
+ * A learner is promoted to voter once it is at most this many slots behind. It will have caught up before the next
+ * epoch elects a leader.
+ */
+const nearSlots = 64
+
+/**
+ * Connects to the node, and resolves when it is ready to become a voter. Rejects with a LogError: `refused` if the node
+ * cannot become one, or `unavailable` if `isCancelled` becomes true first.
+ */
+export function admit(options: AdmissionOptions, change: Admission, isCancelled: () => boolean): Promise<Voter> {
+  const reach = (): Promise<Voter> => catchUp(options, change, isCancelled)
+  return change.kind === 'add' ? options.addressBook.tryAddress(change.node, change.address, isCancelled, reach) : reach()
+}
+
+/** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
+async function catchUp(options: AdmissionOptions, change: Admission, isCancelled: () => boolean): Promise<Voter> {
+  const { self, epochs, exchange, scheduler, addresses, state } = options
+  const { node } = change
+  const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
+  const place = change.kind === 'add' && { address: change.address, url: change.url }
+  // The node to admit may be this node itself. Since this node is serving, it is already a voter, unless it has just
+  // been removed.
+  if (node === self) {
+    if (former === undefined) throw removedError(self)
+    // Refuse a new address that is not in this node's config. This node cannot test its own address, and a wrong
+    // address would cut it off from the other members.
+    if (place && place.address !== former.address && place.address !== addresses?.get(self))
+      throw new LogError(
+        'refused',
+        `${place.address} is not the address of ${self} in its own config: correct the address, or send the request to another member, which can test the address`,
+      )
+    return { ...former, ...place }
+  }
+  if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
+  const question = encode(configurationShape, epochs.chain.first.configuration)
+  for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs)) {
+    if (isCancelled()) throw new LogError('unavailable', problem)
+    if (epochs.split?.members.includes(node) === true) {
+      problem = `${node} has accepted different events since an epoch was ended by force: stop ${node}, give it an empty database and journal folder, and start it again`
+      continue
+    }
+    try {
+      const [joined] = await Promise.all([
+        exchange.ask(node, 'join', question, answerMs),
+        // Check that a new member can load the protocol. Otherwise, it would make the quorum larger without ever
+        // voting.
+        former === undefined && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
+      ])
+      const learner = readAnswer(joinedShape, joined)
+      const { formats = firstFormats } = epochs.running.record.configuration
+      // @fault older-build-joins
+      if (!isKnown(formats, learner.formats))
+        throw new LogError(
+          'refused',
+          `it runs an older version of Synod, which only knows the formats ${formatsText(learner.formats)}. The cluster uses ${formatsText(formats)}: upgrade ${node} first`,
+        )
+      const behind = state.slot - learner.applied
+      // @fault learner-never-admitted
+      if (behind > nearSlots) {
+        problem = `${node} is ${behind} slots behind`
+        continue
+      }
+      // A node with an empty store restarts after it has answered `join`. To confirm that it is back, ask it for
+      // entries: only a node that has opened its log answers that request. Without this check, an empty node would
+      // count as caught up if the log has at most `nearSlots` slots. It would become a voter, even though it may
+      // never come back from its restart.
+      const epochHash = epochs.chain.first.hash
+      if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, epochHash }, 1), answerMs)
+      if (!(await hasPassedForcedEnd(options, node))) {
+        problem = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
+        continue
+      }
+      return { ...former, ...place, node, incarnation: learner.incarnation }
+    } catch (error) {
+      if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
+      if (!(error instanceof LogError && error.code === 'unavailable')) throw error
+      problem = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right? If it has exited, its log says why`
+    }
+  }
+}
+
+/**
+ * Whether `node` has caught up past the last forced end, with the same history as this node. True if no epoch was
+ * ever ended by force. A node that still has the slots that a forced end discarded may seem to have caught up, but
+ * can never vote. Adding such a node could cost the cluster its quorum.
+ */
+async function hasPassedForcedEnd({ epochs, exchange, agreesOnHistory }: AdmissionOptions, node: NodeId): Promise<boolean> {
+  const epoch = epochs.chain.lastForced - 1
+  const [ended, next] = [epochs.chain.of(epoch), epochs.chain.of(epoch + 1)]
+  // @fault discarded-history-gets-a-vote
+  if (ended === undefined || next === undefined) return true
+  // Probe the node by asking for an entry past the end of the epoch. It answers `ended` only if it has the same seal.
+  const from = next.base - ended.base + 1
+  const question = encodeEntriesQuestion({ epoch, epochHash: ended.hash, nextEpochHash: next.hash }, from)
+  // Return false if there is no answer, instead of reporting that the node is down. A node that has diverged answers
+  // `join`, but not this question.
+  const answer = await exchange.ask(node, 'entries', question, answerMs).catch(() => undefined)
+  return answer !== undefined && unlessMalformed(() => entriesAnswerCodec.decode(answer)) === 'ended' && agreesOnHistory(node)
+}
+
+interface Joined {
+  readonly incarnation: string
+  readonly applied: Slot
+  /** The formats that the node knows. */
+  readonly formats: Formats
+}
+
+const joinedShape = record<Joined>({ incarnation: hex(16), applied: u53, formats: formatsShape })
+
+/** Encodes the answer to a `join` request. */
+export function encodeJoined(joined: Joined): Bytes {
+  return encode(joinedShape, joined)
+}
+
+/** Answers requests for this node to join a cluster. Refuses a request if this node belongs to a different cluster. */
+export function answerJoin(exchange: LogExchange, { incarnation, configuration }: Genesis, formats: Formats, applied: () => Slot): void {
+  const founding = encode(configurationShape, configuration)
+  exchange.answer('join', (_, question) => {
+    if (!bytesEqual(question, founding)) throw new LogError('refused', 'its store is not empty, and belongs to another cluster')
+    return encodeJoined({ incarnation, applied: applied(), formats })
+  })
+}
+
+/**
+ * Answers requests to confirm that this node can load the protocol of a configuration. If the node cannot load it, the
+ * request is refused. If the configuration lists a different incarnation of this node, no answer is sent: the node has
+ * lost its vote, and must not count towards the majority that confirms a switch of protocol. A node with an empty store
+ * has no `incarnation`.
+ */
+export function answerPrepare(exchange: LogExchange, loadLoglet: LogParts['loadLoglet'], self: NodeId, incarnation?: string): void {
+  exchange.answer('prepare', async (_, body) => {
+    const { protocol, protocolOptions, voters } = decode(configurationShape, body)
+    if (voters.some((voter) => voter.node === self && voter.incarnation !== incarnation)) return undefined
+    await loadLoglet(protocol, protocolOptions)
+    return new Uint8Array(0)
+  })
+}
