@@ -453,17 +453,52 @@ describe('changing the members', () => {
       expect(connect.mock.calls.findLast(([peer]) => peer === 'n3')).toEqual(['n3', ['n3']])
     })
 
-    test('a removed node is reached at the address in the config again after a wrong one was tried', async () => {
+    /** Whether a frame from n1 reaches the node. */
+    const isReached = async (node: string): Promise<boolean> => {
+      const { transport } = cluster.node('n1')
+      await cluster.scheduler.run(100)
+      const before = transport.counters()['droppedUnreachable']!
+      transport.send(node, new Uint8Array(1))
+      await cluster.scheduler.run(100)
+      return transport.counters()['droppedUnreachable'] === before
+    }
+    /** Adds and removes n4, which is not in the config of n1. */
+    const addAndRemove = async (): Promise<void> => {
+      await cluster.startEmpty('n4')
+      await cluster.wait(add('n4', 'n4'))
+      await change('n1', { kind: 'remove', node: 'n4' })
+    }
+    /** Lets n4 answer a request to join. The request then fails, because it is cancelled before n4 has caught up. */
+    const beginToAdd = async (): Promise<void> => {
+      await cluster.startEmpty('n4')
+      await cluster.proposeNumbers('n1', 1, 100)
+      const stop = new AbortController()
+      const changed = add('n4', 'n4', stop.signal)
+      await cluster.until(() => cluster.node('n4').log.configuration() !== undefined)
+      stop.abort()
+      await expect(cluster.wait(changed)).rejects.toMatchObject({ code: 'unavailable' })
+    }
+
+    test.each([
+      ['a removed node that is in the config', 'n3', () => change('n1', { kind: 'remove', node: 'n3' })],
+      ['a removed node that is only in the log', 'n4', addAndRemove],
+      ['a learner that is in neither the config nor the log', 'n4', beginToAdd],
+    ])('%s is reached again after a wrong address was tried', async (_name, node, prepare) => {
       cluster = await LogCluster.open()
-      await change('n1', { kind: 'remove', node: 'n3' })
-      await cluster.converge()
-      await failToAdd('n3', 'nowhere')
-      const dropped = (): number => cluster.node('n1').transport.counters()['droppedUnreachable']!
-      await cluster.scheduler.run(100)
-      const before = dropped()
-      cluster.node('n1').transport.send('n3', new Uint8Array(1))
-      await cluster.scheduler.run(100)
-      expect(dropped()).toBe(before)
+      await prepare()
+      expect(await isReached(node)).toBe(true)
+      await failToAdd(node, 'nowhere')
+      expect(await isReached(node)).toBe(true)
+    })
+
+    test('the address of a removed node stays reserved for it', async () => {
+      cluster = await LogCluster.open()
+      await addAndRemove()
+      void add('n4', 'nowhere')
+      const stop = new AbortController()
+      const waiting = add('n5', 'n4', stop.signal)
+      stop.abort()
+      await expect(cluster.wait(waiting)).rejects.toThrow('another request is trying to reach n4 at nowhere')
     })
   })
 

@@ -38,7 +38,7 @@ export function admit(options: AdmissionOptions, change: Admission, isCancelled:
 
 /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
 async function catchUp(options: AdmissionOptions, change: Admission, isCancelled: () => boolean): Promise<Voter> {
-  const { self, epochs, exchange, scheduler, addresses, state } = options
+  const { self, epochs, exchange, scheduler, addresses, addressBook, state } = options
   const { node } = change
   const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
   const place = change.kind === 'add' && { address: change.address, url: change.url }
@@ -70,6 +70,7 @@ async function catchUp(options: AdmissionOptions, change: Admission, isCancelled
         // voting.
         former === undefined && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
       ])
+      if (place) addressBook.confirm(node, place.address)
       const learner = readAnswer(joinedShape, joined)
       const { formats = firstFormats } = epochs.running.record.configuration
       // @fault older-build-joins

@@ -27,7 +27,12 @@ const pauseMs = 50
 export class AddressBook {
   readonly #options: AddressBookOptions
   readonly #network: PeerNetwork
-  #members: readonly Voter[] = []
+  #members: readonly NodeId[] = []
+  /**
+   * The address that the log has for each member. Any other node keeps the last address that the log had for it, or the
+   * address at which it has answered since then.
+   */
+  readonly #learned = new Map<NodeId, string | undefined>()
   /** The trials that are running or waiting for their turn, oldest first. */
   readonly #trials = new Set<Trial>()
 
@@ -39,13 +44,14 @@ export class AddressBook {
 
   /** Connects to the voters of an epoch. Former members stay connected, so that they can learn of their removal. */
   setMembers(voters: readonly Voter[]): void {
-    this.#members = voters
+    this.#members = voters.map(({ node }) => node)
+    for (const { node, address } of voters) this.#learned.set(node, address)
     this.reconnectMembers()
   }
 
   /** Connects to every member at its known addresses, unless a trial is running for it. */
   reconnectMembers(): void {
-    for (const { node } of this.#members) if (/* @fault tried-address-replaced */ !this.#isOnTrial(node)) this.#connect(node)
+    for (const node of this.#members) if (/* @fault tried-address-replaced */ !this.#isOnTrial(node)) this.#connect(node)
   }
 
   /**
@@ -71,14 +77,20 @@ export class AddressBook {
   }
 
   /**
-   * Undoes `tryAddress` after a request has failed, unless another trial is running for the node. A member, or a node
-   * in the config, is connected at its known addresses again. Any other node is disconnected if it has never answered,
-   * because its name may have been mistyped.
+   * Remembers that a node has answered during its trial, so that it can continue to catch up even if the request times
+   * out. A member's address changes only through the log.
+   */
+  confirm(node: NodeId, address: string): void {
+    if (!this.#members.includes(node)) this.#learned.set(node, address)
+  }
+
+  /**
+   * Undoes `tryAddress` after a request has failed, unless another trial is running for the node. The node is connected
+   * at its known addresses again. An unknown node is disconnected, because its name may have been mistyped.
    */
   restore(node: NodeId): void {
     if (this.#isOnTrial(node)) return
-    if (this.#member(node) !== undefined || this.#options.peers.includes(node)) return this.#connect(node)
-    if (this.#network.latestStart(node) !== undefined) return
+    if (this.#learned.has(node) || this.#options.peers.includes(node)) return this.#connect(node)
     this.#network.removePeer(node)
     this.#options.transport.disconnect(node)
   }
@@ -98,14 +110,9 @@ export class AddressBook {
     this.#network.admit(node)
   }
 
-  /** Returns the addresses that the config and the log have for the node. */
   #knownAddresses(node: NodeId): string[] {
-    const addresses = [this.#options.addresses?.get(node), /* @fault announced-address-ignored */ this.#member(node)?.address]
+    const addresses = [this.#options.addresses?.get(node), /* @fault announced-address-ignored */ this.#learned.get(node)]
     return [...new Set(addresses)].filter((address) => address !== undefined)
-  }
-
-  #member(node: NodeId): Voter | undefined {
-    return this.#members.find((voter) => voter.node === node)
   }
 
   #isOnTrial(node: NodeId): boolean {
