@@ -74,6 +74,7 @@ describe('simulation', () => {
           expect(of?.counts[what]).toBeGreaterThan(500)
         expect(of?.counts['changes after the healing']).toBeGreaterThan(150)
         expect(of?.counts['movesAnnounced']).toBeGreaterThan(3)
+        expect(of?.counts['mistypedAddresses']).toBeGreaterThan(100)
         expect(of?.counts['upgrades finished']).toBeGreaterThan(20)
       }
     },

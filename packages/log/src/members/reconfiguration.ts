@@ -60,6 +60,7 @@ export class Reconfiguration {
 
   /** Makes the change. After an `add`, the transport uses the known addresses again. */
   async #attempt(change: Exclude<Change, { kind: 'force' }>, signal: AbortSignal | undefined): Promise<Configuration> {
+    // @fault wrong-address-kept
     if (change.kind !== 'add') return this.#change(change, signal)
     const { addressBook } = this.#options
     try {

@@ -68,7 +68,7 @@ export class AddressBook {
     try {
       for (const rival of rivals) await this.#waitForEnd(rival, isCancelled)
       trial.hasBegun = true
-      this.#options.transport.connect(node, [address])
+      this.#options.transport.connect(node, /* @fault address-not-tried */ [address])
       this.#network.admit(node)
       return await reach()
     } finally {

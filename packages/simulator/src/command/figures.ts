@@ -67,6 +67,7 @@ const faults = {
   lag: 'nodes that lag',
   move: 'machines with new addresses',
   movesAnnounced: 'new addresses that the others learned from the log',
+  mistypedAddresses: 'mistyped addresses',
   cuts: 'links cut',
   clogs: 'links clogged',
   frames: 'frames',

@@ -72,6 +72,8 @@ export interface SeedPlan {
   readonly changeRate: number
   /** The number of nodes that are asked for a change at the same moment. Their seals then compete. */
   readonly changesAtOnce: number
+  /** True if each change is accompanied by a request to add a node at a wrong address. */
+  readonly mistypesAddresses: boolean
   /** The number of configuration changes that must succeed once a quorum has been healed and serves requests again. */
   readonly changesAfter: number
   /** True if a node's whole disk, including the journal, is replaced by an older copy at the end. */
@@ -189,6 +191,7 @@ export function drawPlan(random: Random, mode: Mode): SeedPlan {
     // Only the mode `basic` has competing changes. Adding them to other modes would change runs that regression tests
     // rely on.
     changesAtOnce: mode === 'basic' && random.named('competing changes').chance(0.15) ? 3 : 1,
+    mistypesAddresses: changeRate > 0 && random.named('typos').chance(0.25),
     upgrades: changeRate > 0 && random.named('upgrades').chance(0.4),
     hasForeignCluster: random.named('strangers').chance(0.05),
     restoresCopy: changeRate > 0 && random.named('copy').chance(0.25),
