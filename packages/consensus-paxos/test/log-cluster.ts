@@ -172,7 +172,7 @@ export class LogCluster {
       self: id,
       store,
       cluster,
-      peers: knows,
+      peers: [...knows],
       addresses,
       transport,
       loadLoglet: async (name, options) => {

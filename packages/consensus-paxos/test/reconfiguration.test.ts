@@ -491,6 +491,29 @@ describe('changing the members', () => {
       expect(await isReached(node)).toBe(true)
     })
 
+    test('a learner continues to catch up if the request ends while the learner is loading the protocol', async () => {
+      cluster = await LogCluster.open()
+      await cluster.startEmpty('n4')
+      cluster.loadMs.set('n4', 200)
+      const stop = new AbortController()
+      const changed = add('n4', 'n4', stop.signal)
+      await cluster.scheduler.run(100)
+      stop.abort()
+      await expect(cluster.wait(changed)).rejects.toMatchObject({ code: 'unavailable' })
+      await cluster.proposeNumbers('n1', 1, 20)
+      await cluster.until(() => cluster.node('n4').list.length === 20)
+    })
+
+    test('a removed founding member that is not in the config is disconnected after a wrong address was tried', async () => {
+      cluster = await LogCluster.open()
+      await cluster.crash('n3')
+      await cluster.crash('n1')
+      await cluster.wait(cluster.start('n1', ['n1', 'n2']))
+      await change('n1', { kind: 'remove', node: 'n3' })
+      await failToAdd('n3', 'nowhere')
+      expect(() => cluster.node('n1').transport.send('n3', new Uint8Array(1))).toThrow('has no address here')
+    })
+
     test('the address of a removed node stays reserved for it', async () => {
       cluster = await LogCluster.open()
       await addAndRemove()

@@ -57,6 +57,11 @@ async function catchUp(options: AdmissionOptions, change: Admission, isCancelled
   }
   if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
   const question = encode(configurationShape, epochs.chain.first.configuration)
+  const askToJoin = async (): Promise<Bytes> => {
+    const answer = await exchange.ask(node, 'join', question, answerMs)
+    if (place) addressBook.confirm(node, place.address)
+    return answer
+  }
   for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs)) {
     if (isCancelled()) throw new LogError('unavailable', problem)
     if (epochs.split?.members.includes(node) === true) {
@@ -65,12 +70,11 @@ async function catchUp(options: AdmissionOptions, change: Admission, isCancelled
     }
     try {
       const [joined] = await Promise.all([
-        exchange.ask(node, 'join', question, answerMs),
+        askToJoin(),
         // Check that a new member can load the protocol. Otherwise, it would make the quorum larger without ever
         // voting.
         former === undefined && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
       ])
-      if (place) addressBook.confirm(node, place.address)
       const learner = readAnswer(joinedShape, joined)
       const { formats = firstFormats } = epochs.running.record.configuration
       // @fault older-build-joins

@@ -29,10 +29,10 @@ export class AddressBook {
   readonly #network: PeerNetwork
   #members: readonly NodeId[] = []
   /**
-   * The address that the log has for each member. Any other node keeps the last address that the log had for it, or the
-   * address at which it has answered since then.
+   * The last address that the log has given for each node. For a node that is not a member, an address at which it has
+   * answered replaces the one from the log.
    */
-  readonly #learned = new Map<NodeId, string | undefined>()
+  readonly #learned = new Map<NodeId, string>()
   /** The trials that are running or waiting for their turn, oldest first. */
   readonly #trials = new Set<Trial>()
 
@@ -45,7 +45,11 @@ export class AddressBook {
   /** Connects to the voters of an epoch. Former members stay connected, so that they can learn of their removal. */
   setMembers(voters: readonly Voter[]): void {
     this.#members = voters.map(({ node }) => node)
-    for (const { node, address } of voters) this.#learned.set(node, address)
+    for (const { node, address } of voters) {
+      // The log usually has no address for a founding member.
+      if (address === undefined) this.#learned.delete(node)
+      else this.#learned.set(node, address)
+    }
     this.reconnectMembers()
   }
 
@@ -56,7 +60,7 @@ export class AddressBook {
 
   /**
    * Runs `reach` while the transport looks for `node` only at `address`. The address stays in use afterwards, until
-   * `restore` or `reconnectMembers` replaces it. If `node` is this node itself, only the format of the address is checked.
+   * another method connects to the node. If `node` is this node itself, only the format of the address is checked.
    *
    * First waits for any conflicting trial to end. Rejects with the LogError `unavailable` if `isCancelled` becomes true
    * during that wait, and with a TransportError if the address is invalid.
@@ -86,11 +90,12 @@ export class AddressBook {
 
   /**
    * Undoes `tryAddress` after a request has failed, unless another trial is running for the node. The node is connected
-   * at its known addresses again. An unknown node is disconnected, because its name may have been mistyped.
+   * at its known addresses again. If it is not a member and has no known address, it is disconnected instead, because
+   * its name may have been mistyped.
    */
   restore(node: NodeId): void {
     if (this.#isOnTrial(node)) return
-    if (this.#learned.has(node) || this.#options.peers.includes(node)) return this.#connect(node)
+    if (this.#members.includes(node) || this.#options.peers.includes(node) || this.#learned.has(node)) return this.#connect(node)
     this.#network.removePeer(node)
     this.#options.transport.disconnect(node)
   }
