@@ -70,8 +70,8 @@ export async function readPieces(client: ClientBase, schema: string): Promise<re
 /**
  * Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than the saved count, or if the count
  * is lost. Without this check, a lost piece would seem to have been merged into the previous one, and its table would
- * be dropped. Unlike the other row counts, this one is not stored in the fence row, because a reclaim would then block
- * writes.
+ * be dropped. The other row counts are stored in the fence row, but this one is not. Every write updates the fence row,
+ * so if a reclaim updated it too, writes would have to wait for the reclaim to commit.
  */
 export async function readCheckedPieces(client: ClientBase, schema: string): Promise<readonly PieceRow[]> {
   const pieces = await readPieces(client, schema)

@@ -35,7 +35,8 @@ export class StreamListing {
     await this.#refreshing
     await this.#extend()
     this.#isExtending = false
-    // Report the change only now. If the end of the list is still in view, the view calls `readMore` again at once.
+    // Clear `#isExtending` before reporting the change. If the end of the list is still in view, the view calls
+    // `readMore` again at once, and that call must not be ignored.
     this.#onChange()
   }
 
