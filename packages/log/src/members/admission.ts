@@ -32,36 +32,43 @@ const nearSlots = 64
  * cannot become one, or `unavailable` if `isCancelled` becomes true first.
  */
 export function admit(options: AdmissionOptions, change: Admission, isCancelled: () => boolean): Promise<Voter> {
-  const reach = (): Promise<Voter> => catchUp(options, change, isCancelled)
+  const reach = async (): Promise<Voter> => {
+    const { node } = change
+    const former = options.epochs.running.record.configuration.voters.find((voter) => voter.node === node)
+    if (node === options.self) return admitSelf(options, change, former)
+    if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
+    const { incarnation } = await waitForLearner(options, change, former !== undefined, isCancelled)
+    return { ...former, ...addressesIn(change), node, incarnation }
+  }
   return change.kind === 'add' ? options.addressBook.tryAddress(change.node, change.address, isCancelled, reach) : reach()
 }
 
-/** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
-async function catchUp(options: AdmissionOptions, change: Admission, isCancelled: () => boolean): Promise<Voter> {
-  const { self, epochs, exchange, scheduler, addresses, addressBook, state } = options
+function addressesIn(change: Admission): Pick<Voter, 'address' | 'url'> {
+  return change.kind === 'add' ? { address: change.address, url: change.url } : {}
+}
+
+/** Handles a request to admit this node itself. It is serving, so it is already a voter, unless it was just removed. */
+function admitSelf({ self, addresses }: AdmissionOptions, change: Admission, former: Voter | undefined): Voter {
+  if (former === undefined) throw removedError(self)
+  // Refuse a new address that is not in this node's config. This node cannot test its own address, and a wrong address
+  // would cut it off from the other members.
+  if (change.kind === 'add' && change.address !== former.address && change.address !== addresses?.get(self))
+    throw new LogError(
+      'refused',
+      `${change.address} is not the address of ${self} in its own config: correct the address, or send the request to another member, which can test the address`,
+    )
+  return { ...former, ...addressesIn(change) }
+}
+
+/** Asks the node to join again and again, until it has caught up as a learner. Resolves with its last answer. */
+async function waitForLearner(
+  options: AdmissionOptions,
+  change: Admission,
+  isMember: boolean,
+  isCancelled: () => boolean,
+): Promise<Joined> {
+  const { epochs, scheduler } = options
   const { node } = change
-  const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
-  const place = change.kind === 'add' && { address: change.address, url: change.url }
-  // The node to admit may be this node itself. Since this node is serving, it is already a voter, unless it has just
-  // been removed.
-  if (node === self) {
-    if (former === undefined) throw removedError(self)
-    // Refuse a new address that is not in this node's config. This node cannot test its own address, and a wrong
-    // address would cut it off from the other members.
-    if (place && place.address !== former.address && place.address !== addresses?.get(self))
-      throw new LogError(
-        'refused',
-        `${place.address} is not the address of ${self} in its own config: correct the address, or send the request to another member, which can test the address`,
-      )
-    return { ...former, ...place }
-  }
-  if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
-  const question = encode(configurationShape, epochs.chain.first.configuration)
-  const askToJoin = async (): Promise<Bytes> => {
-    const answer = await exchange.ask(node, 'join', question, answerMs)
-    if (place) addressBook.confirm(node, place.address)
-    return answer
-  }
   for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs)) {
     if (isCancelled()) throw new LogError('unavailable', problem)
     if (epochs.split?.members.includes(node) === true) {
@@ -69,43 +76,54 @@ async function catchUp(options: AdmissionOptions, change: Admission, isCancelled
       continue
     }
     try {
-      const [joined] = await Promise.all([
-        askToJoin(),
-        // Check that a new member can load the protocol. Otherwise, it would make the quorum larger without ever
-        // voting.
-        former === undefined && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
-      ])
-      const learner = readAnswer(joinedShape, joined)
-      const { formats = firstFormats } = epochs.running.record.configuration
-      // @fault older-build-joins
-      if (!isKnown(formats, learner.formats))
-        throw new LogError(
-          'refused',
-          `it runs an older version of Synod, which only knows the formats ${formatsText(learner.formats)}. The cluster uses ${formatsText(formats)}: upgrade ${node} first`,
-        )
-      const behind = state.slot - learner.applied
-      // @fault learner-never-admitted
-      if (behind > nearSlots) {
-        problem = `${node} is ${behind} slots behind`
-        continue
-      }
-      // A node with an empty store restarts after it has answered `join`. To confirm that it is back, ask it for
-      // entries: only a node that has opened its log answers that request. Without this check, an empty node would
-      // count as caught up if the log has at most `nearSlots` slots. It would become a voter, even though it may
-      // never come back from its restart.
-      const epochHash = epochs.chain.first.hash
-      if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, epochHash }, 1), answerMs)
-      if (!(await hasPassedForcedEnd(options, node))) {
-        problem = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
-        continue
-      }
-      return { ...former, ...place, node, incarnation: learner.incarnation }
+      const learner = await askToJoin(options, change, isMember)
+      const why = await whyNotReady(options, node, learner)
+      if (why === undefined) return learner
+      problem = why
     } catch (error) {
       if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
       if (!(error instanceof LogError && error.code === 'unavailable')) throw error
       problem = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right? If it has exited, its log says why`
     }
   }
+}
+
+/** Asks the node to join, once. Rejects with a LogError `refused` if the node lacks the protocol or the formats. */
+async function askToJoin({ epochs, exchange, addressBook }: AdmissionOptions, change: Admission, isMember: boolean): Promise<Joined> {
+  const { node } = change
+  const [answer] = await Promise.all([
+    exchange.ask(node, 'join', encode(configurationShape, epochs.chain.first.configuration), answerMs).then((joined) => {
+      if (change.kind === 'add') addressBook.confirm(node, change.address)
+      return joined
+    }),
+    // Check that a new member can load the protocol. Otherwise, it would make the quorum larger without ever voting.
+    !isMember && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
+  ])
+  const learner = readAnswer(joinedShape, answer)
+  const { formats = firstFormats } = epochs.running.record.configuration
+  // @fault older-build-joins
+  if (!isKnown(formats, learner.formats))
+    throw new LogError(
+      'refused',
+      `it runs an older version of Synod, which only knows the formats ${formatsText(learner.formats)}. The cluster uses ${formatsText(formats)}: upgrade ${node} first`,
+    )
+  return learner
+}
+
+/** Returns the reason why the learner cannot become a voter yet, or undefined if it is ready. */
+async function whyNotReady(options: AdmissionOptions, node: NodeId, learner: Joined): Promise<string | undefined> {
+  const { epochs, exchange, state } = options
+  const behind = state.slot - learner.applied
+  // @fault learner-never-admitted
+  if (behind > nearSlots) return `${node} is ${behind} slots behind`
+  // A node with an empty store restarts after it has answered `join`. To confirm that it is back, ask it for entries:
+  // only a node that has opened its log answers that request. Without this check, an empty node would count as caught
+  // up if the log has at most `nearSlots` slots. It would become a voter, even though it may never come back from its
+  // restart.
+  const epochHash = epochs.chain.first.hash
+  if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, epochHash }, 1), answerMs)
+  if (await hasPassedForcedEnd(options, node)) return undefined
+  return `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
 }
 
 /**
