@@ -110,6 +110,11 @@ export function tombstoned(stream: string): EventStoreError {
   return new EventStoreError('stream_tombstoned', `stream ${JSON.stringify(stream)} was permanently deleted: use another name`)
 }
 
+/** Throws an EventStoreError `aborted` if a read has been aborted. */
+export function checkAborted(signal: AbortSignal | undefined): void {
+  if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted')
+}
+
 export function abortedInQueue(): EventStoreError {
   return new EventStoreError('aborted', 'the request was aborted while it waited behind other requests: try again')
 }

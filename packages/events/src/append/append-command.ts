@@ -31,7 +31,7 @@ export interface CommandWrite {
   readonly count: number
 }
 
-/** The condition of an append, with the result of looking it up (store-appends.ts). */
+/** The condition of an append, with the result of looking it up (condition-lookup.ts). */
 export interface Condition {
   /** Events at or below this position do not count. If it is 0, all events count. */
   readonly after: number

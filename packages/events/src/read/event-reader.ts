@@ -13,11 +13,11 @@ import { StoreError, type OrderedLog } from '@synod/log'
 import { nextTurn } from '@synod/scheduler'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { withRecords, type LocatedEvent } from './event-payloads.ts'
-import { EventStoreError } from '../event-store-error.ts'
+import { checkAborted } from '../event-store-error.ts'
 import { FilteredPositions } from './filtered-positions.ts'
+import { locatePositions, locateRange, withStreamNames } from './locate-events.ts'
 import type { ReadMeter } from './read-permits.ts'
-import { ReadSideError, slotsAtMax, type SlotRow } from '../read-side/read-side.ts'
-import { decodeSlotIndex, type SlotIndex } from '../read-side/slot-index.ts'
+import { ReadSideError, slotsAtMax } from '../read-side/read-side.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { isVisible } from '../machine/visibility.ts'
 import { TurnBudget } from '../turn-budget.ts'
@@ -96,7 +96,7 @@ export class EventReader {
     const ascending = isEnough ? upper : (await this.#streamRows(state, from, Math.min(to, first - 1))).concat(upper)
     const next = backward ? (ascending[0]?.revision ?? from) - 1 : (ascending.at(-1)?.revision ?? to) + 1
     const found = this.#index.visibility.hidesNothing ? ascending : await this.#visible(ascending, page.asOf)
-    return this.#cut(backward ? found.toReversed() : found, next, page, ({ revision }) => revision)
+    return this.#cut(backward ? found.toReversed() : found, next, page, 'revision')
   }
 
   /**
@@ -141,7 +141,7 @@ export class EventReader {
       const visible = this.#index.visibility.hidesNothing ? ascending : await this.#visible(ascending, page.asOf)
       // @fault stream-page
       const shown = backward ? visible.toReversed() : visible
-      checkAborted(page)
+      checkAborted(page.signal)
       found = found.length === 0 ? shown : found.concat(shown)
       left -= count
       if (found.length >= limit || (found.length > 0 && fills(found, page)) || left <= 0 || next < from || next > to)
@@ -170,9 +170,9 @@ export class EventReader {
     for (let wanted = limit; ;) {
       const taken = await positions.take(wanted)
       charge?.(taken.length)
-      const places = await this.#places(taken, page)
-      const shown = await this.#visible(passes === undefined ? places : places.filter(({ stream }) => passes(stream)), page.asOf)
-      checkAborted(page)
+      const located = await this.#locate(taken, page)
+      const shown = await this.#visible(passes === undefined ? located : located.filter(({ stream }) => passes(stream)), page.asOf)
+      checkAborted(page.signal)
       found = found.length === 0 ? shown : found.concat(shown)
       if (found.length >= limit || positions.isOver || fills(found, page)) return { found, next: positions.next }
       // The page is not full yet, because few events match the filter's prefixes or many are hidden. Take more
@@ -212,9 +212,9 @@ export class EventReader {
   }
 
   async #readFingerprint(position: number): Promise<string | undefined> {
-    const places = placesAt(await this.#index.readSide.slotsHolding(position, position), [position])
+    const located = locatePositions(await this.#index.readSide.slotsHolding(position, position), [position])
     try {
-      const [start] = await this.#log.slices(places.map(({ slot, offset }) => ({ slot, offset, length: fingerprintedBytes })))
+      const [start] = await this.#log.slices(located.map(({ slot, offset }) => ({ slot, offset, length: fingerprintedBytes })))
       return start && fingerprintOf(start)
     } catch (error) {
       // Do not fail, because that would block subscribers that need only the events after this one. The log already
@@ -253,7 +253,7 @@ export class EventReader {
     const upper = this.#fromTail(page, Math.max(from, first), (position) => position)
     if (from >= first || (backward && fills(upper, page))) return upper
     page.beforeDatabase?.()
-    return this.#positions(page, Math.min(to, /* @fault hand-over */ first - 1)).then((lower) =>
+    return this.#flushedRange(page, Math.min(to, /* @fault hand-over */ first - 1)).then((lower) =>
       !backward && fills(lower, page) ? lower : lower.concat(upper),
     )
   }
@@ -262,7 +262,7 @@ export class EventReader {
    * Locates the events at these positions. The result is in the same order as `positions`: ascending, or descending for
    * a backward page.
    */
-  async #places(positions: readonly number[], { backward, beforeDatabase }: Page): Promise<LocatedEvent[]> {
+  async #locate(positions: readonly number[], { backward, beforeDatabase }: Page): Promise<LocatedEvent[]> {
     const { first: firstRecent } = this.#index.tail
     const upper: LocatedEvent[] = positions
       .filter((position) => position >= firstRecent)
@@ -277,7 +277,7 @@ export class EventReader {
       const [first, last] = [wanted[0]!, wanted.at(-1)!]
       const { readSide } = this.#index
       const rows = last - first < 2 * wanted.length ? await readSide.slotsHolding(first, last) : await readSide.slotsAt(wanted)
-      lower.push(...(await withStreamNames(this.#index.streams, placesAt(rows, wanted))))
+      lower.push(...(await withStreamNames(this.#index.streams, locatePositions(rows, wanted))))
     }
     return backward ? upper.concat(lower.reverse()) : lower.concat(upper)
   }
@@ -294,18 +294,19 @@ export class EventReader {
   /**
    * Truncates the found events to fit the page's `limit` and `bytesMax`, and adds their records. `found` must be sorted
    * in the direction of the page. It must contain all visible events that the scan passed before it reached `next`.
+   * `unit` says whether `next` is a position or a revision.
    */
   #cut(
     found: LocatedEvent[],
     next: number,
     page: Page & { readonly limit?: number },
-    placeOf = positionOf,
+    unit: 'position' | 'revision' = 'position',
   ): ScanResult | Promise<ScanResult> {
     const { limit = Infinity, bytesMax, backward } = page
     const kept = cut(found.length > limit ? found.slice(0, limit) : found, bytesMax)
     const last = kept.at(-1)
     const isCut = kept.length < found.length && last !== undefined
-    const end = isCut ? placeOf(last) + (backward ? -1 : 1) : next
+    const end = isCut ? last[unit] + (backward ? -1 : 1) : next
     const kibibytes = recordBytes(kept) >> 10
     page.charge?.(kibibytes)
     const turn = this.#filling.spend(kibibytes, page.signal)
@@ -337,68 +338,10 @@ export class EventReader {
    * Returns the flushed events at the positions from `from` to `to`, in ascending order. Stops early if the page is
    * full.
    */
-  async #positions({ from, backward, bytesMax }: Page, to: number): Promise<LocatedEvent[]> {
+  async #flushedRange({ from, backward, bytesMax }: Page, to: number): Promise<LocatedEvent[]> {
     const rows = await this.#index.readSide.slotsHolding(from, to)
-    return withStreamNames(this.#index.streams, placesBetween(rows, { from, to, backward, bytesMax }))
+    return withStreamNames(this.#index.streams, locateRange(rows, { from, to, backward, bytesMax }))
   }
-}
-
-/** An event whose stream name has not been looked up yet. Only the stream's number is known. */
-export type Place = Omit<LocatedEvent, 'stream'> & { readonly number: number; stream: string }
-
-/** Looks up the name of each event's stream, and stores it in the event's `stream` field. */
-export async function withStreamNames(streams: EventIndex['streams'], places: Place[]): Promise<LocatedEvent[]> {
-  const names = await streams.namesOf(new Set(places.map(({ number }) => number)))
-  for (const place of places) place.stream = names.get(place.number) ?? ''
-  return places
-}
-
-/** Returns the events of a range in ascending order, and stops when the page is full. */
-function placesBetween(rows: readonly SlotRow[], { from, to, backward, bytesMax }: Page): Place[] {
-  const places: Place[] = []
-  let bytes = 0
-  for (const row of backward ? rows.toReversed() : rows) {
-    const index = decodeSlotIndex(row)
-    const [low, high] = [Math.max(0, from - row.firstPosition), Math.min(row.count - 1, to - row.firstPosition)]
-    for (let event = backward ? high : low; event >= low && event <= high && bytes <= bytesMax; event += backward ? -1 : 1) {
-      const place = placeOf(row, index, event)
-      bytes += place.length
-      places.push(place)
-    }
-    if (bytes > bytesMax) break
-  }
-  return backward ? places.reverse() : places
-}
-
-/** Locates the events at these positions in the slot rows. Both lists must be in ascending order. */
-function placesAt(rows: readonly SlotRow[], positions: readonly number[]): Place[] {
-  const places: Place[] = []
-  let next = 0
-  for (const row of rows) {
-    const index = decodeSlotIndex(row)
-    for (; next < positions.length && positions[next]! < row.firstPosition + row.count; next++)
-      places.push(placeOf(row, index, positions[next]! - row.firstPosition))
-  }
-  return places
-}
-
-export function placeOf({ slot, firstPosition }: SlotRow, { streamNumbers, revisions, offsets, lengths }: SlotIndex, event: number): Place {
-  return {
-    stream: '',
-    number: streamNumbers[event]!,
-    revision: revisions[event]!,
-    position: firstPosition + event,
-    slot,
-    offset: offsets[event]!,
-    length: lengths[event]!,
-  }
-}
-
-const positionOf = ({ position }: LocatedEvent): number => position
-
-/** Throws an EventStoreError `aborted` if the read was aborted. */
-export function checkAborted({ signal }: Pick<ScanPage, 'signal'>): void {
-  if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted')
 }
 
 function recordBytes(found: readonly LocatedEvent[]): number {

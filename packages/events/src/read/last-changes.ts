@@ -14,7 +14,7 @@ import { eventOf } from '../machine/tail.ts'
 import type { SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex } from '../read-side/slot-index.ts'
 import type { LocatedEvent } from './event-payloads.ts'
-import { placeOf, withStreamNames, type Place } from './event-reader.ts'
+import { locateInSlot, withStreamNames, type UnnamedEvent } from './locate-events.ts'
 
 /** How many flushed positions are read in one chunk. Chunks start at `firstChunk` and grow to `lastChunk`. */
 const [firstChunk, lastChunk] = [512, 2048]
@@ -96,8 +96,8 @@ function* recentChanges(slots: readonly SlotEvents[], head: number, through: num
 }
 
 /** Returns each stream's newest event between the positions `from` and `to`. Skips the streams in `seen`. */
-function newestOf(rows: readonly SlotRow[], from: number, to: number, seen: Set<number>): Place[] {
-  const found: Place[] = []
+function newestOf(rows: readonly SlotRow[], from: number, to: number, seen: Set<number>): UnnamedEvent[] {
+  const found: UnnamedEvent[] = []
   for (const row of rows.toReversed()) {
     const { firstPosition, count } = row
     const index = decodeSlotIndex(row)
@@ -105,7 +105,7 @@ function newestOf(rows: readonly SlotRow[], from: number, to: number, seen: Set<
       const number = index.streamNumbers[event]!
       if (seen.has(number)) continue
       seen.add(number)
-      found.push(placeOf(row, index, event))
+      found.push(locateInSlot(row, index, event))
     }
   }
   return found

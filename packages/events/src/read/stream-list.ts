@@ -10,12 +10,12 @@ import { unlessMalformed } from '@synod/codec'
 import { prefixMatcher, recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
 import { nextTurn } from '@synod/scheduler'
-import { invalid } from '../event-store-error.ts'
+import { checkAborted, invalid } from '../event-store-error.ts'
 import type { ListStreamsOptions, StreamPage } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { ReadSideError, rebuildHint, type StreamName } from '../read-side/read-side.ts'
 import type { LocatedEvent } from './event-payloads.ts'
-import { checkAborted, type EventReader } from './event-reader.ts'
+import type { EventReader } from './event-reader.ts'
 import { lastChanges } from './last-changes.ts'
 
 /**
@@ -70,7 +70,7 @@ export class StreamList {
     const passes = prefixMatcher(prefixes)
     let next = through
     for await (const changes of lastChanges(this.#index, { head, through, stepsMax: walkStepsMax })) {
-      checkAborted({ signal })
+      checkAborted(signal)
       const { events } = changes
       found.push(...(await this.#visible(events.filter(({ stream }) => passes(stream)))))
       const last = found[limit - 1]
@@ -94,7 +94,7 @@ export class StreamList {
       const wanted = Math.max(namesMin, limit + 1 - found.length)
       const names = await streamNames(this.#index, prefix, last, wanted)
       found.push(...(await this.#visible(await this.#lastEvents(names))))
-      checkAborted({ signal })
+      checkAborted(signal)
       if (found.length > limit) return this.#toPage(found.slice(0, limit), found[limit - 1]?.stream)
       last = names.at(-1)?.name ?? last
       if (names.length < wanted) ranges.shift()
