@@ -28,13 +28,13 @@ export function decodeName(bytes: Bytes, from: number, end: number): string {
   if (from === end) return ''
   // An attacker who chooses colliding texts only causes cache misses.
   const hash = fnv1a(bytes, from, end)
-  const place = (hash ^ (hash >>> 15)) & (names.length - 1)
-  const known = names[place]!
+  const index = (hash ^ (hash >>> 15)) & (names.length - 1)
+  const known = names[index]!
   let isKnown = known.length === end - from
   for (let at = from; isKnown && at < end; at++) isKnown = bytes[at] === known.charCodeAt(at - from)
   if (isKnown) return known
   const text = decodeText(bytes.subarray(from, end))
   // Cache only ASCII texts. A text is ASCII if and only if it has as many characters as UTF-8 bytes.
-  if (text.length === end - from && text.length <= nameBytesMax) names[place] = text
+  if (text.length === end - from && text.length <= nameBytesMax) names[index] = text
   return text
 }

@@ -63,9 +63,9 @@ export function choice<const W extends string>(...words: readonly W[]): Shape<W>
     // For an unknown word, `indexOf` returns -1, and `u8` throws a RangeError.
     write: (writer, word) => writer.u8(words.indexOf(word)),
     read(reader) {
-      const place = reader.u8()
-      const word = words[place]
-      if (word === undefined) throw new MalformedError(`choice ${place} where there are ${words.length}: ${words.join(', ')}`)
+      const index = reader.u8()
+      const word = words[index]
+      if (word === undefined) throw new MalformedError(`choice ${index} where there are ${words.length}: ${words.join(', ')}`)
       return word
     },
   }
@@ -158,9 +158,9 @@ export function messages(
   kinds: Readonly<Record<string, Fields<Record<string, unknown>>>>,
   firstKind = 0,
 ): Codec<{ readonly kind: string }> {
-  const shapes = Object.entries(kinds).map(([kind, fields], place) => {
+  const shapes = Object.entries(kinds).map(([kind, fields], index) => {
     // Treat `kind` as an ordinary field, so that the decoder does not have to copy each message just to add `kind`.
-    const own: Shape<unknown> = { write: (writer) => writer.u8(firstKind + place), read: () => kind }
+    const own: Shape<unknown> = { write: (writer) => writer.u8(firstKind + index), read: () => kind }
     return [kind, record<Record<string, unknown>>({ kind: own, ...fields })] as const
   })
   const byKind = new Map(shapes)

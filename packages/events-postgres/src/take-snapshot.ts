@@ -54,7 +54,7 @@ export async function takeSnapshot(
     await applySessionSettings(client, { idle_in_transaction_session_timeout: '0' })
     await client.query(
       (await dropPages(client, schema))
-        ? `create unlogged table "${schema}".snapshot_pages (place integer primary key, bytes bytea not null);
+        ? `create unlogged table "${schema}".snapshot_pages (number integer primary key, bytes bytea not null);
           alter table "${schema}".snapshot_pages alter column bytes set storage external`
         : `delete from "${schema}".snapshot_pages`,
     )
@@ -62,13 +62,13 @@ export async function takeSnapshot(
     const { rows } = await client.query(`select ${markColumns}, settings, ${expectedCounts} from "${schema}".mark`)
     const { boot, mark } = markOf(rows[0])
     checkMark(schema, { boot, mark }, expected)
-    let places = 0
+    let pageCount = 0
     for (const table of tableNames) {
       let found = 0
       for await (const page of copyPages(table, client.query(copyTo(copyStatement(schema, table, 'to stdout'))))) {
         found += countIn(table, page)
         clearTimeout(timer)
-        await reads.pool.query(`insert into "${schema}".snapshot_pages (place, bytes) values ($1, $2)`, [places++, page])
+        await reads.pool.query(`insert into "${schema}".snapshot_pages (number, bytes) values ($1, $2)`, [pageCount++, page])
         isInCallback = true
         await onPage(page)
         isInCallback = false
@@ -80,7 +80,7 @@ export async function takeSnapshot(
     return {
       slot: mark.slot,
       header: snapshotHeader({ form, settings, mark }),
-      page: (place) => readPage(reads, schema, place),
+      page: (pageNumber) => readPage(reads, schema, pageNumber),
       release: async () => {
         await dropPages(reads.pool, schema, releaseWaitMs).catch((error: unknown) => {
           throw reads.readFailed(error)
@@ -101,9 +101,9 @@ export function dropPages(client: Pick<pg.ClientBase, 'query'>, schema: string, 
   return dropUnlessLocked(client, `"${schema}".snapshot_pages`, waitMs)
 }
 
-async function readPage(reads: ReadPool, schema: string, place: number): Promise<Bytes> {
-  const rows = await reads.copy(`select bytes from "${schema}".snapshot_pages where place = ${place}`)
+async function readPage(reads: ReadPool, schema: string, pageNumber: number): Promise<Bytes> {
+  const rows = await reads.copy(`select bytes from "${schema}".snapshot_pages where number = ${pageNumber}`)
   const page = rows[0]?.[0]
-  if (page === undefined) throw new ReadSideError('closed', `the snapshot has no page ${place}, or was released`)
+  if (page === undefined) throw new ReadSideError('closed', `the snapshot has no page ${pageNumber}, or was released`)
   return page
 }

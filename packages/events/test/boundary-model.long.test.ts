@@ -284,11 +284,11 @@ function textOf(verdict: Verdict): string {
     case 'appended':
       return `appended ${verdict.position} ${verdict.revisions.join()}`
     case 'violated':
-      return `violated ${verdict.revisions.map(({ place, actual }) => `${place}:${actual}`).join()} ${verdict.position}`
+      return `violated ${verdict.revisions.map(({ index, actual }) => `${index}:${actual}`).join()} ${verdict.position}`
     case 'streamTombstoned':
       return `streamTombstoned ${verdict.write}`
     case 'eventHidden':
-      return `eventHidden ${verdict.place}`
+      return `eventHidden ${verdict.index}`
     case 'unknownPosition':
       return `unknownPosition ${verdict.position} ${verdict.head}`
     case 'eventIdConflict':

@@ -129,12 +129,12 @@ export class BoundaryModel {
     const newest = Math.max(condition?.after ?? 0, ...visible.map(({ position }) => position))
     if (newest > this.events.length) return `unknownPosition ${newest} ${this.events.length}`
     if (condition !== undefined && this.#isOutdated(condition)) return 'conditionOutdated'
-    const violations = [...writes, ...checks].flatMap(({ stream, expected }, place) => {
+    const violations = [...writes, ...checks].flatMap(({ stream, expected }, index) => {
       const last = this.#last(stream) === this.#of(stream).deleted ? -1 : this.#last(stream)
       const isAsExpected =
         expected === 'any' ||
         (expected === 'noStream' ? last < 0 : expected === 'streamExists' ? last >= 0 : this.#last(stream) === expected)
-      return isAsExpected ? [] : [`${place}:${last}`]
+      return isAsExpected ? [] : [`${index}:${last}`]
     })
     const isTooBroad = condition?.found === 'tooBroad'
     // If the lookup found an event, that event was the newest match up to `through`, so search only that far. If the

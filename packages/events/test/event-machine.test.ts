@@ -99,8 +99,8 @@ describe('the machine', () => {
       {
         kind: 'violated',
         revisions: [
-          { place: 0, actual: -1 },
-          { place: 8191, actual: 2 ** 40 },
+          { index: 0, actual: -1 },
+          { index: 8191, actual: 2 ** 40 },
         ],
         position: 2 ** 41,
       },
@@ -108,7 +108,7 @@ describe('the machine', () => {
       { kind: 'conditionTooBroad' },
       { kind: 'streamTombstoned', write: 3 },
       { kind: 'unknownPosition', position: 9, head: 7 },
-      { kind: 'eventHidden', place: 1 },
+      { kind: 'eventHidden', index: 1 },
     ] as const)
       expect(appendVerdicts.decode(appendVerdicts.encode(verdict))).toEqual(verdict)
     expect(() => appendVerdicts.decode(Uint8Array.of(9))).toThrow(/malformed/)

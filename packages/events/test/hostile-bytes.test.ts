@@ -57,8 +57,8 @@ test('60,000 damaged verdicts are refused or decoded, and leave no memory in use
     { kind: 'appended', position: 9, revisions: [1, 2] },
     { kind: 'eventIdConflict', id: new Uint8Array(16) },
     { kind: 'unknownPosition', position: 9, head: 7 },
-    { kind: 'eventHidden', place: 1 },
-    { kind: 'violated', revisions: [{ place: 3, actual: -1 }], position: 12 },
+    { kind: 'eventHidden', index: 1 },
+    { kind: 'violated', revisions: [{ index: 3, actual: -1 }], position: 12 },
     { kind: 'conditionTooBroad' },
     { kind: 'streamTombstoned', write: 2 },
   ]

@@ -137,7 +137,7 @@ describe('the memory of all subscriptions is limited', () => {
     await turns()
     const other = node.store.subscribe({})[Symbol.asyncIterator]()
     await other.next()
-    expect((node.store as OpenedEventStore).counters()).toMatchObject({ pagesLetGo: 1 })
+    expect((node.store as OpenedEventStore).counters()).toMatchObject({ pagesEvicted: 1 })
     const rest = eventsOf(await take({ [Symbol.asyncIterator]: () => stalled }, ({ kind }) => kind === 'caughtUp'))
     expect([...eventsOf([first.value]), ...rest].map(({ position }) => position)).toEqual(
       Array.from({ length: 30 }, (_unused, at) => at + 1),
@@ -162,7 +162,7 @@ describe('the memory of all subscriptions is limited', () => {
       await messages.next()
       await turns()
     }
-    expect((node.store as OpenedEventStore).counters()['pagesLetGo']).toBeGreaterThanOrEqual(2)
+    expect((node.store as OpenedEventStore).counters()['pagesEvicted']).toBeGreaterThanOrEqual(2)
     gc!()
     // Only the event that the first reader is working on stays.
     expect(pages[page]!.filter((record) => record.deref() !== undefined)).toHaveLength(page === 0 ? 1 : 0)

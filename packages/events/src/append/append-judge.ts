@@ -157,7 +157,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     if (revisions.length > 0 || match > 0) return { kind: 'violated', revisions, position: match }
     const hidden = visible?.findIndex((place) => this.#isHidden(place)) ?? -1
     // @fault decided-on-what-is-hidden
-    if (hidden >= 0) return { kind: 'eventHidden', place: hidden }
+    if (hidden >= 0) return { kind: 'eventHidden', index: hidden }
     if (condition?.found === 'tooBroad') return { kind: 'conditionTooBroad' }
     return this.#streams.hasRoomFor(states) ? undefined : { kind: 'tooManyStreams' }
   }
@@ -250,7 +250,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     for (let at = 0; at < expectations.length; at++) {
       const state = states[at]!
       // @fault expected-checked-before-ordering
-      if (!state.isAsExpected(expectations[at]!.expected)) violations.push({ place: first + at, actual: state.actualRevision })
+      if (!state.isAsExpected(expectations[at]!.expected)) violations.push({ index: first + at, actual: state.actualRevision })
     }
     return violations
   }
@@ -289,15 +289,15 @@ export function findDuplicateId(
   counts: (record: Bytes) => boolean = () => true,
 ): DuplicateId | undefined {
   if (records.length < 2 || !mayHaveDuplicate(records, counts)) return undefined
-  const places = new Map<string, number>()
+  const indexes = new Map<string, number>()
   let event = 0
   for (const { stream, count } of writes) {
     for (const end = event + count; event < end; event++) {
       if (!counts(records[event]!)) continue
       const key = String.fromCharCode(...idOf(records[event]!)) + stream
-      const first = places.get(key)
+      const first = indexes.get(key)
       if (first !== undefined) return { stream, first, second: event }
-      places.set(key, event)
+      indexes.set(key, event)
     }
   }
   return undefined

@@ -96,19 +96,19 @@ export class ConditionWindow {
     const position = this.#head + 1
     const bucket = this.#bucketOf(shortHash)
     const added = this.#end++
-    const place = added & mask
-    this.#shortHashes[place] = shortHash
-    this.#positions[place] = position
-    this.#bits[place] = 1 << (position & 31)
-    this.#older[place] = this.#newest[bucket]!
+    const index = added & mask
+    this.#shortHashes[index] = shortHash
+    this.#positions[index] = position
+    this.#bits[index] = 1 << (position & 31)
+    this.#older[index] = this.#newest[bucket]!
     this.#newest[bucket] = added
     // If the block already has this short hash, copy the older entry's bits to the new entry, and remove the older
     // entry from the bucket.
     const blockStart = this.#startOf(Math.max(this.#first, position - (position & 31)))
-    for (let newer = place; this.#older[newer]! >= blockStart;) {
+    for (let newer = index; this.#older[newer]! >= blockStart;) {
       const older = this.#older[newer]! & mask
       if (this.#shortHashes[older] === shortHash) {
-        this.#bits[place] |= this.#bits[older]!
+        this.#bits[index] |= this.#bits[older]!
         this.#older[newer] = this.#older[older]!
         return
       }
@@ -164,10 +164,10 @@ export class ConditionWindow {
     let left = 0
     for (const shortHash of shortHashes) {
       for (let at = this.#newest[this.#bucketOf(shortHash)]!; at >= start; at = this.#older[at & mask]!) {
-        const place = at & mask
-        if (this.#shortHashes[place] !== shortHash) continue
-        const block = blockOf(this.#positions[place]!, base)
-        left |= kept[block]! |= candidates[block]! & this.#bits[place]!
+        const index = at & mask
+        if (this.#shortHashes[index] !== shortHash) continue
+        const block = blockOf(this.#positions[index]!, base)
+        left |= kept[block]! |= candidates[block]! & this.#bits[index]!
       }
     }
     this.#candidates = kept

@@ -108,7 +108,7 @@ function appendAnswer(verdict: Verdict, request: AppendRequest): Appended {
     case 'unknownPosition':
       throw unknownPosition(verdict.position, verdict.head)
     case 'eventHidden': {
-      const { stream, revision } = request.visible?.[verdict.place] ?? {}
+      const { stream, revision } = request.visible?.[verdict.index] ?? {}
       throw new EventStoreError(
         'event_hidden',
         `event ${revision} of stream ${JSON.stringify(stream)} has been hidden since it was read, by a deletion or by retention: nothing was written; read again and decide again`,
@@ -149,8 +149,8 @@ function appendAnswer(verdict: Verdict, request: AppendRequest): Appended {
 
 function violationError({ revisions, position }: Extract<Verdict, { kind: 'violated' }>, request: AppendRequest): EventStoreError {
   const { writes, checks = [] } = request
-  const violations = revisions.map(({ place, actual }): Extract<AppendViolation, { kind: 'revision' }> => {
-    const { stream, expected = 'any' } = writes[place] ?? checks[place - writes.length] ?? { stream: '' }
+  const violations = revisions.map(({ index, actual }): Extract<AppendViolation, { kind: 'revision' }> => {
+    const { stream, expected = 'any' } = writes[index] ?? checks[index - writes.length] ?? { stream: '' }
     return { kind: 'revision', stream, expected, actual: actual < 0 ? 'noStream' : actual }
   })
   const [first] = violations

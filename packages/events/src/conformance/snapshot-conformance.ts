@@ -39,7 +39,7 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
         reported.push(Uint8Array.from(page))
         await onPage()
       })
-      const pages = await Promise.all(reported.map(async (_, place) => Uint8Array.from(await snapshot.page(place))))
+      const pages = await Promise.all(reported.map(async (_, pageNumber) => Uint8Array.from(await snapshot.page(pageNumber))))
       expect(pages.map((page) => Buffer.from(page).toString('hex'))).toEqual(reported.map((page) => Buffer.from(page).toString('hex')))
       expect(snapshot.slot).toBe(samples.mark.slot)
       return { snapshot, pages, samples }
@@ -104,8 +104,8 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       await fill()
       const taken = await take()
       expect(taken.pages.length).toBeGreaterThan(1)
-      for (const [place] of taken.pages.entries()) {
-        expect(await restore(taken, 'one', place)).toBe(Math.max(0, place - 1))
+      for (const [pageNumber] of taken.pages.entries()) {
+        expect(await restore(taken, 'one', pageNumber)).toBe(Math.max(0, pageNumber - 1))
         await expect(to.another().open(sampleSettings)).rejects.toMatchObject({ code: 'incomplete' })
       }
       await restore(taken)

@@ -121,8 +121,8 @@ export class GroupScan {
   }
 
   async #readPage(local: LocalGroup, feeds: readonly PartitionFeed[], share: FeedShare): Promise<void> {
-    const places = feeds.map(({ next }) => next)
-    const from = this.#turn++ % 2 === 0 ? Math.min(...places) : Math.max(...places)
+    const positions = feeds.map(({ next }) => next)
+    const from = this.#turn++ % 2 === 0 ? Math.min(...positions) : Math.max(...positions)
     const { filter, partitionBy, partitions } = local.view.definition
     const { events, considered } = await this.#options.pages.page(filter, from)
     if (this.#options.local() !== local) return

@@ -198,12 +198,12 @@ export class GroupState implements GroupView {
 
   /** Encodes everything but the partitions. */
   encode(): Bytes {
-    const places = new Map([...this.consumers.keys()].map((id, at) => [id, at + 1]))
+    const ownerNumbers = new Map([...this.consumers.keys()].map((id, at) => [id, at + 1]))
     return encodeCell((writer) => {
       definitionShape.write(writer, this.#parts)
       writer.u53(this.start).u53(this.generation)
       consumersShape.write(writer, [...this.consumers.values()])
-      for (const owner of this.owners) writer.u16(owner === undefined ? 0 : places.get(owner)!)
+      for (const owner of this.owners) writer.u16(owner === undefined ? 0 : ownerNumbers.get(owner)!)
     })
   }
 

@@ -139,8 +139,8 @@ export class LocalGroup {
     // Begin with a different partition each time.
     const first = this.#turn++
     let bytes = 0
-    for (let place = 0; place < feeds.length; place++) {
-      const feed = feeds[(first + place) % feeds.length]!
+    for (let offset = 0; offset < feeds.length; offset++) {
+      const feed = feeds[(first + offset) % feeds.length]!
       for (let next = feed.peek(); next !== undefined && consumer.mayGet(feed); next = feed.peek()) {
         const { event, attempts } = next
         if (pages.isKnownHidden(event)) {

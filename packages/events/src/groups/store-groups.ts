@@ -31,6 +31,11 @@ interface StoreGroupsOptions extends StoreParts {
   readonly instance: string
 }
 
+interface JoinedConsumer {
+  readonly dispatcher: GroupDispatcher
+  readonly consumer: LocalConsumer
+}
+
 /** How long a call waits for the log to answer. */
 const timeoutMs = 3000
 /** How long a closing store waits for its consumers to leave. */
@@ -179,20 +184,20 @@ export class StoreGroups implements ConsumerGroups {
     const number = ++this.#number
     const name = options.consumer ?? `${this.#options.node}-${this.#options.instance.slice(0, 8)}-${number}`
     checkText('consumer', name, groupFormat.consumerBytesMax)
-    let place: { readonly dispatcher: GroupDispatcher; readonly consumer: LocalConsumer } | undefined
+    let joined: JoinedConsumer | undefined
     let isAsked = false
     return {
       messages: () => {
         if (isAsked) throw invalid('the messages of a consumer can only be read once: call consume again')
         isAsked = true
-        const messages = this.#messages(group, name, options, (joined) => (place = joined))
-        return interruptible(messages, () => place?.dispatcher.remove(place.consumer))
+        const messages = this.#messages(group, name, options, (added) => (joined = added))
+        return interruptible(messages, () => joined?.dispatcher.remove(joined.consumer))
       },
-      begin: (generation, positions) => place?.dispatcher.begin(place.consumer, generation, positions),
-      acknowledge: (generation, positions) => place?.dispatcher.acknowledge(place.consumer, generation, positions),
+      begin: (generation, positions) => joined?.dispatcher.begin(joined.consumer, generation, positions),
+      acknowledge: (generation, positions) => joined?.dispatcher.acknowledge(joined.consumer, generation, positions),
       reject: (generation, position, rejection, reason) =>
-        place?.dispatcher.reject(
-          place.consumer,
+        joined?.dispatcher.reject(
+          joined.consumer,
           generation,
           position,
           checkRejection(rejection),
@@ -230,7 +235,7 @@ export class StoreGroups implements ConsumerGroups {
     group: string,
     name: string,
     options: ConsumeOptions,
-    onJoin: (place: { readonly dispatcher: GroupDispatcher; readonly consumer: LocalConsumer }) => void,
+    onJoin: (joined: JoinedConsumer) => void,
   ): AsyncGenerator<GroupMessage, void, undefined> {
     this.#checkOpen()
     if (this.#consumers >= groupConsumersMax)

@@ -4,7 +4,7 @@
  * is only unique within its stream, so it is looked up together with the stream's number.
  *
  * A ring buffer holds the keys in the order of their numbers, and an open-addressing hash table maps each key to its
- * place in the ring. Both consist of typed arrays, which take 44 bytes per key and grow by doubling. Each process
+ * index in the ring. Both consist of typed arrays, which take 44 bytes per key and grow by doubling. Each process
  * chooses its hash function at random, but this does not affect the results of lookups. They depend only on the keys
  * that were added.
  */
@@ -17,16 +17,16 @@ export class RecentKeys {
   readonly #window: number
   readonly #factors = crypto.getRandomValues(new Int32Array(10))
   #capacity = initialCapacity
-  /** Four 32-bit words per key, indexed by the key's place in the ring. */
+  /** Four 32-bit words per key, at the key's index in the ring. */
   #keys = new Uint32Array(initialCapacity * 4)
   #streams = new Uint32Array(initialCapacity)
   #revisions = new Float64Array(initialCapacity)
   /**
-   * The hash table. Each bucket has two 32-bit words. The first is the key's place in the ring plus 1, or 0 if the
+   * The hash table. Each bucket has two 32-bit words. The first is the key's index in the ring plus 1, or 0 if the
    * bucket is empty. The second is the key's hash, which lets a lookup skip keys with a different hash without reading
-   * them. There are twice as many buckets as places in the ring, and collisions are resolved by linear probing.
+   * them. There are twice as many buckets as entries in the ring, and collisions are resolved by linear probing.
    */
-  #index = new Uint32Array(initialCapacity * 4)
+  #table = new Uint32Array(initialCapacity * 4)
   /** The ring holds the numbers from `first` to `head`. */
   #first = 1
   #head = 0
@@ -40,7 +40,7 @@ export class RecentKeys {
   restart(number: number): void {
     this.#first = number
     this.#head = number - 1
-    this.#index.fill(0)
+    this.#table.fill(0)
   }
 
   get bytes(): number {
@@ -59,8 +59,8 @@ export class RecentKeys {
   find(bytes: Bytes, offset: number, streamNumber: number): number {
     load(this.#probe, 0, bytes, offset)
     const at = this.#find(this.#hash(this.#probe, 0, streamNumber), this.#probe, 0, streamNumber)
-    const place = this.#index[at]! - 1
-    return place < 0 ? 0 : this.#numberAt(place)
+    const index = this.#table[at]! - 1
+    return index < 0 ? 0 : this.#numberAt(index)
   }
 
   revision(number: number): number {
@@ -98,31 +98,31 @@ export class RecentKeys {
   }
 
   #put(number: number, bytes: Bytes, offset: number, streamNumber: number, revision: number): void {
-    const place = number % this.#capacity
-    load(this.#keys, place * 4, bytes, offset)
-    this.#streams[place] = streamNumber
-    this.#revisions[place] = revision
-    const hash = this.#hash(this.#keys, place * 4, streamNumber)
-    const at = this.#find(hash, this.#keys, place * 4, streamNumber)
-    this.#index[at] = place + 1
-    this.#index[at + 1] = hash
+    const index = number % this.#capacity
+    load(this.#keys, index * 4, bytes, offset)
+    this.#streams[index] = streamNumber
+    this.#revisions[index] = revision
+    const hash = this.#hash(this.#keys, index * 4, streamNumber)
+    const at = this.#find(hash, this.#keys, index * 4, streamNumber)
+    this.#table[at] = index + 1
+    this.#table[at + 1] = hash
   }
 
-  #numberAt(place: number): number {
-    const headPlace = this.#head % this.#capacity
-    return this.#head - ((headPlace - place + this.#capacity) % this.#capacity)
+  #numberAt(index: number): number {
+    const headIndex = this.#head % this.#capacity
+    return this.#head - ((headIndex - index + this.#capacity) % this.#capacity)
   }
 
   /**
-   * Returns the bucket in `#index` that holds the stream's key. If the key is absent, returns the empty bucket where it
+   * Returns the bucket in `#table` that holds the stream's key. If the key is absent, returns the empty bucket where it
    * would be inserted.
    */
   #find(hash: number, words: Uint32Array, from: number, stream: number): number {
-    const index = this.#index
-    for (let at = this.#home(hash); ; at = (at + 2) & (index.length - 1)) {
-      const entry = index[at]!
+    const table = this.#table
+    for (let at = this.#home(hash); ; at = (at + 2) & (table.length - 1)) {
+      const entry = table[at]!
       if (entry === 0) return at
-      if (index[at + 1] !== hash) continue
+      if (table[at + 1] !== hash) continue
       if (
         equal(this.#keys, (entry - 1) * 4, words, from) &&
         /* @fault event-id-taken-in-every-stream */ this.#streams[entry - 1] === stream
@@ -136,25 +136,25 @@ export class RecentKeys {
    * sequences stay short.
    */
   #drop(position: number): void {
-    const index = this.#index
-    const mask = index.length - 1
-    const place = position % this.#capacity
-    const stream = this.#streams[place]!
-    let hole = this.#find(this.#hash(this.#keys, place * 4, stream), this.#keys, place * 4, stream)
-    for (let at = (hole + 2) & mask; index[at] !== 0; at = (at + 2) & mask) {
-      const home = this.#home(index[at + 1]!)
+    const table = this.#table
+    const mask = table.length - 1
+    const index = position % this.#capacity
+    const stream = this.#streams[index]!
+    let hole = this.#find(this.#hash(this.#keys, index * 4, stream), this.#keys, index * 4, stream)
+    for (let at = (hole + 2) & mask; table[at] !== 0; at = (at + 2) & mask) {
+      const home = this.#home(table[at + 1]!)
       // @fault event-id-lost-in-a-collision
       if (((at - home) & mask) < ((at - hole) & mask)) continue
-      index[hole] = index[at]!
-      index[hole + 1] = index[at + 1]!
+      table[hole] = table[at]!
+      table[hole + 1] = table[at + 1]!
       hole = at
     }
-    index[hole] = 0
+    table[hole] = 0
   }
 
   /** Returns the bucket where the search for a hash begins. */
   #home(hash: number): number {
-    return (hash << 1) & (this.#index.length - 1)
+    return (hash << 1) & (this.#table.length - 1)
   }
 
   /**
@@ -162,15 +162,15 @@ export class RecentKeys {
    * about twice as fast as adding each key again.
    */
   #grow(): void {
-    const [old, capacity] = [this.#index, this.#capacity * 2]
-    const index = (this.#index = new Uint32Array(capacity * 4))
+    const [old, capacity] = [this.#table, this.#capacity * 2]
+    const table = (this.#table = new Uint32Array(capacity * 4))
     for (let from = 0; from < old.length; from += 2) {
       if (old[from] === 0) continue
       const hash = old[from + 1]!
       let to = this.#home(hash)
-      while (index[to] !== 0) to = (to + 2) & (index.length - 1)
-      index[to] = (this.#numberAt(old[from]! - 1) % capacity) + 1
-      index[to + 1] = hash
+      while (table[to] !== 0) to = (to + 2) & (table.length - 1)
+      table[to] = (this.#numberAt(old[from]! - 1) % capacity) + 1
+      table[to + 1] = hash
     }
     this.#keys = doubled(this.#keys)
     this.#streams = doubled(this.#streams)

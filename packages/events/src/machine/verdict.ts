@@ -18,10 +18,10 @@ export type AppendVerdict =
   | {
       readonly kind: 'violated'
       /**
-       * The streams that did not have the expected revision. `place` is an index into a combined list: the append's
+       * The streams that did not have the expected revision. `index` refers to a combined list: the append's
        * writes, followed by its checks. `actual` is the stream's last revision, or -1 if there is no such stream.
        */
-      readonly revisions: readonly { readonly place: number; readonly actual: number }[]
+      readonly revisions: readonly { readonly index: number; readonly actual: number }[]
       /**
        * The position of the newest event that was found to match the condition's query, or 0 if the condition was not
        * violated.
@@ -38,8 +38,8 @@ export type AppendVerdict =
   | { readonly kind: 'conditionTooBroad' }
   /** The append refers to a position that the log did not have yet. So the position came from another log. */
   | { readonly kind: 'unknownPosition'; readonly position: number; readonly head: number }
-  /** An event in the append's `visible` list is hidden. `place` is the index of the first such event in that list. */
-  | { readonly kind: 'eventHidden'; readonly place: number }
+  /** An event in the append's `visible` list is hidden. `index` refers to the first such event in that list. */
+  | { readonly kind: 'eventHidden'; readonly index: number }
   /** `write` is the index of the first write whose stream is tombstoned. */
   | { readonly kind: 'streamTombstoned'; readonly write: number }
   /** The append would create more streams than a cluster can have (`streamsMax`). */
@@ -71,11 +71,11 @@ const lastRevision: Shape<number> = { write: (writer, value) => writer.u53(value
 
 export const appendVerdicts = messages<AppendVerdict>('verdict', {
   appended: { position: u53, revisions: list(u53, 8) },
-  violated: { revisions: list(record({ place: u53, actual: lastRevision }), 16), position: u53 },
+  violated: { revisions: list(record({ index: u53, actual: lastRevision }), 16), position: u53 },
   eventIdConflict: { id: bytes },
   conditionTooBroad: {},
   unknownPosition: { position: u53, head: u53 },
-  eventHidden: { place: u53 },
+  eventHidden: { index: u53 },
   streamTombstoned: { write: u53 },
   tooManyStreams: {},
 })

@@ -220,9 +220,9 @@ class MemoryReadSide implements ReadSide {
     return {
       slot: mark.slot,
       header: snapshotHeader({ form, settings, mark }),
-      page: async (place) => {
-        const page = pages[place]
-        if (page === undefined) throw new ReadSideError('closed', `the snapshot has no page ${place}, or was released`)
+      page: async (pageNumber) => {
+        const page = pages[pageNumber]
+        if (page === undefined) throw new ReadSideError('closed', `the snapshot has no page ${pageNumber}, or was released`)
         return page
       },
       release: async () => {

@@ -145,7 +145,7 @@ export class PostingsIndex {
     // @fault filtered-page-loses-what-is-flushed
     const above = questions.map((question) => selectPositions(this.#recent.get(question.term)?.positions ?? none, question))
     const asked: PostingsQuestion[] = []
-    const places = questions.map((question, at) => {
+    const askedAt = questions.map((question, at) => {
       const limit = question.backward ? question.limit - above[at]!.length : question.limit
       if (limit <= 0 || question.from > cut) return undefined
       return asked.push({ ...question, to: Math.min(question.to, /* @fault postings-skip-the-last-flushed */ cut), limit }) - 1
@@ -153,9 +153,9 @@ export class PostingsIndex {
     if (asked.length === 0) return above
     const below = await this.#ask(asked)
     return questions.map(({ backward, limit }, at) => {
-      const place = places[at]
-      if (place === undefined) return above[at]!
-      const lower = below[place]!
+      const index = askedAt[at]
+      if (index === undefined) return above[at]!
+      const lower = below[index]!
       if (backward) return above[at]!.concat(lower)
       return lower.length >= limit ? lower : lower.concat(above[at]!)
     })
@@ -264,7 +264,7 @@ const bases = [0x811c_9dc5, 0x2f0b_4c47, 0x4c95_7f2d]
 class TermCache {
   /** Looks up the term for a text that is not in the cache. */
   readonly #find: (kind: TermKind, bytes: Bytes, from: number, length: number) => RecentTerm
-  #places = 0
+  #capacity = 0
   #misses = 0
   #texts = new Uint8Array(0)
   #lengths = new Int16Array(0)
@@ -282,36 +282,36 @@ class TermCache {
     // An attacker who chooses colliding texts only causes cache misses.
     const kindNumber = kindNumbers[kind]
     const hash = fnv1a(bytes, from, from + length, bases[kindNumber])
-    const place = (hash ^ (hash >>> 15)) & (this.#places - 1)
-    if (this.#lengths[place] === length && this.#kinds[place] === kindNumber && this.#isAt(place, bytes, from, length))
-      return this.#terms[place]!
-    return this.#put(place, kind, bytes, from, length)
+    const entry = (hash ^ (hash >>> 15)) & (this.#capacity - 1)
+    if (this.#lengths[entry] === length && this.#kinds[entry] === kindNumber && this.#isAt(entry, bytes, from, length))
+      return this.#terms[entry]!
+    return this.#put(entry, kind, bytes, from, length)
   }
 
-  #put(place: number, kind: TermKind, bytes: Bytes, from: number, length: number): RecentTerm {
+  #put(entry: number, kind: TermKind, bytes: Bytes, from: number, length: number): RecentTerm {
     const term = this.#find(kind, bytes, from, length)
-    const own = place * cachedBytesMax
+    const own = entry * cachedBytesMax
     for (let at = 0; at < length; at++) this.#texts[own + at] = bytes[from + at]!
-    this.#lengths[place] = length
-    this.#kinds[place] = kindNumbers[kind]
-    this.#terms[place] = term
-    if (++this.#misses > this.#places && this.#places < termsCachedMax) this.#begin(this.#places * 8)
+    this.#lengths[entry] = length
+    this.#kinds[entry] = kindNumbers[kind]
+    this.#terms[entry] = term
+    if (++this.#misses > this.#capacity && this.#capacity < termsCachedMax) this.#begin(this.#capacity * 8)
     return term
   }
 
   /** Starts over with an empty cache. */
-  #begin(places: number): void {
-    this.#places = Math.min(places, termsCachedMax)
+  #begin(capacity: number): void {
+    this.#capacity = Math.min(capacity, termsCachedMax)
     this.#misses = 0
-    this.#texts = new Uint8Array(this.#places * cachedBytesMax)
-    this.#lengths = new Int16Array(this.#places).fill(-1)
-    this.#kinds = new Uint8Array(this.#places)
-    this.#terms = Array.from({ length: this.#places }, () => undefined)
+    this.#texts = new Uint8Array(this.#capacity * cachedBytesMax)
+    this.#lengths = new Int16Array(this.#capacity).fill(-1)
+    this.#kinds = new Uint8Array(this.#capacity)
+    this.#terms = Array.from({ length: this.#capacity }, () => undefined)
   }
 
-  #isAt(place: number, bytes: Bytes, from: number, length: number): boolean {
+  #isAt(entry: number, bytes: Bytes, from: number, length: number): boolean {
     const texts = this.#texts
-    for (let at = place * cachedBytesMax, other = from, end = at + length; at < end; at++, other++)
+    for (let at = entry * cachedBytesMax, other = from, end = at + length; at < end; at++, other++)
       if (texts[at] !== bytes[other]) return false
     return true
   }

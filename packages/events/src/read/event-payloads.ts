@@ -55,7 +55,7 @@ async function fetchRecords(
   }
   if (again.length === 0) return
   const alone = await log.slices(again.map((at) => ({ slot: found[at]!.slot, offset: found[at]!.offset, length: found[at]!.length })))
-  for (const [place, at] of again.entries()) records[at] = alone[place]
+  for (const [index, at] of again.entries()) records[at] = alone[index]
 }
 
 /**

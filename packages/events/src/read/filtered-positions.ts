@@ -325,13 +325,13 @@ function intersection(given: readonly Seek[]): Seek {
     lists: sum(parts),
     seek(rank, upcoming) {
       let lacks = false
-      for (const [place, part] of parts.entries()) {
-        const result = part.seek(rank, place === 0 || lacks ? upcoming : () => parts[0]!.upcoming())
+      for (const [index, part] of parts.entries()) {
+        const result = part.seek(rank, index === 0 || lacks ? upcoming : () => parts[0]!.upcoming())
         // If postings are missing, still seek in the remaining parts, so that all missing postings are fetched
         // together.
         if (result === missing) lacks = true
         else if (result.at > rank) {
-          if (place > 0 && result.isHit) parts.unshift(...parts.splice(place, 1))
+          if (index > 0 && result.isHit) parts.unshift(...parts.splice(index, 1))
           return { at: result.at, isHit: false }
         }
       }

@@ -31,7 +31,8 @@ const cutOffMs = 10_000
  */
 const statesWorthWaitingIn = new Set(['serving', 'catchingUp', 'recovering'])
 
-interface Place {
+/** The position or revision that a read waits for. */
+interface Target {
   readonly number: number
   /** Returns the last position or revision that this node has applied. */
   last(): number | Promise<number>
@@ -115,7 +116,7 @@ export class ReadBarrier {
     }
   }
 
-  async #require(place: Place, signal: AbortSignal | undefined): Promise<void> {
+  async #require(target: Target, signal: AbortSignal | undefined): Promise<void> {
     const { waitingReadsMax } = this.#limits
     if (this.#waiting >= waitingReadsMax)
       throw new EventStoreError(
@@ -125,25 +126,25 @@ export class ReadBarrier {
     const ending = AbortSignal.any(signal === undefined ? [this.#closing.signal] : [this.#closing.signal, signal])
     this.#waiting++
     try {
-      await this.#reach(place, ending)
+      await this.#reach(target, ending)
     } finally {
       this.#waiting--
     }
   }
 
-  async #reach(place: Place, ending: AbortSignal): Promise<void> {
+  async #reach(target: Target, ending: AbortSignal): Promise<void> {
     const { scheduler } = this.#machine.index
     for (let askAt = scheduler.now(); ;) {
       const mayAsk = scheduler.now() >= askAt
       // @fault position-refused-without-a-look
       const hasAsked = mayAsk && (await this.#tryToLinearize(ending))
       if (mayAsk) askAt = scheduler.now() + retryMs
-      const last = await place.last()
-      if (last >= place.number) return
+      const last = await target.last()
+      if (last >= target.number) return
       // @fault unknown-position-waited-for
-      if (hasAsked) throw place.refusal(last)
+      if (hasAsked) throw target.refusal(last)
       // @fault waiting-read-goes-round
-      if (ending.aborted) throw this.#abortError(place, last)
+      if (ending.aborted) throw this.#abortError(target, last)
       await this.#nextEvent(askAt, ending)
     }
   }
@@ -170,7 +171,7 @@ export class ReadBarrier {
     ticket.cancel()
   }
 
-  #abortError({ number }: Place, last: number): EventStoreError {
+  #abortError({ number }: Target, last: number): EventStoreError {
     if (this.#closing.signal.aborted) return shuttingDown()
     return new EventStoreError(
       'aborted',

@@ -106,9 +106,9 @@ export class StoreReads {
       await this.#waitForState(options)
       return this.#listPage(() => this.#list.byName(cursor ?? '', page), signal)
     }
-    const place = cursor === undefined ? undefined : parseChangeCursor(cursor)
-    await this.#waitForState({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
-    return this.#listPage(() => this.#list.byLastChange(place, page), signal)
+    const parsed = cursor === undefined ? undefined : parseChangeCursor(cursor)
+    await this.#waitForState({ ...options, atLeast: Math.max(atLeast, parsed?.head ?? 0) })
+    return this.#listPage(() => this.#list.byLastChange(parsed, page), signal)
   }
 
   async #info(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {

@@ -59,13 +59,13 @@ export class StreamList {
   }
 
   /**
-   * Lists streams by their last change, newest first. The page begins at `place`, or at the newest event if `place` is
-   * undefined.
+   * Lists streams by their last change, newest first. The page begins at `cursor`, or at the newest event if `cursor`
+   * is undefined.
    */
-  async byLastChange(place: ChangeCursor | undefined, { prefixes, limit, signal }: Page): Promise<StreamPage> {
-    const head = place?.head ?? this.#index.tail.head
-    const through = place?.through ?? head
-    let left = place?.left ?? this.#index.streams.count
+  async byLastChange(cursor: ChangeCursor | undefined, { prefixes, limit, signal }: Page): Promise<StreamPage> {
+    const head = cursor?.head ?? this.#index.tail.head
+    const through = cursor?.through ?? head
+    let left = cursor?.left ?? this.#index.streams.count
     const found: LocatedEvent[] = []
     const passes = prefixMatcher(prefixes)
     let next = through

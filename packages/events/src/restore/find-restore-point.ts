@@ -1,9 +1,9 @@
 /**
- * Finds the place in the log directly after the append of a given event, so that a cluster can be restored to its state
- * at that moment. Two backups are used. The last backup before the event provides the state of the state machine. If
- * there is no such backup, the log is applied from its beginning. The first backup that contains the event provides the
- * log and the encryption keys for personal data. So any data that had been forgotten by the time of this later backup
- * stays forgotten.
+ * Finds the location in the log directly after the append of a given event, so that a cluster can be restored to its
+ * state at that moment. Two backups are used. The last backup before the event provides the state of the state machine.
+ * If there is no such backup, the log is applied from its beginning. The first backup that contains the event provides
+ * the log and the encryption keys for personal data. So any data that had been forgotten by the time of this later
+ * backup stays forgotten.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { recordTimeOf } from '@synod/event-record'
@@ -75,8 +75,8 @@ interface KnownBackup {
   readonly position: number
 }
 
-/** The place of a record in the log. `offset` counts from the beginning of the slot's entry. */
-interface Place {
+/** The location of a record in the log. `offset` counts from the beginning of the slot's entry. */
+interface Location {
   readonly slot: Slot
   readonly offset: number
 }
@@ -164,8 +164,8 @@ class History {
   }
 
   /**
-   * Returns the place in the log directly after the append that ends at this position. Throws if the position is in the
-   * middle of an append.
+   * Returns the location in the log directly after the append that ends at this position. Throws if the position is in
+   * the middle of an append.
    */
   async #endAfter(backup: KnownBackup, position: number): Promise<LogEnd> {
     for await (const row of this.#rows(backup)) {
@@ -176,9 +176,9 @@ class History {
       if (entry === undefined) return { slot: row.slot, commands: 0 }
       const offset = decodeSlotIndex(row).offsets[event]
       for (const [command, { blobs }] of commandsOf(entry).entries()) {
-        const place = blobs.findIndex((blob) => blob.byteOffset - entry.byteOffset === offset)
-        if (place < 0) continue
-        const [before, last] = [position - place - 1, position - place - 1 + blobs.length]
+        const index = blobs.findIndex((blob) => blob.byteOffset - entry.byteOffset === offset)
+        if (index < 0) continue
+        const [before, last] = [position - index - 1, position - index - 1 + blobs.length]
         if (position === last) return { slot: row.slot, commands: command + 1 }
         const nearest = before === 0 ? `${last}` : `${before} or ${last}`
         throw new RestorePointError(
@@ -189,12 +189,14 @@ class History {
     throw new Error(`the backup ${backup.backup.file} has no position ${position}`)
   }
 
-  /** Returns the place of the first event that was recorded after this time. The search begins at the slot `from`. */
-  async #firstEventAfter(backup: KnownBackup, time: number, from: Slot): Promise<Place | undefined> {
+  /**
+   * Returns the location of the first event that was recorded after this time. The search begins at the slot `from`.
+   */
+  async #firstEventAfter(backup: KnownBackup, time: number, from: Slot): Promise<Location | undefined> {
     // The log also contains the records of refused appends, and only the index tells them apart from real events.
-    // Searching the index is slow, so remember the place of the next real event. Records before that place can be
+    // Searching the index is slow, so remember the location of the next real event. Records before that location can be
     // skipped, because they were refused.
-    let next: Place = { slot: 0, offset: 0 }
+    let next: Location = { slot: 0, offset: 0 }
     for await (const { page, base } of backedUpLog(this.#options.folder, backup.manifest, from, Infinity)) {
       // This search skips reclaimed slots, so its result is too high if one of them held the first event after `time`.
       // That does no harm, because `pointAt` refuses a position if the log before it was reclaimed.
@@ -202,17 +204,19 @@ class History {
       for (const { index, entry } of page.slots)
         for (const record of eventsIn(entry)) {
           if (recordTimeOf(record) <= time) continue
-          const place = { slot: base + index, offset: record.byteOffset - entry.byteOffset }
-          if (isBefore(next, place)) next = await this.#firstEventFrom(backup, place)
-          if (!isBefore(place, next)) return place
+          const location = { slot: base + index, offset: record.byteOffset - entry.byteOffset }
+          if (isBefore(next, location)) next = await this.#firstEventFrom(backup, location)
+          if (!isBefore(location, next)) return location
         }
     }
     return undefined
   }
 
-  /** Returns the place of the first event at or after this place. Its slot is Infinity if there is no such event. */
-  async #firstEventFrom(backup: KnownBackup, from: Place): Promise<Place> {
-    let first: Place = { slot: Infinity, offset: 0 }
+  /**
+   * Returns the location of the first event at or after this location. Its slot is Infinity if there is no such event.
+   */
+  async #firstEventFrom(backup: KnownBackup, from: Location): Promise<Location> {
+    let first: Location = { slot: Infinity, offset: 0 }
     for await (const row of this.#rows(backup)) {
       if (row.slot < from.slot || row.slot > first.slot) continue
       const offset = decodeSlotIndex(row).offsets.find((each) => row.slot > from.slot || each >= from.offset)
@@ -221,7 +225,7 @@ class History {
     return first
   }
 
-  /** Returns the position of the last event before this place in the log. */
+  /** Returns the position of the last event before this location in the log. */
   async #positionBefore(backup: KnownBackup, slot: Slot, offset: number): Promise<number> {
     let position = 0
     for await (const row of this.#rows(backup)) {
@@ -264,7 +268,7 @@ async function endDifferently(folder: BackupFolder, one: Manifest, other: Manife
   return left !== undefined && right !== undefined && !bytesEqual(left, right)
 }
 
-function isBefore(one: Place, other: Place): boolean {
+function isBefore(one: Location, other: Location): boolean {
   return one.slot < other.slot || (one.slot === other.slot && one.offset < other.offset)
 }
 

@@ -86,7 +86,7 @@ export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKe
       return {
         slot: taken.slot,
         header: taken.header,
-        page: async (place) => (place < count ? taken.page(place) : keyPages[place - count]!),
+        page: async (pageNumber) => (pageNumber < count ? taken.page(pageNumber) : keyPages[pageNumber - count]!),
         release: () => taken.release(),
       }
     },

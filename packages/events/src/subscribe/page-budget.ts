@@ -66,7 +66,7 @@ export class PageBudget {
 
   counters(): Readonly<Record<string, number>> {
     const pagesWaiting = this.#waiting.memory.size + this.#waiting.store.size
-    return { pages: this.#pages.size, pagesWaiting, pageBytes: this.#bytes, pageBytesMax: this.#bytesMax, pagesLetGo: this.#evicted }
+    return { pages: this.#pages.size, pagesWaiting, pageBytes: this.#bytes, pageBytesMax: this.#bytesMax, pagesEvicted: this.#evicted }
   }
 
   /** The current size limit for one page, in bytes: an equal share of the budget. */

@@ -219,8 +219,8 @@ export class LogModel {
     const newest = Math.max(condition?.after ?? 0, condition?.through ?? 0, ...visible.map(({ position }) => position))
     if (newest > this.#head) return `unknownPosition ${newest} ${this.#head}`
     if (condition !== undefined && this.#isOutdated(condition)) return 'conditionOutdated'
-    const wrong = [...writes, ...checks].flatMap(({ stream, expected }, place) => {
-      return this.#retention.isAsExpected(stream, expected) ? [] : [`${place}:${this.#retention.lastRevision(stream)}`]
+    const wrong = [...writes, ...checks].flatMap(({ stream, expected }, index) => {
+      return this.#retention.isAsExpected(stream, expected) ? [] : [`${index}:${this.#retention.lastRevision(stream)}`]
     })
     // The node searched for matches before it proposed the append. The model searches again, to check the result.
     const match = condition === undefined ? 0 : this.#newestMatch(condition)
@@ -275,7 +275,7 @@ export function verdictText(verdict: Verdict): ModelAnswer {
     case 'appended':
       return `appended ${verdict.position} ${verdict.revisions.join(' ')}`
     case 'violated':
-      return `violated ${verdict.revisions.map(({ place, actual }) => `${place}:${actual}`).join(' ')} ${verdict.position}`
+      return `violated ${verdict.revisions.map(({ index, actual }) => `${index}:${actual}`).join(' ')} ${verdict.position}`
     case 'eventIdConflict':
       return `eventIdConflict ${bytesToHex(verdict.id)}`
     case 'keyReused':
@@ -285,7 +285,7 @@ export function verdictText(verdict: Verdict): ModelAnswer {
     case 'unknownPosition':
       return `unknownPosition ${verdict.position} ${verdict.head}`
     case 'eventHidden':
-      return `eventHidden ${verdict.place}`
+      return `eventHidden ${verdict.index}`
     case 'streamTombstoned':
       return `streamTombstoned ${verdict.write}`
     case 'retention':
