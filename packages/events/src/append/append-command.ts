@@ -85,7 +85,7 @@ export function encodeAppendCommand({ writes, checks = none, condition, visible 
   if (condition !== undefined) writeCondition(writer, condition)
   if (visible.length > 0) {
     writer.u16(visible.length)
-    for (const { stream, revision, position } of visible) writer.string(stream).u53(revision).u53(position)
+    for (const place of visible) writePlace(writer, place)
   }
   if (key !== undefined) writer.string(key.key).raw(key.digest)
   return writer.finish()
@@ -144,6 +144,10 @@ function readVisible(reader: ByteReader): readonly EventPlace[] {
   return Array.from({ length: count }, () => readPlace(reader))
 }
 
+function writePlace(writer: ByteWriter, { stream, revision, position }: EventPlace): void {
+  writer.string(stream).u53(revision).u53(position)
+}
+
 function readPlace(reader: ByteReader): EventPlace {
   const place = { stream: readStream(reader), revision: reader.u53(), position: reader.u53() }
   if (place.position === 0) throw new MalformedError('an event at position 0')
@@ -181,7 +185,7 @@ function writeCondition(writer: ByteWriter, { after, items, through, found }: Co
   }
   writer.u53(through)
   if (found === undefined || found === 'tooBroad') writer.u8(found === undefined ? 0 : 2)
-  else writer.u8(1).string(found.stream).u53(found.revision).u53(found.position)
+  else writePlace(writer.u8(1), found)
 }
 
 /** Decodes a condition. Throws a MalformedError if the bytes are invalid. */

@@ -6,7 +6,7 @@
 import { checkAborted, EventStoreError, failRead } from '../event-store-error.ts'
 import { eventLimits } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
-import { termCount } from '../read/event-filter.ts'
+import { matchesEveryEvent, termCount } from '../read/event-filter.ts'
 import { Semaphore } from '../semaphore.ts'
 import type { Condition } from './append-command.ts'
 
@@ -70,8 +70,7 @@ export class ConditionLookup {
     checkAborted(signal)
     this.#parts.proposer.checkOpen()
     const { after, items, found } = condition
-    // An item with no types and no tags matches every event, which makes the other items irrelevant.
-    const filter = items.every(({ types, tags }) => types.length + tags.length > 0) ? { items } : {}
+    const filter = matchesEveryEvent(items) ? {} : { items }
     const page = { backward: true, limit: 1, bytesMax: 1, scanMax, signal }
     for (let from = found === undefined ? Math.max(after, condition.through) : after; ;) {
       const through = this.#parts.machine.position()

@@ -210,7 +210,7 @@ export interface ReadSide {
    * Like `take` of MachineSnapshots in @synod/log. Saves the state as of the last flush, in pages that only the same
    * kind of read side understands. Flushes and reads continue in the meantime. The header must be made by
    * `snapshotHeader` (snapshot-header.ts). No page may begin with the byte 255, because that byte marks the pages that
-   * hold encryption keys (subjects/node-keys.ts). If `onPage` rejects, this method rejects with the same error.
+   * hold encryption keys (subjects/tree-pages.ts). If `onPage` rejects, this method rejects with the same error.
    */
   takeSnapshot(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot>
   /**

@@ -28,10 +28,8 @@ export function checkFilter(filter: EventFilter, limits: EventLimits): EventFilt
   } satisfies Readonly<Record<keyof EventFilter, unknown>>
   const terms = checked.prefixes.length + checked.categories.length + termCount(checked.items)
   if (terms > filterTermsMax) throw tooLarge('types, tags, prefixes and categories of a filter', terms, filterTermsMax)
-  // An item that has neither types nor tags matches every event, which makes the other items irrelevant.
-  const asks = checked.items.every(({ types, tags }) => types.length + tags.length > 0)
   return {
-    ...(asks && checked.items.length > 0 && { items: checked.items }),
+    ...(checked.items.length > 0 && !matchesEveryEvent(checked.items) && { items: checked.items }),
     ...(checked.prefixes.length > 0 && { prefixes: checked.prefixes }),
     ...(checked.categories.length > 0 && { categories: checked.categories }),
   }
@@ -61,6 +59,11 @@ function checkNames(what: string, list: readonly string[], bytesMax: number): re
   if (!Array.isArray(list)) throw invalid(`${what} must be given in a list of strings, not ${describe(list)}`)
   for (const text of list as readonly string[]) checkName(what, text, bytesMax)
   return list.length < 2 ? list : [...new Set(list as readonly string[])]
+}
+
+/** True if one of the items has neither types nor tags. It matches every event, so the other items are irrelevant. */
+export function matchesEveryEvent(items: readonly AllLists<QueryItem>[]): boolean {
+  return items.some(({ types, tags }) => types.length + tags.length === 0)
 }
 
 export function termCount(items: readonly QueryItem[]): number {

@@ -104,7 +104,7 @@ export class ReadBarrier {
    * Resolves once this node has applied everything that any node acknowledged before this call. Also resolves if this
    * node is cut off (`cutOffMs`), and therefore cannot tell whether it is up to date.
    */
-  async isCurrent(signal: AbortSignal): Promise<void> {
+  async untilCurrent(signal: AbortSignal): Promise<void> {
     const ending = AbortSignal.any([this.#closing.signal, signal])
     const { scheduler } = this.#machine.index
     let progress = { position: this.#machine.position(), at: scheduler.now() }

@@ -97,11 +97,11 @@ export class StoreSubscriptions {
     let subscription: Subscription | undefined
     try {
       await this.#opening.spend(1, ending.signal)
-      const isCurrent = this.#barrier.isCurrent(ending.signal)
+      const untilCurrent = this.#barrier.untilCurrent(ending.signal)
       const range = { ...(await this.#rangeOf(options, ending.signal)), filter }
       const fingerprints = new Fingerprints(this.#parts.reader)
       if (after?.fingerprint !== undefined) await fingerprints.require(after.position, after.fingerprint)
-      subscription = new Subscription(this.#parts, range, { room, releaseRoom }, ending.signal, isCurrent)
+      subscription = new Subscription(this.#parts, range, { room, releaseRoom }, ending.signal, untilCurrent)
       for (;;) {
         const message = subscription.ready() ?? (await subscription.next())
         const turn = this.#delivering.spend(
@@ -121,7 +121,7 @@ export class StoreSubscriptions {
       subscription?.close()
       this.#subscriptions.delete(ending)
       signal?.removeEventListener('abort', abort)
-      abort() // ends `isCurrent`, which may still be waiting
+      abort() // ends `untilCurrent`, which may still be waiting
     }
   }
 

@@ -16,8 +16,8 @@
  * subscription counts as caught up while no more than `fellBehindEvents` events are waiting for it.
  *
  * This node may lag behind when the subscription begins. So the first target is only chosen once the node has
- * everything that was acknowledged before the subscription began (`isCurrent`). Events are delivered in the meantime,
- * but only up to the first event with personal data, because its subject may already have been forgotten.
+ * everything that was acknowledged before the subscription began (`untilCurrent`). Events are delivered in the
+ * meantime, but only up to the first event with personal data, because its subject may already have been forgotten.
  */
 import { hasSubject, type EventFilter, type StoredRecord } from '@synod/event-record'
 import { untilAborted, within } from '@synod/scheduler'
@@ -121,14 +121,14 @@ export class Subscription {
    */
   #target: number | undefined = Infinity
   #isCurrent = false
-  /** The revision or position of the first event with personal data that was read before `isCurrent` resolved. */
+  /** The revision or position of the first event with personal data that was read before `untilCurrent` resolved. */
   #withheldFrom = Infinity
 
   /**
-   * `isCurrent` resolves when this node has applied everything that was acknowledged before the subscription began. It
-   * also resolves if the node is unable to check this.
+   * `untilCurrent` resolves when this node has applied everything that was acknowledged before the subscription began.
+   * It also resolves if the node is unable to check this.
    */
-  constructor(parts: SubscriptionParts, range: SubscriptionRange, client: ReaderRoom, signal: AbortSignal, isCurrent: Promise<unknown>) {
+  constructor(parts: SubscriptionParts, range: SubscriptionRange, client: ReaderRoom, signal: AbortSignal, untilCurrent: Promise<unknown>) {
     this.#parts = parts
     this.#ahead = new PageAhead(parts.budget)
     this.#range = range
@@ -139,7 +139,7 @@ export class Subscription {
     this.#checkpointed = range.considered
     this.#leaveClock = parts.clock.enter(this)
     signal.addEventListener('abort', this.#onAbort)
-    void isCurrent.then(() => {
+    void untilCurrent.then(() => {
       this.#isCurrent = true
       this.#resume()
     })
@@ -369,8 +369,8 @@ export class Subscription {
   }
 
   /**
-   * Waits until an event for this subscription is applied or a checkpoint is due. The wait also ends when `isCurrent`
-   * resolves, because the subscription can then choose the position at which it will send `caughtUp`.
+   * Waits until an event for this subscription is applied or a checkpoint is due. The wait also ends when
+   * `untilCurrent` resolves, because the subscription can then choose the position at which it will send `caughtUp`.
    */
   async #wait(): Promise<void> {
     if (!this.#hasFired && !this.#mustChooseFirst && !this.#isCheckpointDue) await this.#sleep()
