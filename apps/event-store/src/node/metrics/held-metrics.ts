@@ -1,6 +1,6 @@
 /** Metrics of everything that can accumulate in a node, and of the corresponding limits. */
 import type { CounterSource } from './metrics-source.ts'
-import { byLabel, type SampledMetric } from './sampled-metric.ts'
+import { byLabel, gauge, type SampledMetric } from './sampled-metric.ts'
 
 /**
  * Something that can accumulate up to a limit. `now` and `max` are the names of two counters in the source `from`: one
@@ -38,23 +38,21 @@ export const heldMetrics: readonly SampledMetric[] = [...boundedMetrics('items')
 function boundedMetrics(unit: 'items' | 'bytes'): SampledMetric[] {
   const resources = boundedResources.filter((resource) => resource.unit === unit)
   return [
-    {
-      name: `synod_held_${unit}`,
-      help: `How many ${unit} this node holds or has waiting, by kind.`,
-      type: 'gauge',
-      ...byLabel(
+    gauge(
+      `synod_held_${unit}`,
+      `How many ${unit} this node holds or has waiting, by kind.`,
+      byLabel(
         'what',
         resources.map(({ what, from, now }) => [what, from, now]),
       ),
-    },
-    {
-      name: `synod_held_${unit}_max`,
-      help: `The limit on synod_held_${unit}. docs/limits.md says what happens when it is reached.`,
-      type: 'gauge',
-      ...byLabel(
+    ),
+    gauge(
+      `synod_held_${unit}_max`,
+      `The limit on synod_held_${unit}. docs/limits.md says what happens when it is reached.`,
+      byLabel(
         'what',
         resources.map(({ what, from, max }) => [what, from, max]),
       ),
-    },
+    ),
   ]
 }

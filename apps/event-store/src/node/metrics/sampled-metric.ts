@@ -3,10 +3,8 @@ import type { CounterSource, Sample } from './metrics-source.ts'
 
 export type Labels = Readonly<Record<string, string>>
 
-export interface SampledMetric {
-  readonly name: string
-  readonly help: string
-  readonly type: 'counter' | 'gauge'
+/** Says where the values of a metric come from. */
+export interface MetricValues {
   readonly labels: readonly string[]
   /** Returns an empty list if the metric has no value yet. */
   readonly read: (sample: Sample) => readonly (readonly [Labels, number])[]
@@ -17,30 +15,50 @@ export interface SampledMetric {
   readonly shows: readonly (readonly [CounterSource, string])[]
 }
 
+export interface SampledMetric extends MetricValues {
+  readonly name: string
+  readonly help: string
+  readonly type: 'counter' | 'gauge'
+}
+
 /** The factor that converts milliseconds to seconds. */
 export const milli = 0.001
 
-export function gauge(name: string, help: string, labels: readonly string[], read: SampledMetric['read']): SampledMetric {
-  return { name, help, type: 'gauge', labels, read, shows: [] }
+export function gauge(name: string, help: string, values: MetricValues): SampledMetric {
+  return { name, help, type: 'gauge', ...values }
 }
 
-export function counter(name: string, help: string, from: CounterSource, counted: string, scale = 1): SampledMetric {
-  const read: SampledMetric['read'] = ({ counters }) => {
+export function counter(name: string, help: string, values: MetricValues): SampledMetric {
+  return { name, help, type: 'counter', ...values }
+}
+
+/** Shows any number of values, each with its own labels. */
+export function labelled(labels: readonly string[], read: MetricValues['read']): MetricValues {
+  return { labels, read, shows: [] }
+}
+
+/** Shows one value without labels. The metric is absent while `read` returns undefined. */
+export function single(read: (sample: Sample) => number | undefined): MetricValues {
+  return labelled([], (sample) => {
+    const value = read(sample)
+    return value === undefined ? [] : [[{}, value]]
+  })
+}
+
+/** Shows one counter of a part of the node, multiplied by `scale`. */
+export function fromCounter(from: CounterSource, counted: string, scale = 1): MetricValues {
+  const values = single(({ counters }) => {
     const value = counters[from][counted]
-    return value === undefined ? [] : unlabelled(value * scale)
-  }
-  return { name, help, type: 'counter', labels: [], read, shows: [[from, counted]] }
-}
-
-export function gaugeOf(name: string, help: string, from: CounterSource, counted: string, scale = 1): SampledMetric {
-  return { ...counter(name, help, from, counted, scale), type: 'gauge' }
+    return value === undefined ? undefined : value * scale
+  })
+  return { ...values, shows: [[from, counted]] }
 }
 
 /** Shows several counters as one metric, each under its own value of `label`. Leaves out the counters that are absent. */
 export function byLabel(
   label: string,
   shown: readonly (readonly [labelValue: string, from: CounterSource, counted: string])[],
-): Pick<SampledMetric, 'labels' | 'read' | 'shows'> {
+): MetricValues {
   return {
     labels: [label],
     read: ({ counters }) =>
@@ -50,8 +68,4 @@ export function byLabel(
       }),
     shows: shown.map(([, from, counted]) => [from, counted]),
   }
-}
-
-export function unlabelled(value: number): [Labels, number][] {
-  return [[{}, value]]
 }

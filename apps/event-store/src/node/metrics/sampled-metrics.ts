@@ -9,7 +9,7 @@ import { heldMetrics } from './held-metrics.ts'
 import { logMetrics } from './log-metrics.ts'
 import type { CounterSource } from './metrics-source.ts'
 import { operationMetrics } from './operation-metrics.ts'
-import { gauge, type SampledMetric } from './sampled-metric.ts'
+import { gauge, labelled, type SampledMetric } from './sampled-metric.ts'
 import { storeMetrics } from './store-metrics.ts'
 import { transportMetrics } from './transport-metrics.ts'
 
@@ -29,13 +29,13 @@ export const sampledMetrics: readonly SampledMetric[] = [
   gauge(
     'synod_package_number',
     'Internal counters of a package that have no metric of their own. Some of them can also decrease.',
-    ['package', 'name'],
-    ({ counters }) =>
+    labelled(['package', 'name'], ({ counters }) =>
       (['log', 'store', 'transport', 'machine', 'events', 'http', 'clients'] as const).flatMap((from) =>
         Object.entries(counters[from])
           .filter(([name]) => !isShown(from, name))
           .map(([name, value]) => [{ package: from, name }, value] as const),
       ),
+    ),
   ),
 ]
 

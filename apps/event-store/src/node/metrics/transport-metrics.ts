@@ -1,57 +1,43 @@
 /** Metrics of what the nodes send to each other. */
 import type { NodeCounters } from '../open-node.ts'
-import { gauge, type Labels, type SampledMetric } from './sampled-metric.ts'
+import { counter, gauge, labelled, type Labels, type MetricValues, type SampledMetric } from './sampled-metric.ts'
 
 export const transportMetrics: readonly SampledMetric[] = [
-  gauge('synod_transport_linked', '1 if this node believes that it can send to the peer.', ['peer'], ofPeers('linked')),
+  gauge('synod_transport_linked', '1 if this node believes that it can send to the peer.', byPeer('linked')),
   gauge(
     'synod_transport_proven',
     '1 if this node can send to the peer, and the peer has proven with a certificate who it is.',
-    ['peer'],
-    ofPeers('proven'),
+    byPeer('proven'),
   ),
-  byPeer('synod_transport_frames_sent_total', 'Frames handed to the transport and not dropped there.', 'framesSent'),
-  byPeer('synod_transport_frames_received_total', 'Frames received from the peer.', 'framesReceived'),
-  byPeer('synod_transport_sent_bytes_total', 'Bytes sent to the peer, including those of the transport itself.', 'bytesSent'),
-  byPeer('synod_transport_received_bytes_total', 'Bytes received from the peer.', 'bytesReceived'),
-  {
-    name: 'synod_transport_frames_dropped_total',
-    help: 'Frames that the transport dropped, by reason, such as unreachable or queueFull. If a peer is down, every frame to it is dropped.',
-    type: 'counter',
-    labels: ['peer', 'reason'],
-    read: ({ counters: { transport, peers } }) => droppedFrames(transport, peers),
-    shows: [],
-  },
-  gauge('synod_transport_queue_bytes', 'Bytes waiting to be sent to the peer.', ['peer'], ofPeers('queueBytes')),
+  trafficCounter('synod_transport_frames_sent_total', 'Frames handed to the transport and not dropped there.', 'framesSent'),
+  trafficCounter('synod_transport_frames_received_total', 'Frames received from the peer.', 'framesReceived'),
+  trafficCounter('synod_transport_sent_bytes_total', 'Bytes sent to the peer, including those of the transport itself.', 'bytesSent'),
+  trafficCounter('synod_transport_received_bytes_total', 'Bytes received from the peer.', 'bytesReceived'),
+  counter(
+    'synod_transport_frames_dropped_total',
+    'Frames that the transport dropped, by reason, such as unreachable or queueFull. If a peer is down, every frame to it is dropped.',
+    labelled(['peer', 'reason'], ({ counters: { transport, peers } }) => droppedFrames(transport, peers)),
+  ),
+  gauge('synod_transport_queue_bytes', 'Bytes waiting to be sent to the peer.', byPeer('queueBytes')),
   gauge(
     'synod_transport_queue_bytes_max',
     'The maximum number of bytes that may wait to be sent. When the queue is full, the newest frames are dropped.',
-    ['peer'],
-    ofPeers('queueBytesMax'),
+    byPeer('queueBytesMax'),
   ),
-  {
-    name: 'synod_frames_refused_total',
-    help: 'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. The reason "transport" counts the greetings and messages of strangers that the transport has refused.',
-    type: 'counter',
-    labels: ['reason'],
-    read: ({ counters }) => refusedFrames(counters),
-    shows: [],
-  },
+  counter(
+    'synod_frames_refused_total',
+    'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. The reason "transport" counts the greetings and messages of strangers that the transport has refused.',
+    labelled(['reason'], ({ counters }) => refusedFrames(counters)),
+  ),
 ]
 
-function byPeer(name: string, help: string, counted: string): SampledMetric {
-  return {
-    name,
-    help: `${help} peer is empty if the transport does not count by peer.`,
-    type: 'counter',
-    labels: ['peer'],
-    read: ({ counters: { transport, peers } }) => {
-      if (peers.size > 0) return [...peers].map(([peer, counters]) => [{ peer }, counters[counted] ?? 0])
-      const value = transport[counted]
-      return value === undefined ? [] : [[{ peer: '' }, value]]
-    },
-    shows: [],
-  }
+function trafficCounter(name: string, help: string, counted: string): SampledMetric {
+  const values = labelled(['peer'], ({ counters: { transport, peers } }) => {
+    if (peers.size > 0) return [...peers].map(([peer, counters]) => [{ peer }, counters[counted] ?? 0])
+    const value = transport[counted]
+    return value === undefined ? [] : [[{ peer: '' }, value]]
+  })
+  return counter(name, `${help} peer is empty if the transport does not count by peer.`, values)
 }
 
 /**
@@ -87,10 +73,11 @@ function refusedFrames({ log, transport }: NodeCounters): [Labels, number][] {
   return Object.entries(counts).map(([reason, count]) => [{ reason }, count])
 }
 
-function ofPeers(name: string): SampledMetric['read'] {
-  return ({ counters: { peers } }) =>
+function byPeer(name: string): MetricValues {
+  return labelled(['peer'], ({ counters: { peers } }) =>
     [...peers].flatMap(([peer, counters]) => {
       const value = counters[name]
       return value === undefined ? [] : [[{ peer }, value] as const]
-    })
+    }),
+  )
 }
