@@ -107,7 +107,7 @@ export class ConnectionServer {
           isOpen: true,
           summary: 'Opens a client connection: a WebSocket with the subprotocol synod.v1 (docs/client-protocol.md)',
           answers: { 101: { description: 'The connection is now a WebSocket.' } },
-          refusals: [400, 426, 503],
+          refusals: [426, 503],
         },
       },
       (request, reply) => {

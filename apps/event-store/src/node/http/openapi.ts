@@ -20,7 +20,7 @@ declare module 'fastify' {
     /** Only used for the OpenAPI document. The route parses the body itself, because it needs the original bytes. */
     readonly requestBody?: z.ZodType
     readonly answers?: Readonly<Record<number, Answer>>
-    /** The status codes of errors, in addition to 403, which every route can return. */
+    /** The status codes of errors, in addition to 400 and 403, which every route can return. */
     readonly refusals?: readonly number[]
     /** Set for the routes that only the operating listener serves. */
     readonly isOperating?: boolean
@@ -97,7 +97,6 @@ export function openapiRoute(app: App): void {
         isOpen: true,
         summary: 'This document',
         answers: { 200: { description: 'An OpenAPI 3.1 document.', json: z.looseObject({}) } },
-        refusals: [400],
       },
     },
     (_request, reply) => reply.type('application/json; charset=utf-8').send((bytes ??= Buffer.from(documentOf(routes)))),
@@ -153,7 +152,7 @@ function operationOf(schema: FastifySchema, toSchema: (shape: z.ZodType) => obje
       json === undefined ? type && { [type]: { schema: { type: 'string' } } } : { 'application/json': { schema: toSchema(json) } }
     return [status, { description, ...(content && { content }) }]
   })
-  const refused = [403, ...refusals].map((status) => [
+  const refused = [400, 403, ...refusals].map((status) => [
     status,
     {
       description: refusalDescriptions[status],

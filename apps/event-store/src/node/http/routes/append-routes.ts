@@ -28,7 +28,7 @@ const idempotencyKey = z.object({
 const common = {
   requestHeaders: idempotencyKey,
   answers: { 201: { description: 'Appended.', json: appendedShape } },
-  refusals: [400, 408, 409, 410, 413, 415, 503],
+  refusals: [408, 409, 410, 413, 415, 503],
 }
 
 /** `POST /append` takes a whole append. `POST /streams/{stream}` is shorthand for an append with one write. */

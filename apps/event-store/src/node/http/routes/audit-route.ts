@@ -44,7 +44,7 @@ export function auditRoute(app: App, node: NodeView): void {
         summary: 'Returns who asked for which changes, for `synod audit`',
         querystring: query,
         answers: { 200: { description: 'The newest changes.', json: auditShape } },
-        refusals: [400, 503],
+        refusals: [503],
       },
     },
     async ({ query: asked }) => {

@@ -34,7 +34,7 @@ export function groupRoutes(app: App, node: NodeView, bodies: BodyReader): void 
         operationId: 'listGroups',
         summary: 'Lists all groups, without their partitions',
         answers: { 200: { description: 'The groups.', json: groupsShape } },
-        refusals: [400, 503],
+        refusals: [503],
       },
     },
     async ({ caller }, reply) => {
@@ -50,7 +50,7 @@ export function groupRoutes(app: App, node: NodeView, bodies: BodyReader): void 
         summary: 'Describes a group: its progress, and why it is stuck if it is',
         params: groupPath,
         answers: status,
-        refusals: [400, 404, 503],
+        refusals: [404, 503],
       },
     },
     ({ params, caller }, reply) => {
@@ -67,7 +67,7 @@ export function groupRoutes(app: App, node: NodeView, bodies: BodyReader): void 
         params: groupPath,
         requestBody: groupBody,
         answers: status,
-        refusals: [400, 408, 409, 413, 415, 503],
+        refusals: [408, 409, 413, 415, 503],
       },
     },
     ({ raw, params, caller }, reply) => {
@@ -83,7 +83,7 @@ export function groupRoutes(app: App, node: NodeView, bodies: BodyReader): void 
         summary: 'Deletes a group and its progress',
         params: groupPath,
         answers: { 204: { description: 'The group is deleted.' } },
-        refusals: [400, 404, 503],
+        refusals: [404, 503],
       },
     },
     async ({ params, caller }, reply) => {
@@ -106,7 +106,7 @@ export function groupRoutes(app: App, node: NodeView, bodies: BodyReader): void 
         answers: {
           200: { description: 'A page of parked events. Only an empty page means that there are no more.', json: parkedShape },
         },
-        refusals: [400, 404, 409, 503],
+        refusals: [404, 409, 503],
       },
     },
     async ({ params, query, caller }, reply) => {
@@ -124,7 +124,7 @@ export function groupRoutes(app: App, node: NodeView, bodies: BodyReader): void 
         params: groupPath,
         requestBody: replayBody,
         answers: { 200: { description: 'The number of events that will be delivered again.', json: replayedShape } },
-        refusals: [400, 404, 408, 413, 415, 503],
+        refusals: [404, 408, 413, 415, 503],
       },
     },
     ({ raw, params, caller }, reply) => {

@@ -36,7 +36,7 @@ const late = 'the change is not done yet and may still continue: send the same r
 
 const changed = {
   answers: { 200: { description: 'The change is complete, and a quorum of the new configuration is serving.', json: configurationShape } },
-  refusals: [400, 408, 409, 413, 415, 503],
+  refusals: [408, 409, 413, 415, 503],
 }
 const limitsAnswers = { 200: { description: 'The limits that now apply to every node.', json: limitsShape } }
 
@@ -79,7 +79,7 @@ export function operatingRoutes(app: App, node: NodeView, bodies: BodyReader, me
         operationId: 'getLimits',
         summary: 'Returns the limits on events, requests and names',
         answers: limitsAnswers,
-        refusals: [400, 503],
+        refusals: [503],
       },
     },
     ({ caller }, reply) => {
@@ -99,7 +99,7 @@ export function operatingRoutes(app: App, node: NodeView, bodies: BodyReader, me
         summary: 'Sets limits on events, requests and names, for all nodes. A limit that is left out gets its default again',
         requestBody: limitsToSetShape,
         answers: limitsAnswers,
-        refusals: [400, 408, 413, 415, 503],
+        refusals: [408, 413, 415, 503],
       },
     },
     ({ raw, caller }, reply) => {
@@ -116,7 +116,7 @@ export function operatingRoutes(app: App, node: NodeView, bodies: BodyReader, me
         summary: 'Returns a part of a snapshot, for `synod backup`',
         params: snapshotPath,
         answers: { 200: { description: 'The part.', type: 'application/octet-stream' } },
-        refusals: [400, 503],
+        refusals: [503],
       },
     },
     async ({ params }, reply) => {
@@ -133,7 +133,6 @@ export function operatingRoutes(app: App, node: NodeView, bodies: BodyReader, me
         right: 'monitor',
         summary: 'Metrics for Prometheus (docs/metrics.md)',
         answers: { 200: { description: 'Metrics in the Prometheus text format.', type: 'text/plain' } },
-        refusals: [400],
       },
     },
     async (_request, reply) => {

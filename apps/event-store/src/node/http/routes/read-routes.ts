@@ -39,7 +39,7 @@ export function readRoutes(app: App, node: NodeView): void {
         params: streamPath,
         querystring: streamPageQuery,
         answers: { 200: { description: 'A page of events.', json: pageShape } },
-        refusals: [400, 404, 409, 410, 413, 503],
+        refusals: [404, 409, 410, 413, 503],
       },
     },
     (request, reply) =>
@@ -58,7 +58,7 @@ export function readRoutes(app: App, node: NodeView): void {
             json: z.union([pageShape, filteredPageShape]),
           },
         },
-        refusals: [400, 409, 413, 503],
+        refusals: [409, 413, 503],
       },
     },
     (request, reply) => {

@@ -31,7 +31,7 @@ export function streamRoutes(app: App, node: NodeView, bodies: BodyReader): void
         params: streamPath,
         querystring: z.object({ consistency: consistencyParameter }),
         answers,
-        refusals: [400, 413, 503],
+        refusals: [413, 503],
       },
     },
     ({ params, query, caller }, reply) => {
@@ -48,7 +48,7 @@ export function streamRoutes(app: App, node: NodeView, bodies: BodyReader): void
         params: streamPath,
         requestBody: metadataShape,
         answers,
-        refusals: [400, 408, 410, 413, 415, 503],
+        refusals: [408, 410, 413, 415, 503],
       },
     },
     ({ raw, params, caller }, reply) => {
@@ -72,7 +72,7 @@ export function streamRoutes(app: App, node: NodeView, bodies: BodyReader): void
           expected: expectedParameter,
         }),
         answers,
-        refusals: [400, 404, 409, 410, 413, 503],
+        refusals: [404, 409, 410, 413, 503],
       },
     },
     ({ params, query: { hard, expected }, caller }, reply) => {
@@ -102,7 +102,7 @@ function listRoute(app: App, node: NodeView): void {
           atLeast: atLeastParameter,
         }),
         answers: { 200: { description: 'A page of the list.', json: streamPageShape } },
-        refusals: [400, 409, 413, 503],
+        refusals: [409, 413, 503],
       },
     },
     ({ query: { prefix, ...query }, caller }, reply) => {
@@ -128,7 +128,7 @@ function infoRoutes(app: App, node: NodeView): void {
         params: streamPath,
         querystring: z.object({ consistency: consistencyParameter, atLeast: atLeastParameter }),
         answers: { 200: { description: 'The stream.', json: streamInfoShape } },
-        refusals: [400, 404, 409, 410, 413, 503],
+        refusals: [404, 409, 410, 413, 503],
       },
     },
     async ({ params, query, caller }, reply) => {

@@ -22,7 +22,7 @@ export function subjectRoutes(app: App, node: NodeView): void {
         summary: "Destroys the key of a subject, so that nobody can read the data of its events any more. This can't be undone",
         params: z.object({ subject: z.string().min(1).describe('The subject of the events, percent-encoded.') }),
         answers: { 200: { description: 'The subject is forgotten.', json: forgottenShape } },
-        refusals: [400, 413, 503],
+        refusals: [413, 503],
       },
     },
     ({ params, caller }, reply) => {
