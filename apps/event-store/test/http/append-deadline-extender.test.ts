@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { appendDeadlineExtender } from '../../src/node/http/routes/append-deadline-extender.ts'
+import { appendDeadlineExtender } from '../../src/node/http/append-deadline-extender.ts'
 import type { NodeView } from '../../src/node/node-view.ts'
 
 test.each([

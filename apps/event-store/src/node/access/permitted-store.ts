@@ -13,7 +13,7 @@ import type {
   SubscribeOptions,
   SubscriptionMessage,
 } from '@synod/events'
-import { filteredPage } from '../http/routes/filtered-page.ts'
+import { filteredPage } from '../http/filtered-page.ts'
 import type { Caller } from './caller.ts'
 import { permittedGroups } from './permitted-groups.ts'
 import { narrowed } from './rights.ts'

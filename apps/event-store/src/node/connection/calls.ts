@@ -10,7 +10,7 @@ import { encodeParked, groupShape, parkedMax, replayShape, withoutPartitions } f
 import { invalidArgument, tooLarge } from '../http/http-error.ts'
 import { parseRequest, checkShape } from '../http/json/json-body.ts'
 import { expectedShape as expected, integerFrom } from '../http/json/json-shapes.ts'
-import { servingStore, storeFor, type NodeAccess } from '../http/routes/serving.ts'
+import { servingStore, storeFor, type NodeAccess } from '../http/serving.ts'
 import { encodeStreamInfo, metadataShape, toStreamPageJson } from '../http/json/stream-json.ts'
 
 const name = z.string('must be a string')

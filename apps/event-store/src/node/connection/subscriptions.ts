@@ -13,7 +13,7 @@ import {
 import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { busy, invalidArgument, unavailable } from '../http/http-error.ts'
 import { subscriptionEnded } from '../http/open-subscriptions.ts'
-import { requireLog, servingStore, subscribedStore } from '../http/routes/serving.ts'
+import { requireLog, servingStore, subscribedStore } from '../http/serving.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import { CreditWindow } from './credit-window.ts'
 import { checkSelection } from './check-selection.ts'

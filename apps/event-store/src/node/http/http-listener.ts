@@ -37,7 +37,7 @@ import { toHttpError } from './to-http-error.ts'
 import { UnreadAnswers } from './unread-answers.ts'
 import { endUnread, hasBody, isBodyWanted } from './unread-body.ts'
 import { hostRefusal, originRefusal } from './web-page-protection.ts'
-import { withDeadline, type DeadlineOptions } from './routes/with-deadline.ts'
+import { withDeadline, type DeadlineOptions } from './with-deadline.ts'
 
 /** Lets routes declare their parameters as zod shapes, in `schema.params` and `schema.querystring`. */
 interface ZodTypes extends FastifyTypeProvider {

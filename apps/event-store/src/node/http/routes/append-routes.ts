@@ -10,11 +10,11 @@ import type { BytesInFlight } from '../bytes-in-flight.ts'
 import { invalidArgument } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
 import { positionShape, revisionShape } from '../json/json-shapes.ts'
-import { appendDeadlineExtender } from './append-deadline-extender.ts'
+import { appendDeadlineExtender } from '../append-deadline-extender.ts'
 import { expectedParameter, streamPath } from './parameters.ts'
 import { appendShape, eventsShape, parseAppend, parseEvents } from '../json/parse-append.ts'
 import type { BodyReader } from '../read-body.ts'
-import { servingStore } from './serving.ts'
+import { servingStore } from '../serving.ts'
 
 const appendedShape = z.object({ position: positionShape, revision: revisionShape, revisions: z.array(revisionShape).min(1) }).meta({
   id: 'Appended',

@@ -8,7 +8,7 @@ import { auditRoute } from './audit-route.ts'
 import { checkupShape } from '../json/checkup-json.ts'
 import { clusterShape, nodeShape, type ClusterNode, type NodeAnswer } from '../json/cluster-json.ts'
 import type { App } from '../http-listener.ts'
-import { servingStore } from './serving.ts'
+import { servingStore } from '../serving.ts'
 import { version } from '../../../version.ts'
 
 export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): void {

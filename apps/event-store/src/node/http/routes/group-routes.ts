@@ -20,7 +20,7 @@ import type { App } from '../http-listener.ts'
 import { groupPath } from './parameters.ts'
 import { integerParameter } from '../query.ts'
 import type { BodyReader } from '../read-body.ts'
-import { servingStore } from './serving.ts'
+import { servingStore } from '../serving.ts'
 
 const groupBody = groupShape.optional()
 const replayBody = replayShape.optional()

@@ -22,8 +22,8 @@ import { limitsShape, limitsToSetShape } from '../json/limits-json.ts'
 import { HttpError, invalidArgument, unavailable } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
 import type { BodyReader } from '../read-body.ts'
-import { servingStore } from './serving.ts'
-import { withDeadline } from './with-deadline.ts'
+import { servingStore } from '../serving.ts'
+import { withDeadline } from '../with-deadline.ts'
 
 /**
  * The time limits for a request that changes the cluster. After `changeMilliseconds`, the log is told to stop waiting

@@ -4,11 +4,11 @@ import { z } from 'zod'
 import type { NodeView } from '../../node-view.ts'
 import { encodePage, encodeQueryPage } from '../json/event-json.ts'
 import { pageShape } from '../json/event-shapes.ts'
-import { filteredPage } from './filtered-page.ts'
+import { filteredPage } from '../filtered-page.ts'
 import type { App } from '../http-listener.ts'
 import { positionShape } from '../json/json-shapes.ts'
 import { filterParameters, fromPosition, pageParameters, streamPageQuery, streamPath, toFilter } from './parameters.ts'
-import { storeFor } from './serving.ts'
+import { storeFor } from '../serving.ts'
 
 const filteredPageShape = pageShape
   .extend({

@@ -7,7 +7,7 @@ import type { App } from '../http-listener.ts'
 import { atLeastParameter, consistencyParameter, expectedParameter, streamPageQuery, streamPath } from './parameters.ts'
 import { decoded, integerParameter, wordParameter } from '../query.ts'
 import type { BodyReader } from '../read-body.ts'
-import { servingStore, storeFor } from './serving.ts'
+import { servingStore, storeFor } from '../serving.ts'
 import {
   encodeStreamInfo,
   metadataShape,

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import type { NodeView } from '../../node-view.ts'
 import type { App } from '../http-listener.ts'
 import { positionShape } from '../json/json-shapes.ts'
-import { servingStore } from './serving.ts'
+import { servingStore } from '../serving.ts'
 
 const forgottenShape = z
   .object({

@@ -19,7 +19,7 @@ import type { App } from '../http-listener.ts'
 import { subscriptionEnded, type OpenSubscriptions } from '../open-subscriptions.ts'
 import { filterParameters, fromPosition, fromRevision, streamPath, toFilter } from './parameters.ts'
 import { chunksOf } from '../chunks-of.ts'
-import { requireLog, subscribedStore } from './serving.ts'
+import { requireLog, subscribedStore } from '../serving.ts'
 import { toHttpError } from '../to-http-error.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { NodeView } from '../../node-view.ts'
-import type { BytesInFlight } from '../bytes-in-flight.ts'
+import type { NodeView } from '../node-view.ts'
+import type { BytesInFlight } from './bytes-in-flight.ts'
 
 /**
  * How long a node may take to apply its next slot while an append waits, in periods of `answerMillisecondsMax`. A node

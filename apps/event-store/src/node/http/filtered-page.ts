@@ -1,5 +1,5 @@
 import { EventStoreError, UnfinishedReadError, type EventStore, type QueryOptions, type QueryPage } from '@synod/events'
-import { HttpError } from '../http-error.ts'
+import { HttpError } from './http-error.ts'
 
 /**
  * Reads a page of filtered events. Clients treat an empty page as the end, so this function returns an empty page only

@@ -1,7 +1,7 @@
 import type { EventStore, ReadOptions } from '@synod/events'
-import type { Caller } from '../../access/caller.ts'
-import type { NodeView } from '../../node-view.ts'
-import { HttpError, unavailable } from '../http-error.ts'
+import type { Caller } from '../access/caller.ts'
+import type { NodeView } from '../node-view.ts'
+import { HttpError, unavailable } from './http-error.ts'
 
 /** A node, and the caller who is sending it a request. */
 export interface NodeAccess {

@@ -1,5 +1,5 @@
 import type { ServerResponse } from 'node:http'
-import { unavailable } from '../http-error.ts'
+import { unavailable } from './http-error.ts'
 
 /** How long an operation may continue after its signal fires, so that it can fail with its own explanation. */
 export const graceMilliseconds = 150
