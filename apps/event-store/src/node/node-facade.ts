@@ -10,7 +10,7 @@ import { operatingUrl } from '../config/operating-address.ts'
 import { checkUp } from './check-up.ts'
 import type { Checkup } from './http/json/checkup-json.ts'
 import type { ClusterConfiguration, NodeAnswer } from './http/json/cluster-json.ts'
-import { unavailable } from './http/http-error.ts'
+import { notServing, unavailable } from './http/http-error.ts'
 import type { Caller } from './access/caller.ts'
 import type { NodePasses } from './access/node-passes.ts'
 import { permittedStore } from './access/permitted-store.ts'
@@ -155,7 +155,7 @@ export class NodeFacade implements NodeView {
 
   store(caller: Caller): EventStore {
     const events = this.#node?.events
-    if (events === undefined || this.#stopping) throw this.#cannotAnswer()
+    if (events === undefined || this.#stopping) throw notServing(this.id, this.#state())
     return permittedStore(events, caller)
   }
 
@@ -198,7 +198,7 @@ export class NodeFacade implements NodeView {
 
   async audit(query: AuditQuery): Promise<AuditPage> {
     // Refuse if the node is wiped or foreign. Its empty log would look as if nobody had changed anything.
-    if (this.#node?.events === undefined) throw this.#cannotAnswer()
+    if (this.#node?.events === undefined) throw notServing(this.id, this.#state())
     const { log } = this.#node
     // Catch up first, because callers expect a serving node to list every acknowledged change.
     if (query.before === undefined && this.#state().state === 'serving') {
@@ -211,11 +211,6 @@ export class NodeFacade implements NodeView {
 
   answerSnapshot(request: Bytes, options?: { readonly acceptsStale?: boolean }): Promise<Bytes | undefined> {
     return this.#node?.log.answerSnapshot(request, options) ?? Promise.resolve(undefined)
-  }
-
-  #cannotAnswer(): Error {
-    const { state, why } = this.#state()
-    return unavailable(`${this.id} is ${state}${why === undefined ? '' : `: ${why}`}`)
   }
 
   /** Returns the node once it is serving. Waits briefly if it is catching up or looking for a leader. */

@@ -13,7 +13,7 @@ import { atMost, systemScheduler } from '@synod/scheduler'
 import type { WebSocket } from 'ws'
 import type { Caller } from '../access/caller.ts'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
-import { HttpError, unavailable } from '../http/http-error.ts'
+import { internalError, nodeStopping } from '../http/http-error.ts'
 import { toHttpError } from '../http/to-http-error.ts'
 import { FrameAppends } from './appends.ts'
 import { Closing } from './closing.ts'
@@ -216,7 +216,7 @@ export class Connection {
       else if (message.kind === 'credit') this.#subscriptions.credit(message)
       else if (message.kind === 'begin' || message.kind === 'acknowledge' || message.kind === 'reject') this.#subscriptions.answer(message)
       else if (message.kind === 'cancel') this.#requests.cancel(message.request)
-      else if (this.#isStopping) this.#refuse(message.request, unavailable('this node is stopping: ask another node'))
+      else if (this.#isStopping) this.#refuse(message.request, nodeStopping())
       else if (message.kind === 'append') appends.propose(message)
       else if (message.kind === 'read' || message.kind === 'call') this.#reads.begin(message)
       else this.#subscriptions.begin(message)
@@ -230,7 +230,7 @@ export class Connection {
   #refuse(request: RequestNumber, error: unknown): void {
     const known = toHttpError(error)
     if (known === undefined) this.#options.onUnexpectedError(error)
-    const { code, message: text, details } = known ?? new HttpError(500, 'internal', 'this node failed to answer: see its log')
+    const { code, message: text, details } = known ?? internalError()
     const message = text.toWellFormed()
     this.#options.onRefused(code)
     if (code === 'forbidden') this.#options.onForbidden(message)

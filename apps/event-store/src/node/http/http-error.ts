@@ -1,4 +1,5 @@
 import { refusalCodes } from '@synod/event-record'
+import type { NodeStatus } from '../node-view.ts'
 
 export const httpErrorCodes = [
   ...refusalCodes,
@@ -25,6 +26,11 @@ export class HttpError extends Error {
     this.code = code
     this.details = details
   }
+
+  /** The JSON text of the answer. */
+  get body(): string {
+    return JSON.stringify({ code: this.code, message: this.message, ...this.details })
+  }
 }
 
 export function invalidArgument(message: string, details: Readonly<Record<string, unknown>> = {}): HttpError {
@@ -45,4 +51,19 @@ export function unavailable(message: string): HttpError {
 
 export function busy(message: string): HttpError {
   return new HttpError(503, 'busy', message)
+}
+
+/** The answer to a new request while the node is stopping. */
+export function nodeStopping(): HttpError {
+  return unavailable('this node is stopping: ask another node')
+}
+
+/** The answer to a request that the node cannot serve in its current state. */
+export function notServing(id: string, { state, why }: Pick<NodeStatus, 'state' | 'why'>): HttpError {
+  return unavailable(`${id} is ${state}${why === undefined ? '' : `: ${why}`}`)
+}
+
+/** The answer after an unexpected error. It gives no details, because they belong in the node's log. */
+export function internalError(): HttpError {
+  return new HttpError(500, 'internal', 'this node failed to answer: see its log')
 }

@@ -28,7 +28,7 @@ import type { Asked, Audit } from '../access/audit.ts'
 import { anyone, type Caller } from '../access/caller.ts'
 import type { NodeMetrics } from '../metrics/node-metrics.ts'
 import type { NodeView } from '../node-view.ts'
-import { HttpError, invalidArgument, unavailable } from './http-error.ts'
+import { HttpError, internalError, invalidArgument, nodeStopping } from './http-error.ts'
 import { checkShape } from './json/json-body.ts'
 import { chunkBytes, chunksOf } from './chunks-of.ts'
 import { limitPipelinedRequests } from './pipelined-requests.ts'
@@ -185,7 +185,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
       audit?.denied(askedBy(request, request.url.replace(/\?.*/, '')), refusal.message)
     }
     if (refusal === undefined) request.log.error({ event: 'requestFailed', err: error, url: request.url }, 'a request failed unexpectedly')
-    refuse(request, reply.hijack().raw, refusal ?? new HttpError(500, 'internal', 'this node failed to answer: see its log'))
+    refuse(request, reply.hijack().raw, refusal ?? internalError())
   })
   app.setNotFoundHandler((request) => {
     const allowed = allowedAt(request.url)
@@ -273,7 +273,7 @@ function askedBy({ caller, ip, method }: FastifyRequest, url: string): Asked {
 
 /** Makes the checks that apply to all routes. Returns the error to answer with, or undefined if the request passes. */
 function commonRefusal({ headers, httpVersion }: IncomingMessage, closing: boolean): HttpError | undefined {
-  if (closing) return unavailable('this node is stopping: ask another node')
+  if (closing) return nodeStopping()
   if (headers.host === undefined && httpVersion === '1.1') return invalidArgument('the Host header is missing: HTTP/1.1 requires it')
   return undefined
 }
@@ -345,7 +345,7 @@ function portOf(server: Server): number {
 
 function send(response: ServerResponse<IncomingMessage>, error: HttpError): void {
   if (response.headersSent || response.destroyed) return void response.destroy()
-  const body = JSON.stringify({ code: error.code, message: error.message, ...error.details })
+  const { body } = error
   const { req: request } = response
   const isArriving = hasBody(request) && !request.complete
   response.writeHead(error.status, {

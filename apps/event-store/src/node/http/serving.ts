@@ -1,7 +1,7 @@
 import type { EventStore, ReadOptions } from '@synod/events'
 import type { Caller } from '../access/caller.ts'
 import type { NodeView } from '../node-view.ts'
-import { HttpError, unavailable } from './http-error.ts'
+import { HttpError, notServing } from './http-error.ts'
 
 /** A node, and the caller who is sending it a request. */
 export interface NodeAccess {
@@ -11,8 +11,8 @@ export interface NodeAccess {
 
 /** Returns the node's store, for appends and linearizable reads. @throws HttpError 503 if the node does not serve */
 export function servingStore({ node, caller }: NodeAccess): EventStore {
-  const { state, why } = node.status()
-  if (state !== 'serving') throw unavailable(`${node.id} is ${state}${why === undefined ? '' : `: ${why}`}`)
+  const status = node.status()
+  if (status.state !== 'serving') throw notServing(node.id, status)
   return node.store(caller)
 }
 

@@ -1,6 +1,6 @@
 import { ConditionFailedError, EventStoreError, UnfinishedReadError, WrongExpectedRevisionError } from '@synod/events'
 import { StoreError } from '@synod/log'
-import { HttpError, invalidArgument, tooLarge, unavailable } from './http-error.ts'
+import { HttpError, invalidArgument, nodeStopping, tooLarge, unavailable } from './http-error.ts'
 
 const statusOf: Readonly<Record<EventStoreError['code'], number>> = {
   wrong_expected_revision: 409,
@@ -56,7 +56,7 @@ function fromFramework(error: unknown): HttpError | undefined {
     return invalidArgument('content-type is not a media type: send application/json, or leave the header out (a body is JSON in any case)')
   }
   if (statusCode === 413) return tooLarge(message ?? 'the request is too large')
-  if (statusCode === 503) return unavailable('this node is stopping: ask another node')
+  if (statusCode === 503) return nodeStopping()
   if (statusCode === 408) return new HttpError(408, 'invalid_argument', 'the request did not arrive in time: send the request again')
   if (statusCode >= 400 && statusCode < 500) return invalidArgument(message ?? 'the request is invalid')
   return undefined

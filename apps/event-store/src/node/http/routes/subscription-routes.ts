@@ -179,8 +179,8 @@ async function drained(response: ServerResponse, controller: AbortController, mi
 /**
  * Encodes a refusal as a server-sent event. It has no id, so the client resumes from the id of the previous message.
  */
-function encodeRefusal({ code, message, details }: HttpError): string {
-  return `event: refused\ndata: ${JSON.stringify({ code, message, ...details })}\n\n`
+function encodeRefusal({ body }: HttpError): string {
+  return `event: refused\ndata: ${body}\n\n`
 }
 
 function encodeMessage(message: SubscriptionMessage, log: string): Buffer {
