@@ -3,8 +3,8 @@
  * and a shutdown that lets requests in progress finish. Each listener adds its own routes.
  */
 import { constants } from 'node:crypto'
-import { maxHeaderSize, STATUS_CODES, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import type { Socket } from 'node:net'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { AddressInfo, Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import type { Server as TlsServer } from 'node:tls'
 import {
@@ -33,9 +33,10 @@ import { checkShape } from './json/json-body.ts'
 import { chunkBytes, chunksOf } from './chunks-of.ts'
 import { limitPipelinedRequests } from './pipelined-requests.ts'
 import { parseQuery } from './query.ts'
+import { onClientError, onUnknownExpectation, sendError } from './send-error.ts'
 import { toHttpError } from './to-http-error.ts'
 import { UnreadAnswers } from './unread-answers.ts'
-import { endUnread, hasBody, isBodyWanted } from './unread-body.ts'
+import { hasBody } from './unread-body.ts'
 import { hostRefusal, originRefusal } from './web-page-protection.ts'
 import { withDeadline, type DeadlineOptions } from './with-deadline.ts'
 
@@ -124,7 +125,7 @@ const handshakeMillisecondsMax = 12_000
 
 /** @throws what `listen` throws: `EADDRINUSE`, `EACCES`… */
 export async function openListener(options: ListenerOptions, parts: ListenerParts): Promise<HttpListener> {
-  const { certificates, clientCertificates = false, access = openAccess, audit, origins = [], hosts = [], node, limits, logger } = options
+  const { certificates, access = openAccess, audit, origins = [], hosts = [], node, limits } = options
   const { metrics, register, accepts = () => false, onClose = () => Promise.resolve() } = parts
   const answers = new UnreadAnswers(limits)
   let closing = false
@@ -132,52 +133,13 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     commonRefusal(request, closing) ??
     /* @fault any-host-answered */ hostRefusal(request, hosts, node) ??
     originRefusal(request, origins, node)
-  const serverOptions = {
-    connectionsCheckingInterval: connectionsCheckMilliseconds,
-    headersTimeout: Math.min(headersMillisecondsMax, limits.requestMillisecondsMax),
-    requireHostHeader: false,
+  const app = createApp(options, {
     // Upgrade only valid requests that `accepts` allows. All other requests are handled as plain HTTP, even if they ask
     // for an upgrade.
-    shouldUpgradeCallback: (request: IncomingMessage) => refusalOf(request) === undefined && accepts(request),
-  }
-  // If client certificates are enabled, ask clients for one, but do not require it in the handshake, because each
-  // request is authenticated separately. Turn off TLS session tickets, because a client could use a ticket to resume an
-  // earlier session without having its certificate checked again.
-  const [shown, secureOptions] =
-    access === openAccess || !clientCertificates ? [{}, 0] : [{ requestCert: true, rejectUnauthorized: false }, constants.SSL_OP_NO_TICKET]
-  const app = fastify({
-    loggerInstance: logger,
-    // Requests are not logged, so they do not need a logger of their own that adds a request id.
-    childLoggerFactory: () => logger,
-    logController: new LogController({ disableRequestLogging: true }),
-    exposeHeadRoutes: true,
-    forceCloseConnections: 'idle',
-    // Turn off fastify's own 503. While the server closes, `refusalOf` refuses new requests with an error in this API's
-    // format.
-    return503OnClosing: false,
-    requestTimeout: limits.requestMillisecondsMax,
-    // An HTTPS server is used in the same way as an HTTP server, but has a different TypeScript type.
-    ...(certificates === undefined
-      ? { http: serverOptions }
-      : ({ https: { ...serverOptions, ...shown, handshakeTimeout: handshakeMillisecondsMax } } as object)),
-    routerOptions: { maxParamLength: paramLengthMax, querystringParser: (text) => ({ text }) },
-    // Without this, fastify loads compilers for JSON Schema, which takes a tenth of a node's start-up time.
-    schemaController: { compilersFactory: { buildValidator: unused, buildSerializer: unused } },
-    frameworkErrors: (error, request, reply) => refuse(request, reply.raw, toHttpError(error) ?? invalidArgument(error.message)),
-    clientErrorHandler: onClientError,
-  }).withTypeProvider<ZodTypes>()
-  if (certificates !== undefined)
-    app.server.prependListener('connection', renewing(app.server as unknown as TlsServer, certificates, { secureOptions }))
+    shouldUpgrade: (request) => refusalOf(request) === undefined && accepts(request),
+    refuse,
+  })
   const handshakes = certificates === undefined ? undefined : watchHandshakes(app.server)
-  app.server.maxConnections = limits.connectionsMax
-  limitPipelinedRequests(app.server)
-  app.server.on('checkExpectation', onUnknownExpectation)
-  app.removeAllContentTypeParsers()
-  // A body is treated as JSON whatever its content type says. The route reads it, and limits its size.
-  app.addContentTypeParser('*', (_request, _payload, done) => done(null))
-  app.setValidatorCompiler<z.ZodObject>(({ schema, httpPart }) => (given: unknown) => ({
-    value: httpPart === 'querystring' ? parseQuery((given as { readonly text: string }).text, schema) : checkShape(schema, given, ''),
-  }))
   app.setErrorHandler((error, request, reply) => {
     const refusal = toHttpError(error)
     if (refusal?.code === 'unauthenticated' || refusal?.code === 'forbidden') {
@@ -188,11 +150,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     refuse(request, reply.hijack().raw, refusal ?? internalError())
   })
   app.setNotFoundHandler((request) => {
-    const allowed = allowedAt(request.url)
-    if (allowed !== undefined)
-      throw new HttpError(405, 'method_not_allowed', `${request.method} is not allowed here: use ${allowed.join(', ')}`, { allow: allowed })
-    const advice = /^\/(streams|groups)\/[^/?]+\/[^?]/.test(request.url) ? 'write a / in a name as %2F, or see' : 'see'
-    throw new HttpError(404, 'not_found', `there is no ${request.method} ${request.url.slice(0, 200)}: ${advice} docs/http.md`)
+    throw noRouteError(request, allowedAt(request.url))
   })
   app.decorateRequest('caller')
   app.decorateReply('inTime', function (run, deadline) {
@@ -244,11 +202,11 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     await Promise.all([onClose(), app.close()])
     throw error
   }
-  return { port: portOf(app.server), routes, close }
+  return { port: (app.server.address() as AddressInfo).port, routes, close }
 
-  function refuse(request: FastifyRequest, response: ServerResponse<IncomingMessage>, refusal: HttpError): void {
+  function refuse(request: FastifyRequest, response: ServerResponse, refusal: HttpError): void {
     metrics.refused(refusal.code)
-    send(response, refusal)
+    sendError(response, refusal)
     answers.add(response, isAnonymous(request) ? 0 : response.writableLength)
   }
 
@@ -256,6 +214,70 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     closing = true
     await Promise.all([onClose(), closeAll(app, handshakes)])
   }
+}
+
+interface AppCallbacks {
+  readonly shouldUpgrade: (request: IncomingMessage) => boolean
+  readonly refuse: (request: FastifyRequest, response: ServerResponse, refusal: HttpError) => void
+}
+
+/** Creates the fastify instance and its server, with their timeouts, limits, TLS settings and parsers. */
+function createApp(options: ListenerOptions, { shouldUpgrade, refuse }: AppCallbacks): App {
+  const { certificates, clientCertificates = false, access = openAccess, limits, logger } = options
+  const serverOptions = {
+    connectionsCheckingInterval: connectionsCheckMilliseconds,
+    headersTimeout: Math.min(headersMillisecondsMax, limits.requestMillisecondsMax),
+    requireHostHeader: false,
+    shouldUpgradeCallback: shouldUpgrade,
+  }
+  // If client certificates are enabled, ask clients for one, but do not require it in the handshake, because each
+  // request is authenticated separately. Turn off TLS session tickets, because a client could use a ticket to resume an
+  // earlier session without having its certificate checked again.
+  const asksForCertificate = clientCertificates && access !== openAccess
+  const secureOptions = asksForCertificate ? constants.SSL_OP_NO_TICKET : 0
+  const tlsOptions = {
+    handshakeTimeout: handshakeMillisecondsMax,
+    ...(asksForCertificate && { requestCert: true, rejectUnauthorized: false }),
+  }
+  const app = fastify({
+    loggerInstance: logger,
+    // Requests are not logged, so they do not need a logger of their own that adds a request id.
+    childLoggerFactory: () => logger,
+    logController: new LogController({ disableRequestLogging: true }),
+    exposeHeadRoutes: true,
+    forceCloseConnections: 'idle',
+    // Turn off fastify's own 503. While the server closes, `refusalOf` refuses new requests with an error in this API's
+    // format.
+    return503OnClosing: false,
+    requestTimeout: limits.requestMillisecondsMax,
+    // An HTTPS server is used in the same way as an HTTP server, but has a different TypeScript type.
+    ...(certificates === undefined ? { http: serverOptions } : ({ https: { ...serverOptions, ...tlsOptions } } as object)),
+    routerOptions: { maxParamLength: paramLengthMax, querystringParser: (text) => ({ text }) },
+    // Without this, fastify loads compilers for JSON Schema, which takes a tenth of a node's start-up time.
+    schemaController: { compilersFactory: { buildValidator: unused, buildSerializer: unused } },
+    frameworkErrors: (error, request, reply) => refuse(request, reply.raw, toHttpError(error) ?? invalidArgument(error.message)),
+    clientErrorHandler: onClientError,
+  }).withTypeProvider<ZodTypes>()
+  if (certificates !== undefined)
+    app.server.prependListener('connection', renewing(app.server as unknown as TlsServer, certificates, { secureOptions }))
+  app.server.maxConnections = limits.connectionsMax
+  limitPipelinedRequests(app.server)
+  app.server.on('checkExpectation', onUnknownExpectation)
+  app.removeAllContentTypeParsers()
+  // A body is treated as JSON whatever its content type says. The route reads it, and limits its size.
+  app.addContentTypeParser('*', (_request, _payload, done) => done(null))
+  app.setValidatorCompiler<z.ZodObject>(({ schema, httpPart }) => (given: unknown) => ({
+    value: httpPart === 'querystring' ? parseQuery((given as { readonly text: string }).text, schema) : checkShape(schema, given, ''),
+  }))
+  return app
+}
+
+/** Returns the error for a request that matches no route. `allowed` lists the methods that its URL has routes for. */
+function noRouteError({ method, url }: FastifyRequest, allowed: readonly string[] | undefined): HttpError {
+  if (allowed !== undefined)
+    return new HttpError(405, 'method_not_allowed', `${method} is not allowed here: use ${allowed.join(', ')}`, { allow: allowed })
+  const advice = /^\/(streams|groups)\/[^/?]+\/[^?]/.test(url) ? 'write a / in a name as %2F, or see' : 'see'
+  return new HttpError(404, 'not_found', `there is no ${method} ${url.slice(0, 200)}: ${advice} docs/http.md`)
 }
 
 /**
@@ -336,64 +358,4 @@ async function closeAll(app: App, handshakes: ReadonlyMap<string, Socket> | unde
     clearInterval(idle)
     clearTimeout(cut)
   }
-}
-
-function portOf(server: Server): number {
-  const address = server.address()
-  return typeof address === 'object' && address !== null ? address.port : 0
-}
-
-function send(response: ServerResponse<IncomingMessage>, error: HttpError): void {
-  if (response.headersSent || response.destroyed) return void response.destroy()
-  const { body } = error
-  const { req: request } = response
-  const isArriving = hasBody(request) && !request.complete
-  response.writeHead(error.status, {
-    'content-type': 'application/json; charset=utf-8',
-    'content-length': Buffer.byteLength(body),
-    ...(error.status === 503 && { 'retry-after': '1' }),
-    // This header makes browsers prompt for a user name and a password. The password can be a token. Each scheme gets
-    // its own header line, because Java's HttpClient reads only the first scheme of a line.
-    ...(error.status === 401 && { 'www-authenticate': ['Bearer', 'Basic realm="synod"'] }),
-    ...(error.status === 405 && { allow: String(error.details.allow) }),
-    // The rest of the body may never be read, so the connection cannot be reused.
-    ...((error.status === 408 || (isArriving && !isBodyWanted(request))) && { connection: 'close' }),
-  })
-  if (isArriving && error.status !== 408) endUnread(request, response, body)
-  else response.end(body)
-}
-
-function onUnknownExpectation(request: IncomingMessage, response: ServerResponse<IncomingMessage>): void {
-  const expected = JSON.stringify(String(request.headers.expect).slice(0, 64))
-  // The client may be holding back the body until its `Expect` header is satisfied, so the connection cannot be reused.
-  response.setHeader('connection', 'close')
-  send(
-    response,
-    new HttpError(417, 'invalid_argument', `Expect is ${expected}, but only 100-continue is supported: send that, or leave out the header`),
-  )
-}
-
-/** The statuses and messages for errors of Node's HTTP parser, by error code. */
-const clientErrors: Readonly<Record<string, readonly [status: number, message: string]>> = {
-  HPE_HEADER_OVERFLOW: [
-    431,
-    `the URL and the headers together exceed ${maxHeaderSize} bytes: shorten them, for example by splitting a filter`,
-  ],
-  HPE_INVALID_URL: [400, 'the URL is not valid: characters outside ASCII must be percent-encoded, for example ü as %C3%BC'],
-  ERR_HTTP_REQUEST_TIMEOUT: [408, 'the request did not arrive in time: send the request again'],
-}
-
-/** Sends an error response to a client whose data is not a valid HTTP request, and closes the connection. */
-function onClientError(error: Error & { code?: string }, socket: Socket): void {
-  // After a TLS error there is no working connection, so the client could not read an answer.
-  const isTlsError = /^ERR_(SSL|TLS)_/.test(error.code ?? '')
-  if (error.code === 'ECONNRESET' || isTlsError || socket.destroyed || !socket.writable) return void socket.destroy()
-  const [status, what] = clientErrors[error.code ?? ''] ?? [400, 'this is not a valid HTTP request']
-  const code = status === 431 ? 'too_large' : 'invalid_argument'
-  const body = JSON.stringify({ code, message: `${what} (${error.code ?? error.message})` })
-  socket.write(
-    `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\ncontent-type: application/json; charset=utf-8\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
-  )
-  // Destroy the socket, because the client might never close its side of the connection.
-  socket.destroySoon()
 }
