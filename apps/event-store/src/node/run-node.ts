@@ -28,6 +28,7 @@ import type { HttpListener } from './http/http-listener.ts'
 import { measuredStore } from './metrics/measured-store.ts'
 import { NodeMetrics } from './metrics/node-metrics.ts'
 import { Composition } from './composition.ts'
+import { explainListenError } from './explain-listen-error.ts'
 import { nodeExitCode } from './node-exit-code.ts'
 import { NodeFacade } from './node-facade.ts'
 import { NodeLog, openLogger, SlowCommits } from './node-log.ts'
@@ -65,6 +66,7 @@ const stepDownMillisecondsMax = 1_500
 /** How often the node checks whether the cluster's certificate authority was replaced. */
 const trustMilliseconds = 2_000
 
+/** The parts that have been opened so far. A node may be told to stop before it has opened all of them. */
 interface Stack {
   access?: Access
   http?: HttpServer
@@ -74,68 +76,97 @@ interface Stack {
   tracing?: Tracing
 }
 
+/** The state that the steps of starting and stopping a node share. */
+interface NodeContext {
+  readonly config: NodeConfig
+  readonly options: RunNodeOptions
+  readonly facade: NodeFacade
+  readonly stack: Stack
+  readonly log: NodeLog
+  readonly exit: ExitReason
+}
+
 /** Runs until the node ends. Returns the exit code of the process. */
 export async function runNode(options: RunNodeOptions): Promise<number> {
   const log = new NodeLog(openLogger())
-  const ending = new ExitReason(log)
+  const exit = new ExitReason(log)
   let config: NodeConfig
   let lock: { release(): void } | undefined
   try {
     config = readNodeConfig(options.configFile, { environment: process.env, httpHost: options.httpHost, httpPort: options.httpPort })
     lock = options.lock === undefined ? undefined : lockFolder(options.lock)
   } catch (error) {
-    return ending.refuse(error as Error)
+    return exit.refuse(error as Error)
   }
   log.name(config.id)
   shareLookups()
-  const facade = new NodeFacade(config)
-  const stack: Stack = {}
+  const context: NodeContext = { config, options, facade: new NodeFacade(config), stack: {}, log, exit }
   try {
-    const opening = open(config, options, facade, stack, log, ending)
+    const opening = open(context)
     // Opening may take a long time if a snapshot has to be installed first. If the process is told to end in the
     // meantime, ignore any later failure to open.
     opening.catch(() => undefined)
-    await Promise.race([opening, ending.requested])
+    await Promise.race([opening, exit.requested])
   } catch (error) {
-    ending.fail(explain(error as Error, config))
+    exit.fail(explainListenError(error as Error, config))
   }
-  const why = await ending.requested
-  const { failure } = ending
-  if (failure === undefined) await stop(facade, stack, log, why)
+  const why = await exit.requested
+  const { failure } = exit
+  if (failure === undefined) await stop(context, why)
   else await notifySupervisor(failure)
   lock?.release()
   return failure === undefined ? exitCodes.ok : nodeExitCode(failure)
 }
 
-async function open(
-  config: NodeConfig,
-  { configFile, keepHistory = false, found: foundsTogether = false }: RunNodeOptions,
-  facade: NodeFacade,
-  stack: Stack,
-  log: NodeLog,
-  ending: ExitReason,
-): Promise<void> {
-  let keepsHistory = keepHistory
-  const { id, cluster, http, limits } = config
-  const operating = { host: config.operating.host, port: operatingPortOf(config) }
+async function open(context: NodeContext): Promise<void> {
+  const { config, options, facade, stack, log } = context
+  const { id, cluster } = config
+  const { configFile } = options
   const nodes = Object.keys(config.peers).length
   log.event(
     'starting',
     { config: configFile, cluster, nodes, version, runtime: process.version },
     `starting node ${id}, one of ${nodes}, with Synod ${version}`,
   )
+  checkExposure(context)
+  const metrics = new NodeMetrics(facade, { process: true })
+  const certificates = openCertificates(config, configFile, (message) => log.event('transportWarning', {}, message))
+  await openListeners(context, metrics, certificates)
+  const watch = new StatusWatch({ id, status: () => facade.status(), log, onLeaderChange: () => metrics.leaderChanged() })
+  if (config.tracing !== undefined) {
+    const { openTracing } = await import('./tracing/open-tracing.ts')
+    stack.tracing = openTracing(config.tracing.url, facade, (message) => log.event('tracingWarning', {}, message))
+  }
+  stack.composition = createComposition(context, metrics, certificates, watch)
+  await stack.composition.open()
+  tuneGarbageCollector()
+  watch.start()
+  if (config.backup !== undefined) {
+    const backups = new ScheduledBackups(config.backup, configFile, facade, log)
+    facade.backup = () => backups.status
+    stack.backups = backups
+  }
+}
+
+/** Refuses to start if a listener is unprotected. If the config says `insecure`, only logs a warning for each. */
+function checkExposure({ config, options, log }: NodeContext): void {
   const listeners = unprotectedListeners(config)
-  if (listeners.length > 0 && !config.insecure) throw new ConfigError('config_invalid', explainUnprotected(listeners, configFile))
+  if (listeners.length > 0 && !config.insecure) throw new ConfigError('config_invalid', explainUnprotected(listeners, options.configFile))
   for (const { host, what, missing } of listeners)
     log.event('exposed', { host, what }, `${what} at ${host} can be reached from other machines, without ${missing.join(' and ')}`)
-  const metrics = new NodeMetrics(facade, { process: true })
-  // Suppress the HTTP server's `info` lines, because the node logs its own named events instead.
-  const logger = log.logger.child({}, log.logger.level === 'info' ? { level: 'warn' } : {})
-  const certificates = openCertificates(config, configFile, (message) => log.event('transportWarning', {}, message))
+}
+
+/** Sets up access control, and opens the listeners for clients and for operators. */
+async function openListeners(
+  { config, options: { configFile }, facade, stack, log }: NodeContext,
+  metrics: NodeMetrics,
+  certificates: CertificateFiles | undefined,
+): Promise<void> {
+  const { id, http, operating, limits } = config
   if (http.tls === true && certificates === undefined)
     throw new ConfigError('config_invalid', `${configFile}: http.tls: the node has no certificate for clients: turn on tls, too`)
-  const ofHttp = http.tls === true ? certificates : undefined
-  if (ofHttp !== undefined) keepAuthorityTrusted(ofHttp)
+  const httpsCertificates = http.tls === true ? certificates : undefined
+  if (httpsCertificates !== undefined) keepAuthorityTrusted(httpsCertificates)
   facade.passes = certificates && new NodePasses(id, certificates)
   stack.access = openAccessOf(config, configFile, facade.passes, (message) => log.event('accessWarning', {}, message))
   const { clients, operators, filesMax, filesNeeded } = connectionLimits(limits.connectionsMax)
@@ -145,22 +176,34 @@ async function open(
       { filesMax, connectionsMax: clients },
       `this node accepts only ${clients} connections from clients, because it may open only ${filesMax} files: raise that limit (ulimit -n) to ${filesNeeded}, or lower limits.connectionsMax`,
     )
+  // Suppress the HTTP server's `info` lines, because the node logs its own named events instead.
+  const logger = log.logger.child({}, log.logger.level === 'info' ? { level: 'warn' } : {})
   const shared = { ...http, access: stack.access, audit: new Audit(log), node: facade, logger, metrics }
-  stack.http = await openHttpServer({ ...shared, limits: { ...limits, connectionsMax: clients }, certificates: ofHttp })
-  // An operating listener on loopback needs no HTTPS, because its traffic cannot be intercepted.
-  const ofOperating = isLoopback(operating.host) ? undefined : ofHttp
+  stack.http = await openHttpServer({ ...shared, limits: { ...limits, connectionsMax: clients }, certificates: httpsCertificates })
   stack.operating = await openOperatingServer({
     ...shared,
-    ...operating,
+    host: operating.host,
+    port: operatingPortOf(config),
     limits: { ...limits, connectionsMax: operators },
-    certificates: ofOperating,
+    // An operating listener on loopback needs no HTTPS, because its traffic cannot be intercepted.
+    certificates: isLoopback(operating.host) ? undefined : httpsCertificates,
   })
   log.event(
     'listening',
     { host: http.host, port: stack.http.port, operating: facade.operating },
     `listening for HTTP at ${hostForUrl(http.host)}:${stack.http.port}, and for operators at ${facade.operating}`,
   )
-  const watch = new StatusWatch({ id, status: () => facade.status(), log, onLeaderChange: () => metrics.leaderChanged() })
+}
+
+/** Creates the composition, which reports to the facade, the operator's log and the metrics. Does not open it. */
+function createComposition(
+  { config, options, facade, stack, log, exit }: NodeContext,
+  metrics: NodeMetrics,
+  certificates: CertificateFiles | undefined,
+  watch: StatusWatch,
+): Composition {
+  const { configFile, found: foundsTogether = false } = options
+  let keepsHistory = options.keepHistory ?? false
   const slow = new SlowCommits(log)
   const callbacks: Omit<NodeCallbacks, 'onFailure'> = {
     certificates,
@@ -176,11 +219,7 @@ async function open(
       slow.committed(commit)
     },
   }
-  if (config.tracing !== undefined) {
-    const { openTracing } = await import('./tracing/open-tracing.ts')
-    stack.tracing = openTracing(config.tracing.url, facade, (message) => log.event('tracingWarning', {}, message))
-  }
-  stack.composition = new Composition({
+  return new Composition({
     compose: (onFailure, signal) => composeNode(config, configFile, { ...callbacks, onFailure, signal, keepsHistory, foundsTogether }),
     onOpened: (node) => {
       const events = node.events && measuredStore(node.events, metrics)
@@ -198,16 +237,8 @@ async function open(
       log.event('reopening', { why }, why)
       watch.check()
     },
-    onFailure: (error) => ending.fail(error),
+    onFailure: (error) => exit.fail(error),
   })
-  await stack.composition.open()
-  tuneGarbageCollector()
-  watch.start()
-  if (config.backup !== undefined) {
-    const backups = new ScheduledBackups(config.backup, configFile, facade, log)
-    facade.backup = () => backups.status
-    stack.backups = backups
-  }
 }
 
 /**
@@ -286,42 +317,8 @@ class ExitReason {
   }
 }
 
-/** If a listener could not be opened, returns an error that names the setting to change. */
-function explain(error: Error, config: NodeConfig): Error {
-  const { http, operating } = config
-  const { code, port, address, hostname } = error as NodeJS.ErrnoException & { port?: number; address?: string; hostname?: string }
-  const explained = (message: string): Error => Object.assign(new Error(message, { cause: error }), { code, syscall: 'listen' })
-  const shared = sharedPort(error, config)
-  if (shared !== undefined) return explained(shared)
-  if (code === 'EADDRINUSE') {
-    const how = port === http.port ? 'http.port, SYNOD_HTTP_PORT or --http-port' : 'operating.port or SYNOD_OPERATING_PORT'
-    return explained(`port ${port} at ${address} is in use by another process: stop that one, or choose another with ${how}`)
-  }
-  const host = code === 'EADDRNOTAVAIL' ? address : hostname
-  if (host !== http.host && host !== operating.host) return error
-  const how = host === http.host ? 'http.host, SYNOD_HTTP_HOST or --http-host' : 'operating.host or SYNOD_OPERATING_HOST'
-  return explained(`the node cannot listen on ${host} (${code}): set ${how} to an address of this machine`)
-}
-
-/** If a port is in use and the config gives it to two of this node's listeners, returns a message that says so. */
-function sharedPort(error: Error, { id, peers, http, operating }: NodeConfig): string | undefined {
-  // A transport wraps the system error in an error of its own.
-  const { code, port } = (error.cause ?? error) as NodeJS.ErrnoException & { port?: number }
-  if (code !== 'EADDRINUSE') return undefined
-  const [first, second] = [
-    ...(http.port === port ? ['http.port'] : []),
-    ...(operatingPortOf({ operating, http }) === port ? ['operating.port'] : []),
-    ...(peers[id]?.address.endsWith(`:${port}`) ? [`peers.${id}.address`] : []),
-  ]
-  return second && `port ${port} is set for both ${first} and ${second}: give each of them a port of its own`
-}
-
-async function stop(
-  facade: NodeFacade,
-  { access, http, operating, composition, backups, tracing }: Stack,
-  log: NodeLog,
-  why: string,
-): Promise<void> {
+async function stop({ facade, stack, log }: NodeContext, why: string): Promise<void> {
+  const { access, http, operating, composition, backups, tracing } = stack
   const begun = performance.now()
   const elapsed = (): number => Math.round(performance.now() - begun)
   log.event('stopping', { why }, `stopping: ${why}`)
