@@ -1,8 +1,8 @@
-import { addAbortListener } from 'node:events'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '@synod/codec'
 import { BackupFolder } from '@synod/log/backup'
+import { atMost, systemScheduler, untilAborted } from '@synod/scheduler'
 import type { NodeConfig } from '../config/node-config.ts'
 import { answerMilliseconds, backUp } from './back-up.ts'
 import type { Checkup } from './http/json/checkup-json.ts'
@@ -112,15 +112,12 @@ export class ScheduledBackups {
     const { id } = this.#node
     const { signal } = this.#ending
     signal.throwIfAborted()
-    const { promise: givenUp, reject } = Promise.withResolvers<never>()
-    using _stopping = addAbortListener(signal, () => reject(signal.reason))
-    const late = setTimeout(
-      () => reject(new Error(`${id} has not answered within ${answerMilliseconds / 1000} seconds: check its disk`)),
-      answerMilliseconds,
-    )
     // Back up even without a quorum, because this may be the last node that has the data.
-    const answering = this.#node.answerSnapshot(request, { acceptsStale: true })
-    const answer = await Promise.race([answering, givenUp]).finally(() => clearTimeout(late))
+    const answering = this.#node.answerSnapshot(request, { acceptsStale: true }).then((answer) => ({ answer }))
+    const result = await atMost(systemScheduler, answerMilliseconds, untilAborted(signal, answering, undefined))
+    signal.throwIfAborted()
+    if (result === undefined) throw new Error(`${id} has not answered within ${answerMilliseconds / 1000} seconds: check its disk`)
+    const { answer } = result
     if (answer === undefined) throw new Error(`${id} is not taking part in the cluster, or is busy`)
     return answer
   }
