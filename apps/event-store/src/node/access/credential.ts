@@ -1,4 +1,4 @@
-import type { IncomingMessage } from 'node:http'
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
 import { TLSSocket } from 'node:tls'
 import { clientNameIn } from '@synod/certificates'
@@ -12,11 +12,17 @@ import { tokenSubprotocol } from '@synod/client-protocol'
 export function tokenOf({ headers }: Pick<IncomingMessage, 'headers'>): string | undefined {
   const [, scheme = '', value = ''] = /^(bearer|basic) +(\S+) *$/i.exec(headers.authorization ?? '') ?? []
   if (scheme.toLowerCase() === 'bearer') return value
-  const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim())
-  const token = offered.find((name) => name.startsWith(tokenSubprotocol))?.slice(tokenSubprotocol.length)
+  const token = offeredSubprotocols(headers)
+    .find((name) => name.startsWith(tokenSubprotocol))
+    ?.slice(tokenSubprotocol.length)
   // Use the password only if there is no other token. A browser remembers a password, and sends it even if the page has
   // a different token.
   return token ?? /:(.+)$/s.exec(Buffer.from(value, 'base64').toString())?.[1]
+}
+
+/** Returns the subprotocols that a WebSocket handshake offers. Without the header, the result is one empty name. */
+export function offeredSubprotocols(headers: IncomingHttpHeaders): string[] {
+  return (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim())
 }
 
 /** Returns the name in the certificate that a client has presented, if this cluster's authority signed it. */

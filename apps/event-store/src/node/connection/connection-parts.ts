@@ -11,13 +11,17 @@ import type { OpenRequests } from './open-requests.ts'
 import type { Outbox, SendBudget } from './outbox.ts'
 import type { PageSize } from './page-size.ts'
 
-/** The parts that all connections of a node share. */
-export interface SharedParts {
+/** The parts that a node's client connections share with its HTTP routes. */
+export interface ServerParts {
   readonly node: NodeView
   readonly limits: HttpLimits
   readonly bytes: BytesInFlight
   readonly admitAppend: AdmitAppend
   readonly subscriptions: OpenSubscriptions
+}
+
+/** The parts that all connections of a node share. */
+export interface SharedParts extends ServerParts {
   readonly budget: SendBudget
   /** The number of frames that all connections have received and sent so far. */
   readonly traffic: { framesIn: number; framesOut: number }

@@ -8,31 +8,23 @@ import type { FastifyBaseLogger } from 'fastify'
 import { connectionPath, frameBytesMax, subprotocol, unauthenticatedCode, type NodeMessage } from '@synod/client-protocol'
 import { WarningThrottle } from '@synod/transport'
 import { WebSocketServer, type WebSocket } from 'ws'
-import type { HttpLimits } from '../../config/node-config.ts'
 import { openAccess, type Access } from '../access/access.ts'
 import type { Audit } from '../access/audit.ts'
 import type { Caller } from '../access/caller.ts'
-import type { AdmitAppend } from '../http/append-admission.ts'
-import type { BytesInFlight } from '../http/bytes-in-flight.ts'
+import { offeredSubprotocols } from '../access/credential.ts'
 import { HttpError, invalidArgument, unavailable } from '../http/http-error.ts'
 import type { App } from '../http/http-listener.ts'
-import type { OpenSubscriptions } from '../http/open-subscriptions.ts'
 import { toHttpError } from '../http/to-http-error.ts'
 import { graceMilliseconds } from '../http/with-deadline.ts'
 import type { NodeView } from '../node-view.ts'
 import { AwakeClock } from './awake-clock.ts'
 import { Closing } from './closing.ts'
-import type { SharedParts } from './connection-parts.ts'
+import type { ServerParts, SharedParts } from './connection-parts.ts'
 import { Connection, type EndKind } from './connection.ts'
 import { Deadlines } from './deadlines.ts'
 import { SendBudget } from './outbox.ts'
 
-export interface ConnectionServerOptions {
-  readonly node: NodeView
-  readonly limits: HttpLimits
-  readonly bytes: BytesInFlight
-  readonly admitAppend: AdmitAppend
-  readonly subscriptions: OpenSubscriptions
+export interface ConnectionServerOptions extends ServerParts {
   readonly logger: Pick<FastifyBaseLogger, 'warn'>
   /** Access control. By default, every caller may do everything. */
   readonly access?: Access
@@ -268,7 +260,7 @@ function handshakeRefusal({ headers, method }: Pick<IncomingMessage, 'headers' |
   if (method !== 'GET') return invalidArgument(`a handshake must be a GET, not ${method}`)
   if (headers['sec-websocket-version'] !== '13') return invalidArgument('Sec-WebSocket-Version must be 13')
   if (!key.test(headers['sec-websocket-key'] ?? '')) return invalidArgument('Sec-WebSocket-Key must be 16 bytes in base64')
-  const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim())
+  const offered = offeredSubprotocols(headers)
   if (offered.includes(subprotocol)) return undefined
   const named = offered[0] === '' ? 'none' : JSON.stringify(offered.join(', ').slice(0, 128))
   return invalidArgument(`Sec-WebSocket-Protocol offers ${named}: this node speaks ${subprotocol}; use a client of this version`)

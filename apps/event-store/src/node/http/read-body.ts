@@ -110,10 +110,7 @@ function collect(request: IncomingMessage, take: (bytes: number) => HttpError | 
       stalled.refresh()
       gathered.add(chunk)
     }
-    const onCut = (): void => {
-      stop()
-      reject(invalidArgument('the request ended before the whole body had arrived'))
-    }
+    const onCut = (): void => refuse(invalidArgument('the request ended before the whole body had arrived'))
     const stalled = setTimeout(() => refuse(tooSlow(stallMilliseconds)), stallMilliseconds)
     request.on('data', onData)
     request.on('end', () => {

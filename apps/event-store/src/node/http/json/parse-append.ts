@@ -4,7 +4,7 @@
  */
 import type { Bytes } from '@synod/codec'
 import { encodeRecord, parseUuid } from '@synod/event-record'
-import type { AppendRequest } from '@synod/events'
+import { clusterLimitsMax, type AppendRequest } from '@synod/events'
 import { z } from 'zod'
 import { hintOf } from '../../../config/nearest-name.ts'
 import { eventFields, proposedEventShape, type ProposedEvent } from './event-shapes.ts'
@@ -14,7 +14,7 @@ import { parseBody, refuseRepeatedKeys, refuseShape, textsOf } from './json-body
 import { membersOfObject, membersOfObjects, type JsonMember } from './json-members.ts'
 import { expectedShape, itemsShape, listOf, parseShape, positionShape, revisionShape, textShape } from './json-shapes.ts'
 
-const eventsMax = 4096
+const eventsMax = clusterLimitsMax.requestEventsMax
 /** A placeholder id. If an event has this id, the store generates a real one. */
 const noId = new Uint8Array(16)
 
