@@ -19,13 +19,13 @@ type Config = Pick<NodeConfig, 'id' | 'peers' | 'http' | 'operating' | 'tls' | '
 
 export function unprotectedListeners(config: Config): readonly UnprotectedListener[] {
   const { http, operating, access } = config
-  const ofClients: readonly Protection[] = [
+  const missingForHttp: readonly Protection[] = [
     ...(http.tls === true ? [] : (['"tls": true in "http"'] as const)),
     ...(access === undefined ? (['"access"'] as const) : []),
   ]
   return [
-    { host: http.host, what: 'HTTP', missing: ofClients },
-    { host: operating.host, what: 'the operating listener', missing: ofClients },
+    { host: http.host, what: 'HTTP', missing: missingForHttp },
+    { host: operating.host, what: 'the operating listener', missing: missingForHttp },
     ...unauthenticatedHosts(config).map((host) => ({
       host,
       what: 'the port between nodes',

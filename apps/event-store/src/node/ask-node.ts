@@ -33,6 +33,6 @@ export async function describeNode(
 
 /** Returns undefined if the member is down, cut off or too slow, or if another node answers at its address. */
 export async function askNode({ id, url }: Member, cluster: string, asking?: AskOptions): Promise<NodeAnswer | undefined> {
-  const part = await describeNode(url, answerMilliseconds, asking)
-  return part?.id === id && part.cluster === cluster ? part : undefined
+  const answer = await describeNode(url, answerMilliseconds, asking)
+  return answer?.id === id && answer.cluster === cluster ? answer : undefined
 }

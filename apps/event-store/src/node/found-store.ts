@@ -15,7 +15,7 @@ import { defaultJournalFolder, type NodeConfig } from '../config/node-config.ts'
 
 type Founding = Pick<Genesis['configuration'], 'protocol' | 'protocolOptions'>
 
-const newIds =
+const newIdsAdvice =
   'Create the ids of a new cluster with "synod init --new" on one node, and copy "cluster" and "peers" from its config to the others'
 
 /** Writes the genesis record into the store of one node. @throws ConfigError, StoreError `already_founded` */
@@ -58,7 +58,7 @@ export async function genesisOf(config: NodeConfig, configFile: string): Promise
   const voters = Object.entries(config.peers)
     .map(([node, { incarnation }]) => {
       if (incarnation !== undefined) return { node, incarnation }
-      throw new ConfigError('config_invalid', `${configFile}: peers.${node}.incarnation is missing. ${newIds}`)
+      throw new ConfigError('config_invalid', `${configFile}: peers.${node}.incarnation is missing. ${newIdsAdvice}`)
     })
     .toSorted((a, b) => (a.node < b.node ? -1 : 1))
   if (voters.length > votersMax)
@@ -80,11 +80,11 @@ export async function genesisOf(config: NodeConfig, configFile: string): Promise
 }
 
 function refusePlaceholderIds(ids: readonly string[], configFile: string): void {
-  const typed = ids.find(isPlaceholderId)
-  if (typed === undefined) return
+  const placeholder = ids.find(isPlaceholderId)
+  if (placeholder === undefined) return
   throw new ConfigError(
     'config_invalid',
-    `${configFile}: ${typed} looks like an id from an example, which other clusters may have too. ${newIds}`,
+    `${configFile}: ${placeholder} looks like an id from an example, which other clusters may have too. ${newIdsAdvice}`,
   )
 }
 

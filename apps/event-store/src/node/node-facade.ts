@@ -116,7 +116,7 @@ export class NodeFacade implements NodeView {
       role: log?.role === 'leader' || log?.role === 'replica' ? log.role : 'follower',
       leader: log?.leader ?? null,
       protocol: log?.protocol || this.#config.consensus.package,
-      mode: log?.mode || this.#namedMode(),
+      mode: log?.mode || this.#configuredMode(),
       epoch: log?.epoch ?? 0,
       formats: log?.formats ?? firstFormats,
     }
@@ -167,7 +167,7 @@ export class NodeFacade implements NodeView {
       )
     if (change.kind === 'force' && this.#node !== undefined) {
       const { log } = this.#node
-      return this.#described(await log.reconfigure(await completeChange(change, log.configuration()), { signal }))
+      return this.#toClusterConfiguration(await log.reconfigure(await completeChange(change, log.configuration()), { signal }))
     }
     const node = await this.#servingNode(signal)
     for (;;) {
@@ -176,7 +176,7 @@ export class NodeFacade implements NodeView {
         // missed an earlier switch.
         if (change.kind === 'switch') await node.log.read({ signal })
         const asked = await completeChange(change, node.log.configuration())
-        const now = this.#described(await node.log.reconfigure(asked, { signal }))
+        const now = this.#toClusterConfiguration(await node.log.reconfigure(asked, { signal }))
         await this.#requireNewVoterServes(change, now)
         return now
       } catch (error) {
@@ -187,7 +187,7 @@ export class NodeFacade implements NodeView {
       // operating listener may be the only one that the operator can reach.
       const left = node.log.configuration()
       if (change.kind === 'remove' && change.node === this.id && left?.voters.every((voter) => voter.node !== this.id) === true)
-        return this.#described(left)
+        return this.#toClusterConfiguration(left)
       // Give up if this node's state is listed in `stuckStates`. In those states, it cannot find out whether the other
       // nodes have made the change.
       const { state, why } = this.#state()
@@ -231,15 +231,15 @@ export class NodeFacade implements NodeView {
   async #requireNewVoterServes(change: Change, { members }: ClusterConfiguration): Promise<void> {
     if (change.kind !== 'add' && change.kind !== 'replace') return
     const member = members.find(({ id }) => id === change.node)
-    const part = member === undefined || member.id === this.id ? undefined : await this.ask(member)
-    if (part === undefined || part.state === 'serving' || part.state === 'catchingUp') return
+    const answer = member === undefined || member.id === this.id ? undefined : await this.ask(member)
+    if (answer === undefined || answer.state === 'serving' || answer.state === 'catchingUp') return
     throw new LogError(
       'unavailable',
-      `${change.node} is a member but is not serving yet. It is ${part.state}: ${part.why ?? 'no reason given'}`,
+      `${change.node} is a member but is not serving yet. It is ${answer.state}: ${answer.why ?? 'no reason given'}`,
     )
   }
 
-  #described(configuration: Configuration): ClusterConfiguration {
+  #toClusterConfiguration(configuration: Configuration): ClusterConfiguration {
     const { epoch, protocol, protocolOptions } = configuration
     const options = JSON.parse(protocolOptions) as ClusterConfiguration['options']
     return { epoch, protocol, options, members: membersOf(configuration, this.#config.peers) }
@@ -249,9 +249,9 @@ export class NodeFacade implements NodeView {
    * The protocol mode to report while the node is not running the protocol. The mode is taken from the log's
    * configuration, or from the config file if the log is not open or has no configuration.
    */
-  #namedMode(): string {
+  #configuredMode(): string {
     const configuration = this.#node?.log.configuration()
-    const { mode } = configuration === undefined ? this.#config.consensus.options : this.#described(configuration).options
+    const { mode } = configuration === undefined ? this.#config.consensus.options : this.#toClusterConfiguration(configuration).options
     return typeof mode === 'string' ? mode : ''
   }
 

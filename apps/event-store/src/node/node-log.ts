@@ -5,7 +5,7 @@
  */
 import type { Formats } from '@synod/log'
 import { WarningThrottle } from '@synod/transport'
-import type { Asked } from './access/audit.ts'
+import type { AuditedRequest } from './access/audit.ts'
 import type { BackupResult } from './back-up.ts'
 import { destination, pino, stdSerializers, stdTimeFunctions, type DestinationStream, type Logger } from 'pino'
 
@@ -53,9 +53,9 @@ export const nodeEventLevels = {
   transportWarning: event('warn'),
   tracingWarning: event('warn'),
   accessWarning: event('warn'),
-  denied: event<Asked & { readonly why: string; readonly suppressed: number }>('warn'),
+  denied: event<AuditedRequest & { readonly why: string; readonly suppressed: number }>('warn'),
   deniedOthers: event<{ readonly requests: number }>('warn'),
-  operated: event<Asked>('info'),
+  operated: event<AuditedRequest>('info'),
   backupTaken: event<BackupResult>('info'),
   backupFailed: event<{ readonly why: string }>('error'),
   stopping: event<{ readonly why: string }>('info'),

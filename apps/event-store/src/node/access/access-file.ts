@@ -21,7 +21,7 @@ import { rightsShape } from './rights.ts'
 import { hashOfToken } from './token.ts'
 import { parseJson } from '../../config/parse-json.ts'
 
-const readMilliseconds = 1_000
+const reloadMilliseconds = 1_000
 /**
  * What to tell the user if the file cannot be read, by error code. Errors that are not caused by the file, such as too
  * many open files, have no entry.
@@ -82,12 +82,12 @@ export interface AccessFileOptions {
 }
 
 /** Other nodes have no rights. They only need to be recognised, so that they can ask for the state of this node. */
-const ofNodes = rightsShape.parse({})
+const nodeRights = rightsShape.parse({})
 
 export class AccessFile implements Access {
-  readonly #with: AccessFileOptions
+  readonly #options: AccessFileOptions
   readonly #throttle: WarningThrottle
-  readonly #reading: NodeJS.Timeout
+  readonly #reloadTimer: NodeJS.Timeout
   #text: string
   #names: ReadonlyMap<string, KnownCaller> = new Map()
   /** The callers, keyed by the SHA-256 of their tokens. */
@@ -97,11 +97,11 @@ export class AccessFile implements Access {
 
   /** @throws ConfigError if the file cannot be used */
   constructor(options: AccessFileOptions) {
-    this.#with = options
+    this.#options = options
     this.#throttle = new WarningThrottle(options.warn)
     this.#text = read(options.path)
-    this.#take(parse(options.path, this.#text))
-    this.#reading = setInterval(() => this.#renew(), readMilliseconds).unref()
+    this.#apply(parse(options.path, this.#text))
+    this.#reloadTimer = setInterval(() => this.#reload(), reloadMilliseconds).unref()
   }
 
   identify(request: Pick<IncomingMessage, 'headers' | 'socket'>): Caller | Promise<Caller> {
@@ -114,12 +114,12 @@ export class AccessFile implements Access {
   }
 
   close(): void {
-    clearInterval(this.#reading)
+    clearInterval(this.#reloadTimer)
     this.#expiring.endAll()
   }
 
   #identifyClient({ socket }: Pick<IncomingMessage, 'socket'>): Caller {
-    const name = clientOf(socket, this.#with.cluster)
+    const name = clientOf(socket, this.#options.cluster)
     if (name === undefined)
       throw unauthenticated(
         certificateProblem(socket) ??
@@ -133,8 +133,8 @@ export class AccessFile implements Access {
   /** Verifies a token that is either another node's pass (node-passes.ts) or a token from the identity provider. */
   async #verify(token: string, hash: string): Promise<Caller> {
     const isSigned = /^[\w-]+\.[\w-]+\.[\w-]*$/.test(token)
-    const node = isSigned ? await this.#with.passes.holderOf(token) : undefined
-    if (node !== undefined) return new Caller({ name: `node ${node}`, rights: ofNodes })
+    const node = isSigned ? await this.#options.passes.holderOf(token) : undefined
+    if (node !== undefined) return new Caller({ name: `node ${node}`, rights: nodeRights })
     const provider = this.#provider
     if (!isSigned || provider === undefined)
       throw unauthenticated('this node does not know the token: it may have been replaced, or be for another cluster')
@@ -158,13 +158,13 @@ export class AccessFile implements Access {
     return undefined
   }
 
-  #renew(): void {
-    const { path } = this.#with
+  #reload(): void {
+    const { path } = this.#options
     try {
       const text = read(path)
       if (text === this.#text) return
       const before = this.#names
-      this.#take(parse(path, text))
+      this.#apply(parse(path, text))
       this.#text = text
       for (const [name, { caller }] of before) if (this.#names.get(name)?.caller !== caller) caller.end()
     } catch (error) {
@@ -177,8 +177,8 @@ export class AccessFile implements Access {
    * Switches to the given contents of the access file. If a caller's entry has not changed, its `Caller` object is
    * kept, so its open requests continue.
    */
-  #take({ names: entries, jwt }: Contents): void {
-    const provider = jwt && openProvider(jwt, this.#with.path)
+  #apply({ names: entries, jwt }: Contents): void {
+    const provider = jwt && openProvider(jwt, this.#options.path)
     const names = new Map<string, KnownCaller>()
     const callers = new Map<string, Caller>()
     for (const [name, entry] of entries) {

@@ -2,7 +2,7 @@ import { WarningThrottle } from '@synod/transport'
 import { counted } from '../../counted.ts'
 import type { NodeLog } from '../node-log.ts'
 
-export interface Asked {
+export interface AuditedRequest {
   /** Empty if the node does not know who asked. */
   readonly name: string
   readonly address: string
@@ -28,17 +28,17 @@ export class Audit {
    * that were denied since the previous line. If too many callers are denied at the same time, the extra callers are
    * not named, and their requests are only counted.
    */
-  denied(asked: Asked, why: string): void {
-    const who = `${asked.name} ${asked.address}`
+  denied(request: AuditedRequest, why: string): void {
+    const who = `${request.name} ${request.address}`
     const suppressed = this.#throttle.tryEmit(who)
     if (suppressed === undefined) {
       if (!this.#throttle.counts(who)) this.#countOther()
       return
     }
-    const { name, address, what } = asked
+    const { name, address, what } = request
     this.#log.event(
       'denied',
-      { ...asked, why, suppressed },
+      { ...request, why, suppressed },
       `denied ${what} to ${name === '' ? 'an unknown caller' : name} at ${address}: ${why}`,
     )
   }
@@ -55,8 +55,8 @@ export class Audit {
     }, quietMilliseconds).unref()
   }
 
-  operated(asked: Asked): void {
-    const { name, address, what } = asked
-    this.#log.event('operated', asked, `${name === '' ? 'an unknown caller' : name} at ${address} requested ${what}`)
+  operated(request: AuditedRequest): void {
+    const { name, address, what } = request
+    this.#log.event('operated', request, `${name === '' ? 'an unknown caller' : name} at ${address} requested ${what}`)
   }
 }

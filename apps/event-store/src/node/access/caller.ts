@@ -45,14 +45,14 @@ export class Caller {
    */
   readonly ended: AbortSignal
 
-  /** If `of` is given, the new caller shares its rate limits with `of`, and ends when `of` ends. */
-  constructor({ name, rights, requestsPerSecond = Infinity, bytesPerSecond = Infinity }: CallerOptions, of?: Caller) {
+  /** A caller with a `parent` shares the parent's rate limits, and ends when the parent ends. */
+  constructor({ name, rights, requestsPerSecond = Infinity, bytesPerSecond = Infinity }: CallerOptions, parent?: Caller) {
     this.name = name
     this.rights = rights
-    this.#requests = of === undefined ? new TokenBucket(requestsPerSecond) : of.#requests
-    this.#bytes = of === undefined ? new TokenBucket(bytesPerSecond) : of.#bytes
+    this.#requests = parent === undefined ? new TokenBucket(requestsPerSecond) : parent.#requests
+    this.#bytes = parent === undefined ? new TokenBucket(bytesPerSecond) : parent.#bytes
     const { signal } = this.#controller
-    this.ended = of === undefined ? signal : AbortSignal.any([of.ended, signal])
+    this.ended = parent === undefined ? signal : AbortSignal.any([parent.ended, signal])
   }
 
   /**

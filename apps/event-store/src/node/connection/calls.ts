@@ -10,7 +10,7 @@ import { encodeParked, groupShape, parkedMax, replayShape, withoutPartitions } f
 import { invalidArgument, tooLarge } from '../http/http-error.ts'
 import { parseRequest, checkShape } from '../http/json/json-body.ts'
 import { expectedShape as expected, integerFrom } from '../http/json/json-shapes.ts'
-import { servingStore, storeFor, type NodeAccess } from '../http/serving.ts'
+import { servingStore, storeFor, type RequestContext } from '../http/serving.ts'
 import { encodeStreamInfo, metadataShape, toStreamPageJson } from '../http/json/stream-json.ts'
 
 const name = z.string('must be a string')
@@ -18,12 +18,12 @@ const count = integerFrom(0)
 const consistency = z.literal(consistencies, `must be ${consistencies.join(' or ')}`)
 
 /** Checks the shape of its argument, and returns its result as JSON text. @throws HttpError, EventStoreError */
-type Method = (access: NodeAccess, argument: unknown, signal: AbortSignal) => Promise<string>
+type Method = (context: RequestContext, argument: unknown, signal: AbortSignal) => Promise<string>
 
 const methods: Readonly<Record<string, Method>> = {
-  streamInfo: method(z.strictObject({ stream: name, consistency, atLeast: count.exactOptional() }), async (access, asked, signal) => {
+  streamInfo: method(z.strictObject({ stream: name, consistency, atLeast: count.exactOptional() }), async (context, asked, signal) => {
     const { stream, ...options } = asked
-    return String(encodeStreamInfo(await storeFor(access, options).streamInfo(stream, { ...options, signal })))
+    return String(encodeStreamInfo(await storeFor(context, options).streamInfo(stream, { ...options, signal })))
   }),
   listStreams: method(
     z.strictObject({
@@ -34,36 +34,36 @@ const methods: Readonly<Record<string, Method>> = {
       consistency,
       atLeast: count.exactOptional(),
     }),
-    async (access, { prefix, ...asked }, signal) => {
+    async (context, { prefix, ...asked }, signal) => {
       const options = { ...asked, ...(prefix !== undefined && { prefixes: [prefix] }), signal }
-      return JSON.stringify(toStreamPageJson(await storeFor(access, options).listStreams(options)))
+      return JSON.stringify(toStreamPageJson(await storeFor(context, options).listStreams(options)))
     },
   ),
-  streamMetadata: method(z.strictObject({ stream: name, consistency }), async (access, { stream, ...options }, signal) =>
-    JSON.stringify(await storeFor(access, options).retention.metadata(stream, { ...options, signal })),
+  streamMetadata: method(z.strictObject({ stream: name, consistency }), async (context, { stream, ...options }, signal) =>
+    JSON.stringify(await storeFor(context, options).retention.metadata(stream, { ...options, signal })),
   ),
-  setStreamMetadata: method(z.strictObject({ stream: name, metadata: metadataShape }), async (access, { stream, metadata }, signal) =>
-    JSON.stringify(await servingStore(access).retention.setMetadata(stream, metadata, { signal })),
+  setStreamMetadata: method(z.strictObject({ stream: name, metadata: metadataShape }), async (context, { stream, metadata }, signal) =>
+    JSON.stringify(await servingStore(context).retention.setMetadata(stream, metadata, { signal })),
   ),
   deleteStream: method(
     z.strictObject({ stream: name, hard: z.boolean('must be true or false').exactOptional(), expected: expected.exactOptional() }),
-    async (access, { stream, hard = false, expected: asked = 'any' }, signal) =>
-      JSON.stringify(await servingStore(access).retention.delete(stream, { isHard: hard, expected: asked, signal })),
+    async (context, { stream, hard = false, expected: asked = 'any' }, signal) =>
+      JSON.stringify(await servingStore(context).retention.delete(stream, { isHard: hard, expected: asked, signal })),
   ),
-  forgetSubject: method(z.strictObject({ subject: name }), async (access, { subject }, signal) =>
-    JSON.stringify(await servingStore(access).subjects.forget(subject, { signal })),
+  forgetSubject: method(z.strictObject({ subject: name }), async (context, { subject }, signal) =>
+    JSON.stringify(await servingStore(context).subjects.forget(subject, { signal })),
   ),
-  putGroup: method(z.strictObject({ group: name, definition: groupShape }), async (access, { group, definition }) =>
-    JSON.stringify(await servingStore(access).groups.put(group, definition)),
+  putGroup: method(z.strictObject({ group: name, definition: groupShape }), async (context, { group, definition }) =>
+    JSON.stringify(await servingStore(context).groups.put(group, definition)),
   ),
-  getGroup: method(z.strictObject({ group: name }), async (access, { group }) =>
-    JSON.stringify(await servingStore(access).groups.get(group)),
+  getGroup: method(z.strictObject({ group: name }), async (context, { group }) =>
+    JSON.stringify(await servingStore(context).groups.get(group)),
   ),
-  listGroups: method(z.strictObject({}), async (access) =>
-    JSON.stringify((await servingStore(access).groups.list()).map(withoutPartitions)),
+  listGroups: method(z.strictObject({}), async (context) =>
+    JSON.stringify((await servingStore(context).groups.list()).map(withoutPartitions)),
   ),
-  deleteGroup: method(z.strictObject({ group: name }), async (access, { group }) => {
-    await servingStore(access).groups.delete(group)
+  deleteGroup: method(z.strictObject({ group: name }), async (context, { group }) => {
+    await servingStore(context).groups.delete(group)
     return 'null'
   }),
   parkedEvents: method(
@@ -72,10 +72,11 @@ const methods: Readonly<Record<string, Method>> = {
       after: count.exactOptional(),
       limit: integerFrom(1).max(parkedMax, `must be at most ${parkedMax}`),
     }),
-    async (access, { group, ...page }) => String(encodeList('[', encodeParked(await servingStore(access).groups.parked(group, page)), ']')),
+    async (context, { group, ...page }) =>
+      String(encodeList('[', encodeParked(await servingStore(context).groups.parked(group, page)), ']')),
   ),
-  replayParked: method(z.strictObject({ group: name, ...replayShape.shape }), async (access, { group, ...asked }) =>
-    JSON.stringify(await servingStore(access).groups.replay(group, asked)),
+  replayParked: method(z.strictObject({ group: name, ...replayShape.shape }), async (context, { group, ...asked }) =>
+    JSON.stringify(await servingStore(context).groups.replay(group, asked)),
   ),
 }
 
@@ -84,18 +85,18 @@ const resultBytesMax = 12_582_912
 
 /** Runs a call and returns its result as JSON text. @throws HttpError, EventStoreError */
 export async function call(
-  access: NodeAccess,
-  { method: named, argument }: CallRequest,
+  context: RequestContext,
+  { method: methodName, argument }: CallRequest,
   jsonDepthMax: number,
   signal: AbortSignal,
 ): Promise<string> {
-  const found = Object.hasOwn(methods, named) ? methods[named] : undefined
+  const found = Object.hasOwn(methods, methodName) ? methods[methodName] : undefined
   if (found === undefined) {
     const known = Object.keys(methods).join(', ')
-    throw invalidArgument(`unknown method ${JSON.stringify(named.slice(0, 64))}: the methods are ${known}`)
+    throw invalidArgument(`unknown method ${JSON.stringify(methodName.slice(0, 64))}: the methods are ${known}`)
   }
   const parsed = parseRequest(Buffer.from(argument), jsonDepthMax, (what) => invalidArgument(`the argument ${what}`))
-  const result = await found(access, parsed, signal)
+  const result = await found(context, parsed, signal)
   // Only read-only methods can return such a large result, so the failed call has not changed anything.
   if (Buffer.byteLength(result) > resultBytesMax)
     throw tooLarge(`the result is larger than ${resultBytesMax} bytes: request less data, or use HTTP`)
@@ -107,6 +108,6 @@ interface CallRequest {
   readonly argument: string
 }
 
-function method<T>(shape: z.ZodType<T>, run: (access: NodeAccess, argument: T, signal: AbortSignal) => Promise<string>): Method {
-  return (access, argument, signal) => run(access, checkShape(shape, argument, 'argument'), signal)
+function method<T>(shape: z.ZodType<T>, run: (context: RequestContext, argument: T, signal: AbortSignal) => Promise<string>): Method {
+  return (context, argument, signal) => run(context, checkShape(shape, argument, 'argument'), signal)
 }

@@ -60,8 +60,8 @@ export class ConnectionServer {
     slowFrame: 0,
     unauthenticated: 0,
   }
-  readonly #checking: NodeJS.Timeout
-  readonly #forget: () => void
+  readonly #checkTimer: NodeJS.Timeout
+  readonly #stopWatching: () => void
   #topology: Topology
   #opened = 0
   #isStopping = false
@@ -82,8 +82,8 @@ export class ConnectionServer {
       graces: new Deadlines(graceMilliseconds),
     }
     this.#topology = topologyOf(node, false)
-    this.#forget = node.onChange(() => this.#checkTopology())
-    this.#checking = setInterval(() => this.#check(), checkMilliseconds).unref()
+    this.#stopWatching = node.onChange(() => this.#checkTopology())
+    this.#checkTimer = setInterval(() => this.#check(), checkMilliseconds).unref()
   }
 
   /** Adds a route for requests that arrive at the WebSocket path but are not valid handshakes. */
@@ -173,8 +173,8 @@ export class ConnectionServer {
     this.#isStopping = true
     this.#checkTopology()
     await Promise.all([...this.#connections].map((connection) => connection.stop()))
-    this.#forget()
-    clearInterval(this.#checking)
+    this.#stopWatching()
+    clearInterval(this.#checkTimer)
     this.#shared.answers.close()
     this.#shared.graces.close()
   }

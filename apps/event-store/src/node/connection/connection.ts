@@ -190,25 +190,25 @@ export class Connection {
       if (!(error instanceof MalformedError)) throw error
       return this.#end('malformed', 1007, error.message)
     }
-    const taken = this.#numberTaken(messages)
-    if (taken !== undefined) return this.#end('violation', 1002, `request ${taken} is already open`)
-    this.#take(messages, frame.length)
+    const reused = this.#findReusedNumber(messages)
+    if (reused !== undefined) return this.#end('violation', 1002, `request ${reused} is already open`)
+    this.#dispatch(messages, frame.length)
   }
 
   /** Checks whether a new request uses a request number that is already taken. Returns the first such number. */
-  #numberTaken(messages: readonly ClientMessage[]): RequestNumber | undefined {
+  #findReusedNumber(messages: readonly ClientMessage[]): RequestNumber | undefined {
     /** For each number that an earlier message of this frame has used or freed, records whether it is now taken. */
     const isTaken = new Map<RequestNumber, boolean>()
     for (const message of messages) {
       if (message.kind === 'cancel') isTaken.set(message.request, false)
-      if (!begins(message)) continue
+      if (!opensRequest(message)) continue
       if (isTaken.get(message.request) ?? this.#requests.has(message.request)) return message.request
       isTaken.set(message.request, true)
     }
     return undefined
   }
 
-  #take(messages: readonly ClientMessage[], frameBytes: number): void {
+  #dispatch(messages: readonly ClientMessage[], frameBytes: number): void {
     const appends = new FrameAppends(this.#parts, frameBytes, this.#appends)
     let isPinged = false
     for (const message of messages) {
@@ -284,7 +284,7 @@ export class Connection {
 }
 
 /** Whether the message opens a new request. */
-function begins(message: ClientMessage): message is Extract<ClientMessage, { request: RequestNumber }> {
+function opensRequest(message: ClientMessage): message is Extract<ClientMessage, { request: RequestNumber }> {
   switch (message.kind) {
     case 'ping':
     case 'credit':

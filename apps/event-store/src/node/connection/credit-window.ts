@@ -20,7 +20,7 @@ export class CreditWindow {
   #credit: number
   #reserved = 0
   /** Set while a caller of `ask` waits for room. */
-  #wait: { readonly resolve: (bytes: number) => void; forget: () => void } | undefined
+  #wait: { readonly resolve: (bytes: number) => void; cancel: () => void } | undefined
 
   constructor(outbox: Outbox, creditBytes: number, signal: AbortSignal) {
     this.#outbox = outbox
@@ -40,7 +40,7 @@ export class CreditWindow {
     if (this.#credit > 0 && this.#outbox.hasRoom) return this.#reserve()
     if (this.#signal.aborted) return 0
     const { promise, resolve } = Promise.withResolvers<number>()
-    this.#wait = { resolve, forget: () => {} }
+    this.#wait = { resolve, cancel: () => {} }
     this.#tryRoom()
     return promise
   }
@@ -61,15 +61,15 @@ export class CreditWindow {
 
   #tryRoom(): void {
     if (this.#wait === undefined || this.#credit <= 0) return
-    this.#wait.forget()
+    this.#wait.cancel()
     if (this.#outbox.hasRoom) this.#stopWaiting(this.#reserve())
-    else this.#wait.forget = this.#outbox.whenRoom(() => this.#tryRoom())
+    else this.#wait.cancel = this.#outbox.whenRoom(() => this.#tryRoom())
   }
 
   #stopWaiting(bytes: number): void {
     const wait = this.#wait
     this.#wait = undefined
-    wait?.forget()
+    wait?.cancel()
     wait?.resolve(bytes)
   }
 

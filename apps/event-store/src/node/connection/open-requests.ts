@@ -34,20 +34,20 @@ export class OpenRequests {
     return this.#open.get(request)
   }
 
-  open(request: RequestNumber, as: OpenRequest): void {
-    this.#open.set(request, as)
+  open(request: RequestNumber, open: OpenRequest): void {
+    this.#open.set(request, open)
   }
 
-  isOpen(request: RequestNumber, as: OpenRequest): boolean {
-    return this.#open.get(request) === as
+  isOpen(request: RequestNumber, open: OpenRequest): boolean {
+    return this.#open.get(request) === open
   }
 
   /**
    * Closes a request that is about to be answered. Returns false if the request is no longer open, or if its number now
    * belongs to another request. In both cases, the caller must not send the answer.
    */
-  close(request: RequestNumber, as: OpenRequest): boolean {
-    if (!this.isOpen(request, as)) return false
+  close(request: RequestNumber, open: OpenRequest): boolean {
+    if (!this.isOpen(request, open)) return false
     this.#open.delete(request)
     if (this.#open.size === 0) this.#onEmpty?.()
     return true

@@ -43,8 +43,8 @@ export class Outbox {
   #isClosed = false
   #isClogged = false
   /** Frames that were completed in this turn of the event loop, and are not sent yet. */
-  #ended: Bytes[] = []
-  #endedBytes = 0
+  #frames: Bytes[] = []
+  #framesBytes = 0
   /** Bytes given to the socket that the operating system has not accepted yet. */
   #waiting = 0
   /** Bytes reserved for large messages that are being produced. */
@@ -65,7 +65,7 @@ export class Outbox {
   }
 
   get hasRoom(): boolean {
-    return !this.#isClosed && this.#waiting + this.#endedBytes + this.#writer.length + this.#reserved < this.#options.bytesMax
+    return !this.#isClosed && this.#waiting + this.#framesBytes + this.#writer.length + this.#reserved < this.#options.bytesMax
   }
 
   add(message: NodeMessage): void {
@@ -87,7 +87,7 @@ export class Outbox {
 
   unreserve(bytes: number): void {
     this.#reserved -= bytes
-    this.#admit()
+    this.#wakeWaiters()
   }
 
   /**
@@ -102,9 +102,9 @@ export class Outbox {
   flush(): void {
     if (this.#isClosed) return
     if (this.#writer.length > 0) this.#endFrame()
-    const frames = this.#ended
-    this.#ended = []
-    this.#endedBytes = 0
+    const frames = this.#frames
+    this.#frames = []
+    this.#framesBytes = 0
     for (const frame of frames) this.#send(frame)
     if (this.#waiting >= 2 * this.#options.bytesMax) this.#clog(true)
     this.#options.budget.check()
@@ -116,14 +116,14 @@ export class Outbox {
     this.#isClosed = true
     this.#options.budget.add(-this.#waiting)
     this.#waiting = 0
-    this.#ended = []
+    this.#frames = []
     this.#waiters.clear()
   }
 
   #endFrame(): void {
     const frame = this.#writer.take()
-    this.#ended.push(frame)
-    this.#endedBytes += frame.buffer.byteLength
+    this.#frames.push(frame)
+    this.#framesBytes += frame.buffer.byteLength
   }
 
   #send(frame: Bytes): void {
@@ -154,10 +154,10 @@ export class Outbox {
     this.#options.budget.add(-bytes)
     this.#progressAt = this.#options.clock.now
     if (this.#isClogged && this.#waiting <= this.#options.bytesMax) this.#clog(false)
-    this.#admit()
+    this.#wakeWaiters()
   }
 
-  #admit(): void {
+  #wakeWaiters(): void {
     for (const call of this.#waiters) {
       if (!this.hasRoom) return
       this.#waiters.delete(call)

@@ -24,16 +24,16 @@ export function appendDeadlineExtender(
   inFlight: Pick<BytesInFlight, 'bytes'>,
   ownBytes: number,
 ): () => boolean {
-  const ownTimes = periodsFor(ownBytes)
-  const allTimes = periodsFor(inFlight.bytes)
-  let applied = allTimes > ownTimes ? node.status().appliedSlot : Infinity
-  let times = 0
+  const ownPeriods = periodsFor(ownBytes)
+  const allPeriods = periodsFor(inFlight.bytes)
+  let applied = allPeriods > ownPeriods ? node.status().appliedSlot : Infinity
+  let periods = 0
   let stuckAt = 0
   return () => {
-    times++
+    periods++
     const { state, appliedSlot } = node.status()
-    if (appliedSlot > applied) [applied, stuckAt] = [appliedSlot, times + idlePeriodsMax]
-    return times < ownTimes || (times < Math.min(allTimes, stuckAt) && state === 'serving')
+    if (appliedSlot > applied) [applied, stuckAt] = [appliedSlot, periods + idlePeriodsMax]
+    return periods < ownPeriods || (periods < Math.min(allPeriods, stuckAt) && state === 'serving')
   }
 }
 

@@ -24,7 +24,7 @@ import { renewing } from '@synod/transport/tls'
 import { z } from 'zod'
 import type { HttpLimits } from '../../config/node-config.ts'
 import { openAccess, type Access } from '../access/access.ts'
-import type { Asked, Audit } from '../access/audit.ts'
+import type { AuditedRequest, Audit } from '../access/audit.ts'
 import { anyone, type Caller } from '../access/caller.ts'
 import type { NodeMetrics } from '../metrics/node-metrics.ts'
 import type { NodeView } from '../node-view.ts'
@@ -144,7 +144,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     const refusal = toHttpError(error)
     if (refusal?.code === 'unauthenticated' || refusal?.code === 'forbidden') {
       // Leave out the query, because the client may have tried to send its token there.
-      audit?.denied(askedBy(request, request.url.replace(/\?.*/, '')), refusal.message)
+      audit?.denied(toAuditedRequest(request, request.url.replace(/\?.*/, '')), refusal.message)
     }
     if (refusal === undefined) request.log.error({ event: 'requestFailed', err: error, url: request.url }, 'a request failed unexpectedly')
     refuse(request, reply.hijack().raw, refusal ?? internalError())
@@ -180,7 +180,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   })
   app.addHook('preHandler', (request, _reply, done) => {
     // The request is logged before it runs, because a change may complete after a 503, or after its client has gone.
-    if (request.routeOptions.schema?.right === 'operate') audit?.operated(askedBy(request, request.url))
+    if (request.routeOptions.schema?.right === 'operate') audit?.operated(toAuditedRequest(request, request.url))
     done()
   })
   app.addHook('onSend', (request, reply, payload: string | Buffer | undefined, done) => {
@@ -289,7 +289,7 @@ function isAnonymous(request: FastifyRequest): boolean {
   return (request.caller as Caller | undefined) === undefined || request.routeOptions.schema?.isOpen === true
 }
 
-function askedBy({ caller, ip, method }: FastifyRequest, url: string): Asked {
+function toAuditedRequest({ caller, ip, method }: FastifyRequest, url: string): AuditedRequest {
   return { name: (caller as Caller | undefined)?.name ?? '', address: ip, what: `${method} ${url.slice(0, 256)}` }
 }
 

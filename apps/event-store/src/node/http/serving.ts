@@ -4,13 +4,13 @@ import type { NodeView } from '../node-view.ts'
 import { HttpError, notServing } from './http-error.ts'
 
 /** A node, and the caller who is sending it a request. */
-export interface NodeAccess {
+export interface RequestContext {
   readonly node: NodeView
   readonly caller: Caller
 }
 
 /** Returns the node's store, for appends and linearizable reads. @throws HttpError 503 if the node does not serve */
-export function servingStore({ node, caller }: NodeAccess): EventStore {
+export function servingStore({ node, caller }: RequestContext): EventStore {
   const status = node.status()
   if (status.state !== 'serving') throw notServing(node.id, status)
   return node.store(caller)
@@ -22,9 +22,9 @@ export function servingStore({ node, caller }: NodeAccess): EventStore {
  * because it may later resume at another node.
  * @throws HttpError 503 if the node has diverged, or if the log is split and the node is not serving
  */
-export function subscribedStore(access: NodeAccess): EventStore {
-  const { state, split } = access.node.status()
-  return state === 'diverged' || split !== undefined ? servingStore(access) : access.node.store(access.caller)
+export function subscribedStore(context: RequestContext): EventStore {
+  const { state, split } = context.node.status()
+  return state === 'diverged' || split !== undefined ? servingStore(context) : context.node.store(context.caller)
 }
 
 /** @throws HttpError 409 `unknown_position` if the position was saved from another log */
@@ -38,6 +38,6 @@ export function requireLog(given: string | undefined, log: string): void {
 }
 
 /** Returns the store for a read with this consistency. @throws HttpError 503 */
-export function storeFor(access: NodeAccess, { consistency }: Pick<ReadOptions, 'consistency'>): EventStore {
-  return consistency === 'local' ? access.node.store(access.caller) : servingStore(access)
+export function storeFor(context: RequestContext, { consistency }: Pick<ReadOptions, 'consistency'>): EventStore {
+  return consistency === 'local' ? context.node.store(context.caller) : servingStore(context)
 }

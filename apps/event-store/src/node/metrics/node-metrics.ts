@@ -168,7 +168,7 @@ export class NodeMetrics {
       collect: () => {
         metric.reset()
         if (labels.length === 0) metric.remove({})
-        if (this.#sample !== undefined) for (const [of, value] of read(this.#sample)) metric.inc(of, value)
+        if (this.#sample !== undefined) for (const [labelValues, value] of read(this.#sample)) metric.inc(labelValues, value)
       },
     })
   }

@@ -139,12 +139,12 @@ const unreachable = {
 }
 
 /**
- * Describes one member of the cluster. `part` is the member's own answer, or undefined if the member did not answer.
+ * Describes one member of the cluster. `answer` is the member's own answer, or undefined if the member did not answer.
  * `refusal` says why the member has no peer connection to this node. The connection can be missing even if the member
  * answers over HTTP.
  */
-function toClusterNode({ id, url }: Member, part: NodeAnswer | undefined, refusal: string | undefined): ClusterNode {
-  const { cluster: _cluster, why: ownWhy, ...rest } = part ?? { cluster: '', why: undefined, ...unreachable }
+function toClusterNode({ id, url }: Member, answer: NodeAnswer | undefined, refusal: string | undefined): ClusterNode {
+  const { cluster: _cluster, why: ownWhy, ...rest } = answer ?? { cluster: '', why: undefined, ...unreachable }
   const why = refusal ?? ownWhy
   return { ...rest, id, url, ...(why !== undefined && { why }) }
 }
