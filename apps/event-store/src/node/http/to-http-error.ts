@@ -1,6 +1,6 @@
 import { ConditionFailedError, EventStoreError, UnfinishedReadError, WrongExpectedRevisionError } from '@synod/events'
 import { StoreError } from '@synod/log'
-import { HttpError, invalidArgument, nodeStopping, tooLarge, unavailable } from './http-error.ts'
+import { HttpError, invalidArgument, unavailable } from './http-error.ts'
 
 const statusOf: Readonly<Record<EventStoreError['code'], number>> = {
   wrong_expected_revision: 409,
@@ -48,16 +48,16 @@ function detailsOf(error: EventStoreError): HttpError['details'] {
   return error instanceof UnfinishedReadError ? { considered: error.considered } : {}
 }
 
-/** Converts the errors of fastify and its plugins to the form of this API. */
+/**
+ * Converts the errors of fastify to the form of this API. Fastify neither reads bodies nor times out handlers here, so
+ * it only refuses malformed requests.
+ */
 function fromFramework(error: unknown): HttpError | undefined {
   const { statusCode, code, message } = error as { statusCode?: unknown; code?: unknown; message?: string }
   if (typeof statusCode !== 'number') return undefined
   if (code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE') {
     return invalidArgument('content-type is not a media type: send application/json, or leave the header out (a body is JSON in any case)')
   }
-  if (statusCode === 413) return tooLarge(message ?? 'the request is too large')
-  if (statusCode === 503) return nodeStopping()
-  if (statusCode === 408) return new HttpError(408, 'invalid_argument', 'the request did not arrive in time: send the request again')
   if (statusCode >= 400 && statusCode < 500) return invalidArgument(message ?? 'the request is invalid')
   return undefined
 }
