@@ -30,8 +30,13 @@ export async function keepTrying<T>(
       if (!(error instanceof NoNodeError) || performance.now() >= deadline) throw error
       if (isFirst) note(`${error.message}. Still trying`)
     }
-    await sleep(pauseMilliseconds, undefined, { signal }).catch(() => signal.throwIfAborted())
+    await sleepUnlessAborted(pauseMilliseconds, signal)
   }
+}
+
+/** If the signal aborts, throws the signal's own reason, which decides the exit code. Node's timers would wrap it. */
+export function sleepUnlessAborted(milliseconds: number, signal: AbortSignal): Promise<void> {
+  return sleep(milliseconds, undefined, { signal }).catch(() => signal.throwIfAborted())
 }
 
 /** Sends a GET request for `path` to one node. @throws NoNodeError if the node does not answer */

@@ -1,10 +1,9 @@
 import { stripVTControlCharacters, styleText } from 'node:util'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { exitCodes } from '../../exit-codes.ts'
 import type { ClusterAnswer, ClusterNode } from '../../node/http/json/cluster-json.ts'
 import { NoNodeError } from '../command-errors.ts'
 import { describeCluster } from '../describe-cluster.ts'
-import { keepTrying } from '../keep-trying.ts'
+import { keepTrying, sleepUnlessAborted } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
 
@@ -28,7 +27,7 @@ export function status(options: StatusCommandOptions): Promise<number> {
     const cluster = new ClusterStatus(options.nodes, run)
     if (!isOnce) return follow(cluster, (options.interval ?? 1) * 1000, options.json === true, isTable, run)
     await keepTrying(options.timeout, run, () => cluster.fetch())
-    await sleep(rateMilliseconds, undefined, { signal: run.signal }).catch(() => run.signal.throwIfAborted())
+    await sleepUnlessAborted(rateMilliseconds, run.signal)
     const seen = await cluster.fetch()
     await run.output.write(textOf(seen, options.json === true))
     return seen.nodes.some(({ state }) => state === 'serving') ? exitCodes.ok : exitCodes.unavailable
@@ -50,7 +49,7 @@ async function follow(cluster: ClusterStatus, milliseconds: number, isJson: bool
       linesShown = shown.length
     } else await run.output.line(lines.join('\n'))
     await run.output.flush()
-    await sleep(milliseconds, undefined, { signal: run.signal }).catch(() => run.signal.throwIfAborted())
+    await sleepUnlessAborted(milliseconds, run.signal)
   }
 }
 

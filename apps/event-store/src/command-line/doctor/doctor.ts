@@ -1,5 +1,4 @@
 import { resolve } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { styleText } from 'node:util'
 import { exitCodes } from '../../exit-codes.ts'
 import { diagnose } from './diagnose.ts'
@@ -7,7 +6,7 @@ import { findingSeverities, type Finding } from './finding.ts'
 import { uncheckedGroupsNote } from './group-findings.ts'
 import { observeCluster, type ObservedCluster } from './observe-cluster.ts'
 import { describeCluster } from '../describe-cluster.ts'
-import { keepTrying } from '../keep-trying.ts'
+import { keepTrying, sleepUnlessAborted } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
 
@@ -52,7 +51,7 @@ async function checkUntilStable({ nodes, timeout, config }: DoctorOptions, run: 
     const found = findings.map(({ name, about }) => `${name} ${about}`).join('\n')
     if (found === '' || found === before || looks === checksMax) return { cluster, findings }
     before = found
-    await sleep(pauseMilliseconds, undefined, { signal }).catch(() => signal.throwIfAborted())
+    await sleepUnlessAborted(pauseMilliseconds, signal)
   }
 }
 
