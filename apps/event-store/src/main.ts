@@ -5,9 +5,8 @@
  */
 // An old Node.js has no `enableCompileCache`, so a named import would fail before the version is checked.
 import module from 'node:module'
-import { constants } from 'node:os'
 import { exitCodes } from './exit-codes.ts'
-import { stopSignals } from './stop-signals.ts'
+import { exitCodeOfSignal, stopSignals } from './stop-signals.ts'
 
 // This is the version in `engines` in package.json, which npm does not enforce.
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
@@ -21,7 +20,7 @@ if (major < 22 || (major === 22 && minor < 19)) {
 if (process.pid === 1)
   for (const name of stopSignals)
     process.on(name, () => {
-      if (process.listenerCount(name) === 1) process.exit(128 + constants.signals[name])
+      if (process.listenerCount(name) === 1) process.exit(exitCodeOfSignal(name))
     })
 
 module.enableCompileCache()

@@ -1,5 +1,6 @@
 /** The ways in which a command can fail, in addition to the errors of @synod/client. */
 import { exitCodes } from '../exit-codes.ts'
+import { exitCodeOfSignal } from '../stop-signals.ts'
 
 /** An error whose message is self-explanatory, so the command prints only the message, without a stack trace. */
 export class CommandError extends Error {
@@ -36,8 +37,8 @@ export class NoNodeError extends CommandError {
 
 /** A signal ended the command. */
 export class InterruptedError extends CommandError {
-  constructor(name: string, number: number) {
-    super('interrupted', 128 + number, `ended by ${name}`)
+  constructor(name: NodeJS.Signals) {
+    super('interrupted', exitCodeOfSignal(name), `ended by ${name}`)
   }
 }
 

@@ -2,7 +2,6 @@
  * The common parts of commands that talk to a cluster: the client, the output, signal handling and error reporting. An
  * error is reported once, as text or as JSON, with the right exit code.
  */
-import { constants } from 'node:os'
 import { styleText } from 'node:util'
 import { ClientError, connect, type Client, type EventType } from '@synod/client'
 import { asError } from '@synod/codec'
@@ -52,7 +51,7 @@ const silenceMilliseconds = 2000
 export async function runCommand(options: ClusterOptions, work: (run: CommandRun) => Promise<number | void>): Promise<number> {
   const ending = new AbortController()
   const onSignal = (name: NodeJS.Signals): void => {
-    const interrupted = new InterruptedError(name, constants.signals[name])
+    const interrupted = new InterruptedError(name)
     // A second signal ends the process immediately.
     if (ending.signal.aborted) process.exit(interrupted.exitCode)
     ending.abort(interrupted)

@@ -1,14 +1,14 @@
 /** A backup as a single byte stream: a tar archive of the files that a backup folder would contain. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { rm, stat } from 'node:fs/promises'
-import { constants, tmpdir } from 'node:os'
+import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import type { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
 import { backupOf, BackupFolder, pagePath, type Backup, type BackupTarget, type PageDigest } from '@synod/log/backup'
 import { extract, Header, Pack, Parser, WriteEntry, zlibCodecs, type Codec } from 'tar'
-import { stopSignals } from '../../stop-signals.ts'
+import { exitCodeOfSignal, stopSignals } from '../../stop-signals.ts'
 import { InputError } from '../command-errors.ts'
 import { openInput } from '../terminal/input.ts'
 
@@ -82,7 +82,7 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
     } finally {
       process.kill(process.pid, name)
       // Exit explicitly, because PID 1 in a container ignores a signal that has no handler.
-      process.exit(128 + constants.signals[name])
+      process.exit(exitCodeOfSignal(name))
     }
   }
   for (const name of stopSignals) process.once(name, onSignal)
