@@ -5,13 +5,12 @@ import type { InstallProgress } from '@synod/log'
 import { clusterOf, isAheadOf, type Backup, type BackupFolder } from '@synod/log/backup'
 import { ConfigError } from '../../config/config-error.ts'
 import { randomId, idPattern } from '../../config/random-id.ts'
-import { exitCodes } from '../../exit-codes.ts'
 import { askNode } from '../../node/ask-node.ts'
 import { restoreStore } from '../../node/compose-node.ts'
 import { quoteForShell } from '../../quote-for-shell.ts'
 import { withBackups } from './backup-archive.ts'
 import { InputError } from '../command-errors.ts'
-import { found, type Found, type InitOptions } from '../cluster/init.ts'
+import { foundStore, printFounded, type InitOptions, type WriteStore } from '../cluster/init.ts'
 import { printable } from '../terminal/printable.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
 import { runLocalCommand } from '../run-command.ts'
@@ -36,33 +35,32 @@ async function restoreFrom(
   folder: BackupFolder,
   path: string,
   { backup: named, toPosition, toTime, ...options }: RestoreOptions,
-): Promise<number> {
+): Promise<void> {
   const backups = await folder.backups()
   const backup = named === undefined ? backups.at(-1) : backups.find(({ file }) => file === named)
   if (backup === undefined) throw new InputError(`there is no backup ${named ?? 'to restore'} in ${path}${list(backups)}`)
   if (named === undefined) await refuseUnclearChoice(folder, backups, path)
   process.stderr.write(`restoring ${printable(backup.file)}\n`)
   const until = untilOf(toPosition, toTime)
-  let last = 0
+  let lastPosition = 0
   const bar = new ProgressBar('{bar} {percentage} %')
   const onProgress = ({ pagesInstalled, pages }: InstallProgress): void => bar.update(pagesInstalled, pages)
   const idFile = `${options.config}.restoring`
-  const write: Found = async (config, configFile) => {
+  const write: WriteStore = async (config, configFile) => {
     const { id, cluster, peers } = config
     const url = peers[id]?.url ?? ''
     if ((await askNode({ id, url }, cluster)) !== undefined)
       throw new ConfigError('config_invalid', `${id} is running at ${url}: restore the backup into the empty store of a new node`)
     const beforeFounding = options.new === true ? () => writeWhole(idFile, cluster) : undefined
-    last = await restoreStore(config, configFile, { folder, backup, until, onProgress, beforeFounding })
-    process.stderr.write(`restored the events up to position ${last}\n`)
+    lastPosition = await restoreStore(config, configFile, { folder, backup, until, onProgress, beforeFounding })
+    process.stderr.write(`restored the events up to position ${lastPosition}\n`)
   }
+  const founded = await foundStore(options, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
   // Name this backup in the command that is printed for the other nodes. They must restore the same events, even if a
   // newer backup exists by then.
-  const command = (): string =>
-    `restore ${quoteForShell(path)} --backup ${backup.file}${until === undefined ? '' : ` --to-position ${last}`}`
-  const code = await found(options, command, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
-  if (code === exitCodes.ok) rmSync(idFile, { force: true })
-  return code
+  const end = until === undefined ? '' : ` --to-position ${lastPosition}`
+  printFounded(founded, options, `restore ${quoteForShell(path)} --backup ${backup.file}${end}`)
+  rmSync(idFile, { force: true })
 }
 
 /** Throws an InputError if the last backup may not be the one that the user wants. */

@@ -16,41 +16,36 @@ export interface InitOptions {
 }
 
 /** Founds the store of one node. `configFile` is shown in messages, and relative paths are resolved from it. */
-export type Found = (config: NodeConfig, configFile: string) => Promise<void>
+export type WriteStore = (config: NodeConfig, configFile: string) => Promise<void>
 
 /**
  * The command `init`. It writes the genesis record into the store of one node. Running it again with the same record
  * changes nothing.
  */
 export function init(options: InitOptions): Promise<number> {
-  return found(options, () => 'init', initStore)
+  return runLocalCommand(async () => printFounded(await foundStore(options, initStore), options, 'init'))
 }
 
 /**
- * Calls `write` to initialise one node's store, and prints a confirmation. With `--new`, it takes the cluster's id from
- * `drawCluster`, and also prints the command to run on the other nodes. `command` returns that command, and is called
- * only after `write` has finished.
+ * Calls `write` to found one node's store, and returns the node's config. With `--new`, it takes the cluster's id from
+ * `newClusterId`.
  */
-export function found(
-  { config: configFile, new: isNew = false }: InitOptions,
-  command: () => string,
-  write: Found,
-  drawCluster: () => string = randomId,
-): Promise<number> {
-  return runLocalCommand(async () => {
-    const { id, cluster, peers } = await (isNew
-      ? foundNewCluster(configFile, drawCluster(), write)
-      : foundFrom(configFile, configFile, write))
-    const others = Object.keys(peers).filter((peer) => peer !== id)
-    process.stdout.write(`founded the store of ${id} in cluster ${cluster}, whose members are ${Object.keys(peers).join(', ')}\n`)
-    if (isNew && others.length > 0)
-      process.stdout.write(
-        `${configFile} has the new ids: copy "cluster" and "peers" to the config of ${others.join(', ')}, and run "synod ${command()} --config <file>" there\n`,
-      )
-  })
+export async function foundStore(options: InitOptions, write: WriteStore, newClusterId: () => string = randomId): Promise<NodeConfig> {
+  const { config: configFile } = options
+  return options.new === true ? foundNewCluster(configFile, newClusterId(), write) : foundFrom(configFile, configFile, write)
 }
 
-async function foundFrom(file: string, configFile: string, write: Found): Promise<NodeConfig> {
+/** Confirms that a store is founded. With `--new`, also tells the user to run `command` on the other nodes. */
+export function printFounded({ id, cluster, peers }: NodeConfig, options: InitOptions, command: string): void {
+  const others = Object.keys(peers).filter((peer) => peer !== id)
+  process.stdout.write(`founded the store of ${id} in cluster ${cluster}, whose members are ${Object.keys(peers).join(', ')}\n`)
+  if (options.new === true && others.length > 0)
+    process.stdout.write(
+      `${options.config} has the new ids: copy "cluster" and "peers" to the config of ${others.join(', ')}, and run "synod ${command} --config <file>" there\n`,
+    )
+}
+
+async function foundFrom(file: string, configFile: string, write: WriteStore): Promise<NodeConfig> {
   const config = readNodeConfig(file, { environment: process.env })
   await write(config, configFile)
   return config
@@ -60,7 +55,7 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
  * Generates new ids, founds the store with them, and then writes them into the config file. If the node is already a
  * member, neither the store nor the file changes.
  */
-async function foundNewCluster(configFile: string, cluster: string, write: Found): Promise<NodeConfig> {
+async function foundNewCluster(configFile: string, cluster: string, write: WriteStore): Promise<NodeConfig> {
   if ((process.env.SYNOD_CLUSTER ?? '') !== '')
     throw new InputError(
       'SYNOD_CLUSTER would replace the id that --new creates: run the command without SYNOD_CLUSTER, and then set the variable to the new id',
