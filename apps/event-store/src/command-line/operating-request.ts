@@ -8,7 +8,6 @@ import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import { askNode } from '../node/ask-node.ts'
 import { pause, systemScheduler } from '@synod/scheduler'
 import { CommandError, NoNodeError } from './command-errors.ts'
-import type { Ask } from './credentials.ts'
 import { clusterFinder, refusalShape, type FoundNode } from './describe-cluster.ts'
 import type { ClusterOptions, CommandRun } from './run-command.ts'
 
@@ -49,72 +48,112 @@ export interface ChangeOptions extends ClusterOptions {
  * @throws NoNodeError if no node has answered during the last `--timeout` seconds
  * @throws UsageError if nodes of different clusters answer, or a node that is not in the cluster of `--config`
  */
-export async function requestOperation(
-  wanted: OperatingRequest,
-  options: ChangeOptions,
-  { ask, token, signal, note }: CommandRun,
-): Promise<unknown> {
+export async function requestOperation(wanted: OperatingRequest, options: ChangeOptions, run: CommandRun): Promise<unknown> {
   const { timeout, wait } = options
-  const urls = new Set(options.nodes)
-  const over = wait === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(Math.round(wait * 1000))])
-  let heardAt = performance.now()
-  let isChangeSent = false
-  let reported = ''
-  const findInCluster = clusterFinder(over, ask, options.cluster)
-  const report = (text: string): void => {
-    if (text !== reported) note(text)
-    reported = text
-  }
+  const signal = wait === undefined ? run.signal : AbortSignal.any([run.signal, AbortSignal.timeout(Math.round(wait * 1000))])
+  const operation = new Operation(wanted, options, { ...run, signal })
   for (let round = 0; ; round++) {
     try {
-      const { best, found } = await findInCluster([...urls], { preferred: wanted.at, waitsForAll: wanted.at !== undefined })
-      requireKnownSurvivors(wanted, found)
-      const { cluster, nodes } = best.answer
-      const able = nodes.filter(({ id, state }) =>
-        wanted.at === undefined ? state === 'serving' : id === wanted.at && state !== 'unreachable',
-      )
-      // If no node is serving, a request for the limits gives up after `--timeout`. Changes of the members or the
-      // protocol keep waiting for a quorum, because their commands have `--wait` to set a time limit.
-      if (able.length === 0 && wanted.path === '/cluster/limits') {
-        const outcome = isChangeSent ? '. The change may still be applied: check with "synod limits"' : ''
-        report(`${notServingMessage(nodes)}. Still trying`)
-        throw new NoNodeError(notServingMessage(nodes) + outcome)
-      }
-      const operable = await reachableOperatingNodes(able, cluster, { token, signal: over })
-      if (able.length === 0 || operable.length > 0) heardAt = performance.now()
-      const others = operable.filter(({ id }) => id !== wanted.node)
-      const asked = others[round % Math.max(1, others.length)] ?? operable[0]
-      if (able.length === 0) report(noNodeMessage(wanted, nodes))
-      else if (asked === undefined) {
-        if (performance.now() - heardAt > operatingMilliseconds) throw wrongListenerError(able)
-      } else if (wanted.at !== undefined && best.answer.id !== wanted.at) {
-        // `requireKnownSurvivors` needs to see the cluster as the node `wanted.at` sees it.
-        const { url } = able[0]!
-        if (urls.has(url)) report(`${asked.id} does not answer at ${url}: give its URL with --nodes`)
-        urls.add(url)
-      } else {
-        isChangeSent = wanted.method !== 'GET'
-        const answer = await send(asked.operating, wanted, over, ask)
-        if ('done' in answer) return answer.done
-        report(answer.progress)
-        // The node may have taken many seconds to answer. Restart the timeout, so that it does not include that wait.
-        heardAt = performance.now()
-      }
+      const result = await operation.attempt(round)
+      if (result !== undefined) return result.done
     } catch (error) {
-      if (signal.aborted) {
-        if (wanted.method !== 'GET') note('the change may continue on its own: run the same command again to complete it')
-        throw signal.reason
+      if (run.signal.aborted) {
+        if (wanted.method !== 'GET') run.note('the change may continue on its own: run the same command again to complete it')
+        throw run.signal.reason
       }
-      if (over.aborted)
+      if (signal.aborted) {
+        const { progress } = operation
         throw new CommandError(
           'not_done',
           exitCodes.unavailable,
-          `not done within ${wait} s, but the change may continue: run the same command again to complete it${reported && ` (${reported})`}`,
+          `not done within ${wait} s, but the change may continue: run the same command again to complete it${progress && ` (${progress})`}`,
         )
-      if (!(error instanceof NoNodeError) || performance.now() - heardAt > timeout * 1000) throw error
+      }
+      if (!(error instanceof NoNodeError) || operation.silentMilliseconds > timeout * 1000) throw error
     }
     // If the signal has aborted, the next iteration of the loop reports it.
-    await pause(systemScheduler, pauseMilliseconds, over)
+    await pause(systemScheduler, pauseMilliseconds, signal)
+  }
+}
+
+/** Makes the attempts of `requestOperation`, and keeps what one attempt has learned for the next. */
+class Operation {
+  readonly #wanted: OperatingRequest
+  readonly #run: CommandRun
+  readonly #urls: Set<string>
+  readonly #findInCluster: ReturnType<typeof clusterFinder>
+  #heardAt = performance.now()
+  #isChangeSent = false
+  #progress = ''
+
+  constructor(wanted: OperatingRequest, { nodes, cluster }: ClusterOptions, run: CommandRun) {
+    this.#wanted = wanted
+    this.#run = run
+    this.#urls = new Set(nodes)
+    this.#findInCluster = clusterFinder(run.signal, run.ask, cluster)
+  }
+
+  /** The progress that was last reported to the user. Empty if there was none. */
+  get progress(): string {
+    return this.#progress
+  }
+
+  /** How long ago the last useful answer arrived. */
+  get silentMilliseconds(): number {
+    return performance.now() - this.#heardAt
+  }
+
+  /** Chooses a node and sends it the request. Returns undefined if another attempt is needed. */
+  async attempt(round: number): Promise<{ readonly done: unknown } | undefined> {
+    const { at, node, method } = this.#wanted
+    const { best, found } = await this.#findInCluster([...this.#urls], { preferred: at, waitsForAll: at !== undefined })
+    requireKnownSurvivors(this.#wanted, found)
+    const { cluster, nodes } = best.answer
+    const candidates = nodes.filter(({ id, state }) => (at === undefined ? state === 'serving' : id === at && state !== 'unreachable'))
+    if (candidates.length === 0) return this.#onNoCandidate(nodes)
+
+    const operable = await reachableOperatingNodes(candidates, cluster, this.#run)
+    const others = operable.filter(({ id }) => id !== node)
+    const chosen = others.length > 0 ? others[round % others.length] : operable[0]
+    if (chosen === undefined) {
+      if (this.silentMilliseconds > operatingMilliseconds) throw wrongListenerError(candidates)
+      return undefined
+    }
+    this.#heardAt = performance.now()
+    if (at !== undefined && best.answer.id !== at) {
+      // `requireKnownSurvivors` needs to see the cluster as the node `at` sees it.
+      const { url } = candidates[0]!
+      if (this.#urls.has(url)) this.#report(`${at} does not answer at ${url}: give its URL with --nodes`)
+      this.#urls.add(url)
+      return undefined
+    }
+
+    this.#isChangeSent = method !== 'GET'
+    const answer = await send(chosen.operating, this.#wanted, this.#run)
+    if ('done' in answer) return answer
+    this.#report(answer.progress)
+    // The node may have taken many seconds to answer. Restart the timeout, so that it does not include that wait.
+    this.#heardAt = performance.now()
+    return undefined
+  }
+
+  /**
+   * If no node can take the request, a request for the limits gives up after `--timeout`. Changes of the members or the
+   * protocol keep waiting for a quorum, because their commands have `--wait` to set a time limit.
+   */
+  #onNoCandidate(nodes: readonly ClusterNode[]): undefined {
+    if (this.#wanted.path === '/cluster/limits') {
+      const outcome = this.#isChangeSent ? '. The change may still be applied: check with "synod limits"' : ''
+      this.#report(`${notServingMessage(nodes)}. Still trying`)
+      throw new NoNodeError(notServingMessage(nodes) + outcome)
+    }
+    this.#heardAt = performance.now()
+    this.#report(noNodeMessage(this.#wanted, nodes))
+  }
+
+  #report(progress: string): void {
+    if (progress !== this.#progress) this.#run.note(progress)
+    this.#progress = progress
   }
 }
 
@@ -126,9 +165,9 @@ function requireKnownSurvivors({ at, without = [] }: OperatingRequest, found: re
   const forcing = found.find(({ answer }) => answer.id === at)?.answer
   if (forcing === undefined) return
   const known = [...forcing.nodes.map(({ id }) => id), ...without]
-  const id = found.find(({ answer, state }) => answer.epoch > forcing.epoch && state !== 'learning' && !known.includes(answer.id))?.answer
-    .id
-  if (id === undefined) return
+  const unknown = found.find(({ answer, state }) => answer.epoch > forcing.epoch && state !== 'learning' && !known.includes(answer.id))
+  if (unknown === undefined) return
+  const { id } = unknown.answer
   throw new CommandError(
     'change_refused',
     exitCodes.conflict,
@@ -186,8 +225,7 @@ function statesOf(nodes: readonly ClusterNode[]): string {
 async function send(
   url: string,
   { method = 'POST', path, body }: OperatingRequest,
-  signal: AbortSignal,
-  ask: Ask,
+  { ask, signal }: CommandRun,
 ): Promise<{ readonly done: unknown } | { readonly progress: string }> {
   let response: Response
   let text: string
