@@ -29,38 +29,34 @@ const actions: Readonly<Record<string, string>> = {
 export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
   return runCommand(options, async (run) => {
     const { url, first } = await keepTrying(options.timeout, run, async () => {
-      const found = await nodeToAsk(options.nodes, run)
-      return { url: found, first: await ask(found, { stream, before: undefined }, run) }
+      const url = await nodeToAsk(options.nodes, run)
+      return { url, first: await readPage(url, stream, undefined, run) }
     })
     let printed = 0
-    for (let before: number | undefined; printed < options.limit;) {
-      const page = before === undefined ? first : await keepTrying(options.timeout, run, () => ask(url, { stream, before }, run))
+    for (let page = first; ;) {
       for (const change of page.changes.slice(0, options.limit - printed)) {
         await run.output.line(options.json === true ? JSON.stringify(change) : textOf(change))
         printed++
       }
-      if (page.isReclaimed) return run.warn(`the log before slot ${page.from} was reclaimed, so earlier changes cannot be shown`)
-      if (page.from === 1) return
-      before = page.from
-      if (page.changes.length === 0) run.note(`no further changes found back to slot ${before}: still searching`)
+      const { from } = page
+      if (page.isReclaimed) return run.warn(`the log before slot ${from} was reclaimed, so earlier changes cannot be shown`)
+      if (from === 1 || printed === options.limit) return
+      if (page.changes.length === 0) run.note(`no further changes found back to slot ${from}: still searching`)
+      page = await keepTrying(options.timeout, run, () => readPage(url, stream, from, run))
     }
   })
 }
 
 /** Returns the URL of a node that is serving. During an outage, falls back to the node with the most reliable log. */
-async function nodeToAsk(urls: readonly string[], { signal, ask: send, warn }: CommandRun): Promise<string> {
-  const { url, state, answer } = (await findNode(urls, signal, send)).best
+async function nodeToAsk(urls: readonly string[], { signal, ask, warn }: CommandRun): Promise<string> {
+  const { url, state, answer } = (await findNode(urls, signal, ask)).best
   if (!statesWithLog.includes(state)) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
   const warning = state === 'diverged' ? "that node's history differs from that of the others" : 'the newest changes may be missing'
   if (state !== 'serving') warn(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
   return url
 }
 
-async function ask(
-  url: string,
-  { stream, before }: { readonly stream: string | undefined; readonly before: number | undefined },
-  run: CommandRun,
-): Promise<Page> {
+async function readPage(url: string, stream: string | undefined, before: number | undefined, run: CommandRun): Promise<Page> {
   const query = new URLSearchParams({ ...(stream !== undefined && { stream }), ...(before !== undefined && { before: String(before) }) })
   return auditShape.parse(JSON.parse(bodyOf(await getFromNode(url, `/audit?${query.toString()}`, run))))
 }

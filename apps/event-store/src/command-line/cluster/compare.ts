@@ -35,11 +35,10 @@ export interface CompareOptions extends Omit<ClusterOptions, 'nodes'> {
  */
 export function compare(one: string, other: string, options: CompareOptions): Promise<number> {
   return runCommand({ ...options, nodes: [one, other] }, async (run) => {
-    const { output, note } = run
-    const print = async (difference: object, text: string): Promise<void> =>
-      output.line(options.json === true ? JSON.stringify(difference) : text)
-    const readBoth = (range: PageRange): Promise<Page[]> =>
-      Promise.all([one, other].map((url) => readPage(url, range, options.timeout, run)))
+    const { from, timeout, json } = options
+    const print = (result: object, text: string): Promise<void> => run.output.line(json === true ? JSON.stringify(result) : text)
+    const readBoth = (range: PageRange): Promise<[Page, Page]> =>
+      Promise.all([readPage(one, range, timeout, run), readPage(other, range, timeout, run)])
     // Find each node's last position now, and stop after the page that reaches the lower of the two. The pages
     // themselves do not show where to stop: a short page may just have reached its size limit, and an empty page may
     // never come while clients keep appending.
@@ -48,37 +47,39 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       throw new UsageError(
         `${one} and ${other} are the same node, or copies of it that cannot be told apart: compare one of them with another member`,
       )
-    const start = options.from > 1 ? `from position ${options.from} ` : ''
+    const start = from > 1 ? `from position ${from} ` : ''
     let reportedAt = performance.now()
-    for (let last = options.from - 1; ;) {
+    let last = from - 1
+    for (;;) {
       const [left, right] = await readBoth({ direction: 'forward', from: last + 1, limit: pageEvents })
-      const common = Math.min(left!.events.length, right!.events.length)
-      const different = firstDifference(left!, right!)
-      if (different !== undefined) {
-        const [mine, theirs] = different
+      const difference = firstDifference(left, right)
+      if (difference !== undefined) {
+        const [mine, theirs] = difference
+        const position = Math.min(mine.position, theirs.position)
         await print(
-          { same: false, position: Math.min(mine.position, theirs.position), events: { [one]: mine, [other]: theirs } },
-          `the first difference is at position ${Math.min(mine.position, theirs.position)}\n  ${one}: ${described(mine)}\n  ${other}: ${described(theirs)}`,
+          { same: false, position, events: { [one]: mine, [other]: theirs } },
+          `the first difference is at position ${position}\n  ${one}: ${eventText(mine)}\n  ${other}: ${eventText(theirs)}`,
         )
         return exitCodes.failure
       }
-      last = left!.events[common - 1]?.position ?? last
-      if (options.from > 1 && last < options.from)
-        throw new UsageError(
-          `nothing was compared, because ${ends[0]! <= last ? one : other} shows no event after position ${last}: use a lower --from`,
-        )
-      if (common === 0 || last >= Math.min(...ends)) {
-        const further = [one, other].find((_, index) => ends[index]! > last)
-        await print(
-          { same: true, position: last, hasMore: further },
-          `both have the same events ${start}up to position ${last}${further === undefined ? '' : `; ${further} has more`}`,
-        )
-        return exitCodes.ok
+      const common = Math.min(left.events.length, right.events.length)
+      last = left.events[common - 1]?.position ?? last
+      if (common === 0 || last >= Math.min(...ends)) break
+      if (performance.now() - reportedAt >= progressMilliseconds) {
+        reportedAt = performance.now()
+        run.note(`no differences ${start}up to position ${last}`)
       }
-      if (performance.now() - reportedAt < progressMilliseconds) continue
-      reportedAt = performance.now()
-      note(`no differences ${start}up to position ${last}`)
     }
+    if (from > 1 && last < from)
+      throw new UsageError(
+        `nothing was compared, because ${ends[0]! <= last ? one : other} shows no event after position ${last}: use a lower --from`,
+      )
+    const further = [one, other].find((_, index) => ends[index]! > last)
+    await print(
+      { same: true, position: last, hasMore: further },
+      `both have the same events ${start}up to position ${last}${further === undefined ? '' : `; ${further} has more`}`,
+    )
+    return exitCodes.ok
   })
 }
 
@@ -127,7 +128,7 @@ function firstDifference(left: Page, right: Page): readonly [EventJson, EventJso
   return at < 0 ? undefined : [mine[at]!, theirs[at]!]
 }
 
-function described(event: EventJson): string {
+function eventText(event: EventJson): string {
   const { position, stream, type, id } = event
   return printable(`${position} ${stream} ${type} ${id}${'forgotten' in event ? ' (forgotten)' : ''}`)
 }

@@ -29,7 +29,7 @@ export function status(options: StatusCommandOptions): Promise<number> {
     await keepTrying(options.timeout, run, () => cluster.fetch())
     await sleepUnlessAborted(rateMilliseconds, run.signal)
     const seen = await cluster.fetch()
-    await run.output.write(textOf(seen, options.json === true))
+    await run.output.line(statusLines(seen, options.json === true).join('\n'))
     return seen.nodes.some(({ state }) => state === 'serving') ? exitCodes.ok : exitCodes.unavailable
   })
 }
@@ -38,7 +38,7 @@ export function status(options: StatusCommandOptions): Promise<number> {
 async function follow(cluster: ClusterStatus, milliseconds: number, isJson: boolean, isTable: boolean, run: CommandRun): Promise<never> {
   let linesShown = 0
   for (;;) {
-    const lines = await statusLines(cluster, isJson)
+    const lines = await fetchLines(cluster, isJson)
     run.signal.throwIfAborted()
     if (isTable) {
       // A terminal that does not know its size reports 0.
@@ -53,19 +53,18 @@ async function follow(cluster: ClusterStatus, milliseconds: number, isJson: bool
   }
 }
 
-async function statusLines(cluster: ClusterStatus, isJson: boolean): Promise<string[]> {
+/** Returns the lines of the current status, or a line that says that no node answers. */
+async function fetchLines(cluster: ClusterStatus, isJson: boolean): Promise<string[]> {
   try {
-    return textOf(await cluster.fetch(), isJson)
-      .trimEnd()
-      .split('\n')
+    return statusLines(await cluster.fetch(), isJson)
   } catch (error) {
     if (!(error instanceof NoNodeError)) throw error
     return [isJson ? JSON.stringify({ at: new Date().toISOString(), code: error.code, message: error.message }) : error.message]
   }
 }
 
-function textOf(seen: ClusterStatusJson, isJson: boolean): string {
-  return `${isJson ? JSON.stringify(seen) : statusTable(seen).join('\n')}\n`
+function statusLines(status: ClusterStatusJson, isJson: boolean): string[] {
+  return isJson ? [JSON.stringify(status)] : statusTable(status)
 }
 
 interface NodeStatusJson extends Pick<ClusterNode, 'id' | 'url' | 'state' | 'pid' | 'decidedSlot' | 'appliedSlot' | 'position'> {
