@@ -31,7 +31,7 @@ export interface AppendLinesOptions extends ClusterOptions {
 }
 
 /** How long appends in progress may take to finish after Ctrl-C. */
-const endMilliseconds = 3000
+const graceMilliseconds = 3000
 
 export function appendLines(options: AppendLinesOptions): Promise<number> {
   return runCommand(options, async (run) => {
@@ -61,7 +61,7 @@ class LinesRun {
   readonly #run: CommandRun
   readonly #input: Input
   readonly #source: string
-  readonly #cut = new AbortController()
+  readonly #abortAppends = new AbortController()
   readonly #startedAt = performance.now()
   readonly #appender: LineAppender
   readonly #report: AppendReport
@@ -86,7 +86,7 @@ class LinesRun {
       client: run.client,
       appendsMax: options.inFlight,
       head,
-      signal: this.#cut.signal,
+      signal: this.#abortAppends.signal,
       onAppended: (lines, answer, alreadyThere) => this.#onAppended(lines, answer, alreadyThere),
       onFailed: (lines, error, isInDoubt) => this.#onFailed(lines, error, isInDoubt),
     })
@@ -95,13 +95,11 @@ class LinesRun {
   async run(): Promise<number> {
     const { signal } = this.#run
     const report = this.#report
-    const onEnd = (): void => {
+    signal.addEventListener('abort', () => {
+      if (this.#interruption === undefined) return
       this.#stop()
-      setTimeout(() => this.#cut.abort(signal.reason), endMilliseconds).unref()
-    }
-    // Stop appending when the signal aborts, unless the reason has exit code 0. That code only means that the reader of
-    // the --json output has gone away, so the appends continue.
-    signal.addEventListener('abort', () => (exitCodeOf(signal.reason) === 0 ? undefined : onEnd()))
+      setTimeout(() => this.#abortAppends.abort(signal.reason), graceMilliseconds).unref()
+    })
     const progressTimer = setInterval(() => this.#showProgress(), 100)
     try {
       await this.#takeAll()
@@ -112,7 +110,7 @@ class LinesRun {
       this.#progress?.stop()
     }
     await this.#reported
-    const interrupted: unknown = signal.aborted && exitCodeOf(signal.reason) !== 0 ? signal.reason : undefined
+    const interrupted = this.#interruption
     const seconds = (performance.now() - this.#startedAt) / 1000
     if (this.#options.json) await this.#run.output.line(report.json(interrupted))
     else {
@@ -121,6 +119,20 @@ class LinesRun {
       if (problems !== '') process.stderr.write(`${problems}\n`)
     }
     return report.exitCode(interrupted)
+  }
+
+  /**
+   * The reason why the run has to end early, if there is one. A reason with exit code 0 does not count. It only means
+   * that the reader of the --json output has gone away, so the appends continue.
+   */
+  get #interruption(): unknown {
+    const { signal } = this.#run
+    return signal.aborted && exitCodeOf(signal.reason) !== exitCodes.ok ? signal.reason : undefined
+  }
+
+  /** Whether the run continues after a bad line. */
+  get #keepsGoing(): boolean {
+    return this.#options.keepGoing === true && !this.#report.hasTooManyFailures
   }
 
   /** Stops reading lines and sending appends. */
@@ -170,7 +182,7 @@ class LinesRun {
     } catch (error) {
       if (!(error instanceof LineError)) throw error
       this.#reportFailure([line.number], error, false)
-      return this.#options.keepGoing === true && !this.#report.isFull
+      return this.#keepsGoing
     }
   }
 
@@ -197,7 +209,7 @@ class LinesRun {
     const numbers = lines.map(({ number }) => number)
     this.#reportFailure(numbers, error, isInDoubt)
     const isLineError = exitCodeOf(error) !== exitCodes.unavailable && !isInDoubt
-    if (!(this.#options.keepGoing === true && isLineError) || this.#report.isFull) this.#stop()
+    if (!isLineError || !this.#keepsGoing) this.#stop()
   }
 
   #reportFailure(numbers: readonly number[], error: unknown, isInDoubt: boolean): void {

@@ -52,7 +52,7 @@ export class AppendReport {
     return this.#appended + this.#alreadyThere
   }
 
-  get isFull(): boolean {
+  get hasTooManyFailures(): boolean {
     return this.#failed.size >= failuresMax
   }
 
