@@ -38,6 +38,10 @@ export interface Step {
   readonly commands: readonly string[]
 }
 
+export function step(what: string, ...commands: readonly string[]): Step {
+  return { what, commands }
+}
+
 export interface Finding {
   readonly name: FindingName
   /** The node or the consumer group that has the problem. Absent if the whole cluster has it. */

@@ -1,6 +1,6 @@
 import { counted } from '../../counted.ts'
 import { quoteForShell } from '../../quote-for-shell.ts'
-import type { Finding } from './finding.ts'
+import { step, type Finding } from './finding.ts'
 import type { ObservedCluster } from './observe-cluster.ts'
 import type { Site } from './site.ts'
 
@@ -30,8 +30,8 @@ export function groupFindings({ groups, nodes }: ObservedCluster, site: Site): r
         meaning:
           'The service that handles its events is not running, or cannot reach the cluster. The events wait for it, unless retention hides them first.',
         steps: [
-          { what: 'Start that service. Then check that the group has consumers:', commands: [site.synod(`groups show ${name}`)] },
-          { what: 'If no service needs the group any more, delete it:', commands: [site.synod(`groups delete ${name}`)] },
+          step('Start that service. Then check that the group has consumers:', site.synod(`groups show ${name}`)),
+          step('If no service needs the group any more, delete it:', site.synod(`groups delete ${name}`)),
         ],
       })
     if (parked > 0)
@@ -41,8 +41,8 @@ export function groupFindings({ groups, nodes }: ObservedCluster, site: Site): r
         what: `The group ${group} has parked ${counted(parked, 'event')} that its consumers could not handle.`,
         meaning: `Later events with the same key are parked too.${why === undefined ? '' : ` The group says: ${why}.`}`,
         steps: [
-          { what: 'Look at the events and the reasons, and correct the consumer:', commands: [site.synod(`groups parked ${name}`)] },
-          { what: 'Deliver them again:', commands: [site.synod(`groups replay ${name}`)] },
+          step('Look at the events and the reasons, and correct the consumer:', site.synod(`groups parked ${name}`)),
+          step('Deliver them again:', site.synod(`groups replay ${name}`)),
         ],
       })
     return findings
@@ -54,6 +54,6 @@ function unchecked(site: Site): Finding {
     name: 'notChecked',
     what: 'The cluster is serving, but the doctor did not get the list of its consumer groups.',
     meaning: 'The consumer groups were not checked.',
-    steps: [{ what: 'List the groups, to see why that fails:', commands: [site.synod('groups list')] }],
+    steps: [step('List the groups, to see why that fails:', site.synod('groups list'))],
   }
 }

@@ -1,7 +1,7 @@
 /** Finds members that are running but not connected, and other processes that answer at a member's address. */
 import type { Checkup } from '../../node/http/json/checkup-json.ts'
 import { quoteForShell } from '../../quote-for-shell.ts'
-import type { Finding, Step } from './finding.ts'
+import { step, type Finding, type Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'
 
@@ -104,7 +104,7 @@ function notConnected({ node, peer, link }: MissingLink, site: Site): Finding {
       about,
       what,
       meaning: `${node.id} says about ${peer.id}: ${link.why}.`,
-      steps: [{ what: `Fix the problem that ${node.id} reports. If you change the config of a node, restart that node.`, commands: [] }],
+      steps: [step(`Fix the problem that ${node.id} reports. If you change the config of a node, restart that node.`)],
     }
   const address = peer.checkup?.address ?? ''
   const otherCause = usesNats(peer)

@@ -4,7 +4,7 @@
  */
 import { counted } from '../../counted.ts'
 import { quoteForShell } from '../../quote-for-shell.ts'
-import type { Finding, Step } from './finding.ts'
+import { step, type Finding, type Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { asServiceUser, journalOf, listed, type Site } from './site.ts'
 
@@ -43,7 +43,7 @@ function behind({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
         what: `${id} is ${counted(slots, 'slot')} behind.`,
         meaning: 'It was down or cut off and is catching up, or its disk or CPU is too slow for the load. Its local reads are stale.',
         steps: [
-          { what: 'Watch the column "lag". After an outage, it falls on its own:', commands: [site.synod('status')] },
+          step('Watch the column "lag". After an outage, it falls on its own:', site.synod('status')),
           site.on(
             id,
             'if it does not fall, find out what is keeping the disk and the CPU busy, and restart the node:',
@@ -70,7 +70,7 @@ function keys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
           'If a member is down or cut off, bring it back with its journal folder. The others then fetch the keys from it.',
           'Otherwise, stop a node, put a copy of the folder "keys" back into its journal folder, and start it. An old copy is fine.',
           'If there is no copy, restore a backup from before the loss (docs/personal-data.md).',
-        ].map((what) => ({ what, commands: [] })),
+        ].map((what) => step(what)),
       },
     ]
   return lacking.map((node) => {
@@ -83,7 +83,7 @@ function keys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
       what: `${node.id} lacks the keys for personal data.`,
       meaning: `It neither reads nor appends personal data, and provides no backups or snapshots. It keeps asking ${listed(holders.map(({ id }) => id))} for the keys.`,
       steps: [
-        { what: `If ${node.id} is not connected to the others, fix that first.`, commands: [] },
+        step(`If ${node.id} is not connected to the others, fix that first.`),
         site.on(node.id, 'make sure that the node can write to the folder "keys". It then continues on its own:', ...commands),
       ],
     }
@@ -113,12 +113,11 @@ function silentButConnected({ id, url, connectedTo }: ObservedNode, site: Site):
       what: `${id} does not answer at ${url}, but is connected to ${listed(connectedTo)}.`,
       meaning: `That URL is wrong or blocked, unless ${id} is stopping or has only just failed.`,
       steps: [
-        { what: 'Wait ten seconds, and run the doctor again. Continue only if it still reports this.', commands: [] },
+        step('Wait ten seconds, and run the doctor again. Continue only if it still reports this.'),
         site.on(id, `check the HTTP host and port of ${id}, and the firewall.`),
-        {
-          what: `If the URL is wrong, correct peers.${id}.url in the config of ${listed(connectedTo)}. If the URL was set with \`synod members add\`, run that command again with the right --url instead.`,
-          commands: [],
-        },
+        step(
+          `If the URL is wrong, correct peers.${id}.url in the config of ${listed(connectedTo)}. If the URL was set with \`synod members add\`, run that command again with the right --url instead.`,
+        ),
       ],
     },
   ]
@@ -139,10 +138,9 @@ function unchecked(node: ObservedNode, site: Site): readonly Finding[] {
         ...common,
         what: `The doctor cannot ask ${id} at ${url}, because ${tlsFailure.why}.`,
         steps: [
-          {
-            what: `Clients probably have the same problem. If only ${id} has it, check its URL, and that it has a certificate for that host from the same authority as the other nodes (docs/security.md).`,
-            commands: [],
-          },
+          step(
+            `Clients probably have the same problem. If only ${id} has it, check its URL, and that it has a certificate for that host from the same authority as the other nodes (docs/security.md).`,
+          ),
         ],
       },
     ]
@@ -152,10 +150,10 @@ function unchecked(node: ObservedNode, site: Site): readonly Finding[] {
       ...common,
       what: `${id} is serving, but the doctor did not get its checkup from ${url}.`,
       steps: [
-        {
-          what: 'Run the doctor on a machine that can reach all nodes. This command checks whether a machine can reach the node:',
-          commands: [site.synod('status --once', node)],
-        },
+        step(
+          'Run the doctor on a machine that can reach all nodes. This command checks whether a machine can reach the node:',
+          site.synod('status --once', node),
+        ),
       ],
     },
   ]
@@ -189,10 +187,10 @@ function damage({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
       what: `${id} reports that the log has two branches: ${split}.`,
       meaning: 'An epoch was ended by force, but it also continued. Each side may have events that the other does not have.',
       steps: [
-        {
-          what: 'Decide which side to keep (docs/reconfiguration.md, "It was not lost after all"). Compare them first:',
-          commands: [site.synod('status --once')],
-        },
+        step(
+          'Decide which side to keep (docs/reconfiguration.md, "It was not lost after all"). Compare them first:',
+          site.synod('status --once'),
+        ),
       ],
     })
   if (damaged !== undefined)

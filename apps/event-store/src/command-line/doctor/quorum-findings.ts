@@ -1,6 +1,6 @@
 /** Finds out why no node accepts appends. If the cluster still accepts appends, reports the nodes that are missing. */
 import { quoteForShell } from '../../quote-for-shell.ts'
-import type { Finding, Step } from './finding.ts'
+import { step, type Finding, type Step } from './finding.ts'
 import { hasBrokenEpoch, isSilent, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'
 
@@ -74,7 +74,7 @@ function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site:
     return {
       ...common,
       meaning: `${needed} A wrong connection string or volume does not change any store.`,
-      steps: [{ what: `First fix the foreignStore problem on ${namesOf(foreign)}. ${askAgain}`, commands: [] }],
+      steps: [step(`First fix the foreignStore problem on ${namesOf(foreign)}. ${askAgain}`)],
     }
   const harmless = lost.flatMap(safeSteps)
   if (down.length === 0 && nodes.length - lost.length < quorumSize)
@@ -96,7 +96,7 @@ function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site:
     return {
       ...common,
       meaning: [needed, 'Nothing that was acknowledged is lost.', ...reasonsOf(nodes)].join(' '),
-      steps: [{ what: 'Look at what each node says about its state:', commands: [site.synod('status --once')] }],
+      steps: [step('Look at what each node says about its state:', site.synod('status --once'))],
     }
   return {
     ...common,
@@ -123,7 +123,7 @@ function endBrokenEpoch(
 ): Pick<Finding, 'meaning' | 'steps'> {
   const node = nodes.find(hasBrokenEpoch)!
   const meaning = `The nodes do not continue on their own. ${node.id} says: ${node.why}.`
-  if (down.length > 0) return { meaning, steps: [...site.start(...down.map(({ id }) => id)), { what: askAgain, commands: [] }] }
+  if (down.length > 0) return { meaning, steps: [...site.start(...down.map(({ id }) => id)), step(askAgain)] }
   if (lost.length > 0) return { meaning, steps: [...lost.flatMap(safeSteps), ...withoutLost(nodes, lost, site)] }
   const force = site.synodAtNodes(`members force ${node.id}`, nodes)
   return { meaning, steps: [site.on(node.id, 'end the epoch by force. First read docs/reconfiguration.md#a-majority-is-lost:', force)] }
@@ -131,11 +131,10 @@ function endBrokenEpoch(
 
 /** Returns the steps that may bring a node back without discarding anything. */
 function safeSteps({ id, state, why }: ObservedNode): readonly Step[] {
-  if (state === 'wiped')
-    return [{ what: `If the store of ${id} still exists, connect the node to it, and restart the node. ${askAgain}`, commands: [] }]
+  if (state === 'wiped') return [step(`If the store of ${id} still exists, connect the node to it, and restart the node. ${askAgain}`)]
   if (state !== 'learning') return []
   const remedy = 'If it is still copying the log, wait. If it cannot load the consensus package, install the package and restart the node.'
-  return [{ what: `${id} has no vote${why === undefined ? '' : ` (${why})`}. ${remedy} ${askAgain}`, commands: [] }]
+  return [step(`${id} has no vote${why === undefined ? '' : ` (${why})`}. ${remedy} ${askAgain}`)]
 }
 
 /**
@@ -152,10 +151,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
     // Giving up a learning node's store is a last resort. The store may be complete, and the node may only lack the
     // consensus package.
     const isLastResort = lost.some(({ state }) => state === 'learning')
-    return [
-      ...(isLastResort ? [{ what: 'Take the next step only if none of this helps.', commands: [] }] : []),
-      ...withoutSurvivor(nodes, site),
-    ]
+    return [...(isLastResort ? [step('Take the next step only if none of this helps.')] : []), ...withoutSurvivor(nodes, site)]
   }
   const force = `members force ${survivor.id} --without ${lost.map(({ id }) => id).join(' ')}`
   return [
@@ -185,21 +181,20 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
 function withoutSurvivor(nodes: readonly ObservedNode[], site: Site): readonly Step[] {
   const [first, ...others] = nodes.filter(({ state }) => state === 'diverged')
   if (first === undefined)
-    return [{ what: 'Restore a backup into a new cluster (docs/backups.md). This finds the newest:', commands: ['synod verify /backups'] }]
+    return [step('Restore a backup into a new cluster (docs/backups.md). This finds the newest:', 'synod verify /backups')]
   if (others.length === 0) return giveVotes([first], site)
   // Only one node can keep its history, and the others must be emptied. If they kept their stores, the chosen node
   // would compare its history with theirs, and would count as diverged again.
   return [
-    { what: 'Find out which node has the right history:', commands: others.map((other) => site.compare(first, other)) },
-    {
-      what: `Save the events that you need from the other nodes (GET /events?consistency=local), and give those nodes empty databases and journal folders. ${askAgain}`,
-      commands: [],
-    },
+    step('Find out which node has the right history:', ...others.map((other) => site.compare(first, other))),
+    step(
+      `Save the events that you need from the other nodes (GET /events?consistency=local), and give those nodes empty databases and journal folders. ${askAgain}`,
+    ),
   ]
 }
 
 function giveVotes(nodes: readonly ObservedNode[], site: Site): readonly Step[] {
-  return [...site.keepHistory(nodes.map(({ id }) => id)), { what: askAgain, commands: [] }]
+  return [...site.keepHistory(nodes.map(({ id }) => id)), step(askAgain)]
 }
 
 function quorumSizeOf(nodes: readonly ObservedNode[]): number {

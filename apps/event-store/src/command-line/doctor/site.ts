@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path'
 import { quoteForShell } from '../../quote-for-shell.ts'
-import type { Step } from './finding.ts'
+import { step, type Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 
 /** A shell prefix that runs a command as the service's user. Unlike sudo, it keeps variables such as SYNOD_TOKEN. */
@@ -49,14 +49,15 @@ export class Site {
   start(...ids: readonly string[]): readonly Step[] {
     if (this.#data === undefined)
       return [
-        {
-          what: `On ${machineOf(ids)}, start the node. If it exits again, the last lines of its log say why:`,
-          commands: ['systemctl restart synod', 'journalctl -u synod -n 20'],
-        },
+        step(
+          `On ${machineOf(ids)}, start the node. If it exits again, the last lines of its log say why:`,
+          'systemctl restart synod',
+          'journalctl -u synod -n 20',
+        ),
       ]
     const logs = ids.map((id) => `tail -n 5 ${this.#fileOf(id, 'node.log')}`)
     return [
-      { what: 'If the node has exited, the last lines of its log say why:', commands: logs },
+      step('If the node has exited, the last lines of its log say why:', ...logs),
       startAgain('`synod start` restarts a node that has exited. If it does not, stop it with Ctrl-C.'),
     ]
   }
@@ -95,10 +96,10 @@ export class Site {
 
   renewCertificate(id: string): Step {
     if (this.#data !== undefined) return startAgain('`synod start` renews the certificate when it starts. Stop it with Ctrl-C.')
-    return {
-      what: `Renew it on the machine that has the key of the authority, and copy the file to ${id}. The node notices it within seconds:`,
-      commands: [`synod certificates node ${id} --config ${this.#configFile(id)}`],
-    }
+    return step(
+      `Renew it on the machine that has the key of the authority, and copy the file to ${id}. The node notices it within seconds:`,
+      `synod certificates node ${id} --config ${this.#configFile(id)}`,
+    )
   }
 
   /** The steps that delete everything that a node has stored, and let it catch up from the other nodes. */
@@ -112,10 +113,7 @@ export class Site {
     if (this.#data !== undefined) {
       const folders = [`${this.#data}/${node.id}/postgres`, ...(journal === undefined ? [] : [journal])]
       return [
-        {
-          what: `Stop \`synod start\` with Ctrl-C, and delete the store of ${node.id}:`,
-          commands: [`rm -rf ${folders.map(quoteForShell).join(' ')}`],
-        },
+        step(`Stop \`synod start\` with Ctrl-C, and delete the store of ${node.id}:`, `rm -rf ${folders.map(quoteForShell).join(' ')}`),
         startAgain(),
       ]
     }
@@ -145,7 +143,7 @@ export class Site {
       ]
     return ids.flatMap((id) => [
       this.on(id, `${accept(id)} Run:`, 'systemctl stop synod', `${serviceRun}synod node --config ${this.#configFile(id)} --keep-history`),
-      { what: 'When the node has logged `opened`, stop it with Ctrl-C, and start the service again:', commands: ['systemctl start synod'] },
+      step('When the node has logged `opened`, stop it with Ctrl-C, and start the service again:', 'systemctl start synod'),
     ])
   }
 
@@ -163,7 +161,7 @@ export class Site {
  * options and the environment that `synod start` was given.
  */
 function startAgain(...before: readonly string[]): Step {
-  return { what: [...before, 'Then start the cluster again, with the same command as before.'].join(' '), commands: [] }
+  return step([...before, 'Then start the cluster again, with the same command as before.'].join(' '))
 }
 
 export function listed(words: readonly string[]): string {

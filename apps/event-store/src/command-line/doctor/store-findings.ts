@@ -1,5 +1,5 @@
 /** Uses the state that a node reports to find out what is wrong with its store. */
-import type { Finding, FindingName, Step } from './finding.ts'
+import { step, type Finding, type FindingName, type Step } from './finding.ts'
 import { hasBrokenEpoch, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
 import { isEpochLost } from './quorum-findings.ts'
 import type { Site } from './site.ts'
@@ -19,7 +19,7 @@ const explained: Readonly<Record<string, Explained>> = {
     meaning:
       'Its disk was lost, or it is connected to the wrong database or volume. Until it rejoins, the others cannot afford to lose a node.',
     steps: ({ id }, site) => [
-      { what: `If the store of ${id} still exists, connect the node to it, and restart the node.`, commands: [] },
+      step(`If the store of ${id} still exists, connect the node to it, and restart the node.`),
       site.change(
         `replace ${id} if its store is gone for good. It then catches up from the others and votes again. Clients can keep appending:`,
         `members replace ${id}`,
@@ -38,7 +38,7 @@ const explained: Readonly<Record<string, Explained>> = {
     meaning:
       'A disk lost writes that it had confirmed, or an old copy was restored without the node noticing. Until the node is replaced, the others cannot afford to lose a node.',
     steps: (node, site, other) => [
-      ...(other === undefined ? [] : [{ what: 'Find the first event that differs:', commands: [site.compare(node, other)] }]),
+      ...(other === undefined ? [] : [step('Find the first event that differs:', site.compare(node, other))]),
       ...site.wipeAndCatchUp(node),
     ],
   },
@@ -54,10 +54,7 @@ const explained: Readonly<Record<string, Explained>> = {
     what: 'has no vote, and only follows the others.',
     meaning: 'Its store is new, or it cannot load the consensus package.',
     steps: ({ id }, site) => [
-      {
-        what: `If ${id} cannot load the consensus package, install or allow the package, and restart the node. It then votes again.`,
-        commands: [],
-      },
+      step(`If ${id} cannot load the consensus package, install or allow the package, and restart the node. It then votes again.`),
       site.change('give the node its vote back if its store is new:', `members replace ${id}`),
     ],
   },
@@ -76,16 +73,14 @@ const brokenEpoch: Explained = {
   // Advise waiting before the store is wiped. The other nodes may not have noticed yet that the JetStream stream has
   // lost entries. If they stop too, this node's store is needed to end the epoch.
   steps: (node, site) => [
-    { what: 'Run the doctor again in a minute. Take the next steps only if the other nodes are still serving.', commands: [] },
+    step('Run the doctor again in a minute. Take the next steps only if the other nodes are still serving.'),
     ...site.wipeAndCatchUp(node),
   ],
 }
 
 const lostEpoch: Explained = {
   ...brokenEpoch,
-  steps: ({ id }) => [
-    { what: `Keep the store of ${id}, because the other nodes are about to stop too. Run the doctor again in a minute.`, commands: [] },
-  ],
+  steps: ({ id }) => [step(`Keep the store of ${id}, because the other nodes are about to stop too. Run the doctor again in a minute.`)],
 }
 
 /** Nothing can be done about these states until the cluster has a quorum. */
@@ -118,6 +113,6 @@ function explainTemporary({ state }: ObservedNode): Explained | undefined {
     name: 'notServing',
     what,
     meaning: 'This takes a few seconds, or longer if the node needs a snapshot.',
-    steps: (_node, site) => [{ what: 'Wait until the node is serving:', commands: [site.synod('status')] }],
+    steps: (_node, site) => [step('Wait until the node is serving:', site.synod('status'))],
   }
 }
