@@ -23,17 +23,13 @@ export function linkFindings({ cluster, nodes }: ObservedCluster, site: Site): r
       return link.isUp || !isThere ? [] : [{ node, peer, link }]
     }),
   )
-  const moved = nodes.filter((peer) => missing.some((one) => one.peer === peer && !isKnown(one)))
+  const misaddressed = missing.filter((one) => !hasRightAddress(one))
+  const linksTo = (peer: ObservedNode): readonly MissingLink[] => misaddressed.filter((one) => one.peer === peer)
+  const moved = nodes.filter((peer) => linksTo(peer).length > 0)
   const rest = missing.filter(({ node, peer }) => !moved.includes(node) && !moved.includes(peer))
   return [
     ...nodes.flatMap((node) => stranger(node, cluster, site)),
-    ...moved.map((peer) =>
-      wrongAddress(
-        peer,
-        missing.filter((one) => one.peer === peer && !isKnown(one)),
-        site,
-      ),
-    ),
+    ...moved.map((peer) => wrongAddress(peer, linksTo(peer), site)),
     ...rest.filter((one) => !isExplained(one, rest)).map((one) => notConnected(one, site)),
   ]
 }
@@ -57,7 +53,7 @@ function usesNats({ checkup }: ObservedNode): boolean {
   return checkup?.address.startsWith('nats://') === true
 }
 
-function isKnown({ peer, link }: MissingLink): boolean {
+function hasRightAddress({ peer, link }: MissingLink): boolean {
   return link.addresses.includes(peer.checkup?.address ?? '')
 }
 

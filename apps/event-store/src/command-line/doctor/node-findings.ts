@@ -19,16 +19,17 @@ const expiredCode = 'CERT_HAS_EXPIRED'
 const backupsDueMax = 2
 
 export function nodeFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
+  const { nodes } = cluster
   return [
     ...behind(cluster, site),
-    ...keys(cluster, site),
-    ...cluster.nodes.flatMap((node) => store(node, site)),
-    ...cluster.nodes.flatMap((node) => [...damage(node, site), ...disks(node, site), ...backups(node, site), ...certificate(node, site)]),
-    ...cluster.nodes.flatMap((node) => [...wrongUrls(node, site), ...silentButConnected(node, site)]),
-    ...cluster.nodes.flatMap((node) => unchecked(node, site)),
-    ...clocks(cluster, site),
-    ...versions(cluster, site),
-  ]
+    ...missingKeys(cluster, site),
+    ...nodes.map((node) => storeDown(node, site)),
+    ...nodes.flatMap((node) => [...damage(node, site), fullDisk(node, site), backupProblem(node, site), expiringCertificate(node, site)]),
+    ...nodes.flatMap((node) => [...wrongUrls(node, site), silentButConnected(node, site)]),
+    ...nodes.map((node) => unchecked(node, site)),
+    ...wrongClocks(cluster, site),
+    ...oldVersions(cluster, site),
+  ].filter((finding) => finding !== undefined)
 }
 
 function behind({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
@@ -36,27 +37,25 @@ function behind({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   return nodes.flatMap(({ id, state, appliedSlot }) => {
     const slots = decided - (appliedSlot ?? decided)
     if (state !== 'catchingUp' && (state !== 'serving' || slots <= slotsBehindMax)) return []
-    return [
-      {
-        name: 'behind',
-        about: id,
-        what: `${id} is ${counted(slots, 'slot')} behind.`,
-        meaning: 'It was down or cut off and is catching up, or its disk or CPU is too slow for the load. Its local reads are stale.',
-        steps: [
-          step('Watch the column "lag". After an outage, it falls on its own:', site.synod('status')),
-          site.on(
-            id,
-            'if it does not fall, find out what is keeping the disk and the CPU busy, and restart the node:',
-            'vmstat 1 5',
-            site.restart(id),
-          ),
-        ],
-      } as const,
-    ]
+    return {
+      name: 'behind',
+      about: id,
+      what: `${id} is ${counted(slots, 'slot')} behind.`,
+      meaning: 'It was down or cut off and is catching up, or its disk or CPU is too slow for the load. Its local reads are stale.',
+      steps: [
+        step('Watch the column "lag". After an outage, it falls on its own:', site.synod('status')),
+        site.on(
+          id,
+          'if it does not fall, find out what is keeping the disk and the CPU busy, and restart the node:',
+          'vmstat 1 5',
+          site.restart(id),
+        ),
+      ],
+    } as const
   })
 }
 
-function keys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
+function missingKeys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const lacking = nodes.filter(({ checkup }) => checkup?.isMissingKeys)
   const holders = nodes.filter((node) => node.state === 'serving' && node.checkup !== undefined && !lacking.includes(node))
   if (lacking.length > 0 && holders.length === 0)
@@ -104,77 +103,69 @@ function wrongUrls({ id, url, missedBy = [] }: ObservedNode, site: Site): readon
  * Reports a node that does not answer at its URL, although other members are connected to it. The node may be about to
  * go down, so the steps do not restart any other node: that could stop the cluster.
  */
-function silentButConnected({ id, url, connectedTo }: ObservedNode, site: Site): readonly Finding[] {
-  if (connectedTo === undefined) return []
-  return [
-    {
-      name: 'wrongAddress',
-      about: id,
-      what: `${id} does not answer at ${url}, but is connected to ${listed(connectedTo)}.`,
-      meaning: `That URL is wrong or blocked, unless ${id} is stopping or has only just failed.`,
-      steps: [
-        step('Wait ten seconds, and run the doctor again. Continue only if it still reports this.'),
-        site.on(id, `check the HTTP host and port of ${id}, and the firewall.`),
-        step(
-          `If the URL is wrong, correct peers.${id}.url in the config of ${listed(connectedTo)}. If the URL was set with \`synod members add\`, run that command again with the right --url instead.`,
-        ),
-      ],
-    },
-  ]
+function silentButConnected({ id, url, connectedTo }: ObservedNode, site: Site): Finding | undefined {
+  if (connectedTo === undefined) return undefined
+  return {
+    name: 'wrongAddress',
+    about: id,
+    what: `${id} does not answer at ${url}, but is connected to ${listed(connectedTo)}.`,
+    meaning: `That URL is wrong or blocked, unless ${id} is stopping or has only just failed.`,
+    steps: [
+      step('Wait ten seconds, and run the doctor again. Continue only if it still reports this.'),
+      site.on(id, `check the HTTP host and port of ${id}, and the firewall.`),
+      step(
+        `If the URL is wrong, correct peers.${id}.url in the config of ${listed(connectedTo)}. If the URL was set with \`synod members add\`, run that command again with the right --url instead.`,
+      ),
+    ],
+  }
 }
 
-function unchecked(node: ObservedNode, site: Site): readonly Finding[] {
+function unchecked(node: ObservedNode, site: Site): Finding | undefined {
   const { id, url, state, checkup, stranger, tlsFailure } = node
   // An expired certificate has a finding of its own.
-  if (checkup !== undefined || stranger !== undefined || tlsFailure?.code === expiredCode) return []
+  if (checkup !== undefined || stranger !== undefined || tlsFailure?.code === expiredCode) return undefined
   const common = {
     name: 'notChecked',
     about: id,
     meaning: 'Its disks, clock, certificate, backups and connections were not checked.',
   } as const
   if (tlsFailure !== undefined)
-    return [
-      {
-        ...common,
-        what: `The doctor cannot ask ${id} at ${url}, because ${tlsFailure.why}.`,
-        steps: [
-          step(
-            `Clients probably have the same problem. If only ${id} has it, check its URL, and that it has a certificate for that host from the same authority as the other nodes (docs/security.md).`,
-          ),
-        ],
-      },
-    ]
-  if (state !== 'serving') return []
-  return [
-    {
+    return {
       ...common,
-      what: `${id} is serving, but the doctor did not get its checkup from ${url}.`,
+      what: `The doctor cannot ask ${id} at ${url}, because ${tlsFailure.why}.`,
       steps: [
         step(
-          'Run the doctor on a machine that can reach all nodes. This command checks whether a machine can reach the node:',
-          site.synod('status --once', node),
+          `Clients probably have the same problem. If only ${id} has it, check its URL, and that it has a certificate for that host from the same authority as the other nodes (docs/security.md).`,
         ),
       ],
-    },
-  ]
+    }
+  if (state !== 'serving') return undefined
+  return {
+    ...common,
+    what: `${id} is serving, but the doctor did not get its checkup from ${url}.`,
+    steps: [
+      step(
+        'Run the doctor on a machine that can reach all nodes. This command checks whether a machine can reach the node:',
+        site.synod('status --once', node),
+      ),
+    ],
+  }
 }
 
-function store({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
-  if (checkup?.storeProblem === undefined) return []
-  return [
-    {
-      name: 'storeDown',
-      about: id,
-      what: `${id} cannot read from its store: ${checkup.storeProblem}.`,
-      meaning: 'The node keeps running while it is idle. If it needs the store before the store is back, it exits.',
-      steps: [
-        site.on(
-          id,
-          'make sure that the database is running, and that it accepts the connection string of the node. If the read side has its own database, check that one too. If the journal folder is gone or was replaced, see storeDown in docs/troubleshooting.md instead.',
-        ),
-      ],
-    },
-  ]
+function storeDown({ id, checkup }: ObservedNode, site: Site): Finding | undefined {
+  if (checkup?.storeProblem === undefined) return undefined
+  return {
+    name: 'storeDown',
+    about: id,
+    what: `${id} cannot read from its store: ${checkup.storeProblem}.`,
+    meaning: 'The node keeps running while it is idle. If it needs the store before the store is back, it exits.',
+    steps: [
+      site.on(
+        id,
+        'make sure that the database is running, and that it accepts the connection string of the node. If the read side has its own database, check that one too. If the journal folder is gone or was replaced, see storeDown in docs/troubleshooting.md instead.',
+      ),
+    ],
+  }
 }
 
 function damage({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
@@ -207,73 +198,64 @@ function damage({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
   return findings
 }
 
-function disks({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
-  const full = (checkup?.disks ?? []).filter(({ bytes, freeBytes }) => freeBytes < bytes * freePartMin)
-  const [disk] = full
-  if (disk === undefined) return []
+function fullDisk({ id, checkup }: ObservedNode, site: Site): Finding | undefined {
+  const disk = checkup?.disks.find(({ bytes, freeBytes }) => freeBytes < bytes * freePartMin)
+  if (disk === undefined) return undefined
   const { of, folder = '/var/lib/postgresql', bytes, freeBytes } = disk
-  return [
-    {
-      name: 'diskNearlyFull',
-      about: id,
-      what: `The disk with the ${of} of ${id} has only ${sizeOf(freeBytes)} of ${sizeOf(bytes)} left.`,
-      meaning: 'When it is full, the node stops, and cannot start until there is space again.',
-      steps: [
-        site.on(
-          id,
-          'enlarge the disk, or delete files of other programs. The node then continues on its own. Never delete files of Postgres (such as pg_wal) or files in the journal folder, because the node would lose data. See what takes up the space:',
-          `du -xah "$(df --output=target ${quoteForShell(folder)} | tail -1)" 2>/dev/null | sort -h | tail -20`,
-        ),
-      ],
-    },
-  ]
+  return {
+    name: 'diskNearlyFull',
+    about: id,
+    what: `The disk with the ${of} of ${id} has only ${sizeOf(freeBytes)} of ${sizeOf(bytes)} left.`,
+    meaning: 'When it is full, the node stops, and cannot start until there is space again.',
+    steps: [
+      site.on(
+        id,
+        'enlarge the disk, or delete files of other programs. The node then continues on its own. Never delete files of Postgres (such as pg_wal) or files in the journal folder, because the node would lose data. See what takes up the space:',
+        `du -xah "$(df --output=target ${quoteForShell(folder)} | tail -1)" 2>/dev/null | sort -h | tail -20`,
+      ),
+    ],
+  }
 }
 
-function backups(node: ObservedNode, site: Site): readonly Finding[] {
+function backupProblem(node: ObservedNode, site: Site): Finding | undefined {
   const { id, checkup } = node
-  if (checkup?.backup === undefined) return []
+  if (checkup?.backup === undefined) return undefined
   const { folder, everyMinutes, ageSeconds, failure } = checkup.backup
   const takeNow = (what: string): Step => site.on(id, what, `${asServiceUser}${site.synod(`backup ${quoteForShell(folder)}`, node)}`)
   if (failure !== undefined)
-    return [
-      {
-        name: 'backupFailed',
-        about: id,
-        what: `${id} could not take its last backup: ${failure}.`,
-        meaning: `${ageSeconds === undefined ? 'There is no backup yet' : `The newest one is ${duration(ageSeconds)} old`}. The node tries again every five minutes.`,
-        steps: [takeNow('fix the cause, and take a backup now. The node notices it within a minute:')],
-      },
-    ]
-  if (ageSeconds === undefined || ageSeconds < backupsDueMax * everyMinutes * 60) return []
-  return [
-    {
-      name: 'backupOld',
+    return {
+      name: 'backupFailed',
       about: id,
-      what: `The newest backup of ${id} is ${duration(ageSeconds)} old, but it should take one every ${duration(everyMinutes * 60)}.`,
-      meaning:
-        'If all nodes lose their data at once, everything since that backup is lost. A node that was down takes its next backup five minutes after it starts.',
-      steps: [takeNow('take one now. The node notices it within a minute:')],
-    },
-  ]
+      what: `${id} could not take its last backup: ${failure}.`,
+      meaning: `${ageSeconds === undefined ? 'There is no backup yet' : `The newest one is ${duration(ageSeconds)} old`}. The node tries again every five minutes.`,
+      steps: [takeNow('fix the cause, and take a backup now. The node notices it within a minute:')],
+    }
+  if (ageSeconds === undefined || ageSeconds < backupsDueMax * everyMinutes * 60) return undefined
+  return {
+    name: 'backupOld',
+    about: id,
+    what: `The newest backup of ${id} is ${duration(ageSeconds)} old, but it should take one every ${duration(everyMinutes * 60)}.`,
+    meaning:
+      'If all nodes lose their data at once, everything since that backup is lost. A node that was down takes its next backup five minutes after it starts.',
+    steps: [takeNow('take one now. The node notices it within a minute:')],
+  }
 }
 
-function certificate({ id, checkup, tlsFailure }: ObservedNode, site: Site): readonly Finding[] {
+function expiringCertificate({ id, checkup, tlsFailure }: ObservedNode, site: Site): Finding | undefined {
   const { certificateExpiresAt = Infinity, time = 0 } = checkup ?? {}
   const seconds = tlsFailure?.code === expiredCode ? 0 : (certificateExpiresAt - time) / 1000
-  if (seconds > certificateSecondsMin) return []
-  return [
-    {
-      name: 'certificateExpires',
-      about: id,
-      what: `The certificate of ${id} ${seconds > 0 ? `expires in ${duration(seconds)}` : 'has expired'}.`,
-      meaning:
-        'Without a valid certificate, the node cannot connect to the others again after an interruption. A certificate never outlives its authority.',
-      steps: [site.renewCertificate(id)],
-    },
-  ]
+  if (seconds > certificateSecondsMin) return undefined
+  return {
+    name: 'certificateExpires',
+    about: id,
+    what: `The certificate of ${id} ${seconds > 0 ? `expires in ${duration(seconds)}` : 'has expired'}.`,
+    meaning:
+      'Without a valid certificate, the node cannot connect to the others again after an interruption. A certificate never outlives its authority.',
+    steps: [site.renewCertificate(id)],
+  }
 }
 
-function clocks({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
+function wrongClocks({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const known = nodes.flatMap(({ clock }) => (clock === undefined ? [] : [clock]))
   const own = { ahead: 0, uncertainty: 0 }
   // Take the median of the nodes' clocks as the correct time. If the number of clocks is even, add this machine's
@@ -284,20 +266,18 @@ function clocks({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
     if (clock === undefined) return []
     const ahead = clock.ahead - right.ahead
     if (Math.abs(ahead) - clock.uncertainty - right.uncertainty < clockMillisecondsMax) return []
-    return [
-      {
-        name: 'clockOff',
-        about: id,
-        what: `The clock of ${id} is ${duration(Math.abs(ahead) / 1000)} ${ahead > 0 ? 'ahead of' : 'behind'} the others.`,
-        meaning:
-          'No event is lost or reordered, but events appended through this node get the wrong timestamp. After an outage of all nodes, retention may hide events too early or too late.',
-        steps: [site.on(id, 'turn on clock synchronization:', 'timedatectl set-ntp true')],
-      } as const,
-    ]
+    return {
+      name: 'clockOff',
+      about: id,
+      what: `The clock of ${id} is ${duration(Math.abs(ahead) / 1000)} ${ahead > 0 ? 'ahead of' : 'behind'} the others.`,
+      meaning:
+        'No event is lost or reordered, but events appended through this node get the wrong timestamp. After an outage of all nodes, retention may hide events too early or too late.',
+      steps: [site.on(id, 'turn on clock synchronization:', 'timedatectl set-ntp true')],
+    } as const
   })
 }
 
-function versions({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
+function oldVersions({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const inOrder = nodes.flatMap(({ version }) => (version === undefined ? [] : [version])).toSorted(compareVersions)
   const newest = inOrder.at(-1)
   const formats = nodes.flatMap(({ checkup }) => checkup?.formats ?? [])
@@ -307,22 +287,20 @@ function versions({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
     const known = checkup?.formats
     const holdsBack = known !== undefined && (known.log < log || known.commands < commands)
     if (version === newest && !holdsBack) return []
-    return [
-      {
-        name: 'oldVersion',
-        about: id,
-        what: `${id} runs an older version of Synod than other nodes: ${version}.`,
-        meaning: `An upgrade was not finished.${holdsBack ? ' The cluster cannot use its new formats until every member supports them.' : ''} Finish the upgrade before you begin the next one.`,
-        steps: [
-          site.on(
-            id,
-            'install the version that the others run, and restart the node:',
-            `npm install --prefix /opt/synod --save-exact synod@${newest}`,
-            site.restart(id),
-          ),
-        ],
-      } as const,
-    ]
+    return {
+      name: 'oldVersion',
+      about: id,
+      what: `${id} runs an older version of Synod than other nodes: ${version}.`,
+      meaning: `An upgrade was not finished.${holdsBack ? ' The cluster cannot use its new formats until every member supports them.' : ''} Finish the upgrade before you begin the next one.`,
+      steps: [
+        site.on(
+          id,
+          'install the version that the others run, and restart the node:',
+          `npm install --prefix /opt/synod --save-exact synod@${newest}`,
+          site.restart(id),
+        ),
+      ],
+    } as const
   })
 }
 
