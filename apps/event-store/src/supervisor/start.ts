@@ -78,7 +78,7 @@ export async function start(options: StartCommandOptions): Promise<number> {
   try {
     await supervisor.start()
     if (!isSignalled) process.stdout.write(`ready ${supervisor.urls.join(' ')}\n`)
-    if (supervisor.keys !== undefined) report(explainKeys(supervisor.keys))
+    if (supervisor.clientFiles !== undefined) report(explainClientFiles(supervisor.clientFiles))
     await Promise.race([signalled, supervisor.ended()])
     report('stopping')
     await supervisor.stop()
@@ -105,7 +105,7 @@ function mistakesInValue(option: string, value: string, schema: z.ZodType): read
 }
 
 /** Tells the user what clients need, with commands that can be pasted into a shell. */
-export function explainKeys({ tokenFile, authority }: NonNullable<Supervisor['keys']>): string {
+export function explainClientFiles({ tokenFile, authority }: NonNullable<Supervisor['clientFiles']>): string {
   return `other machines can reach the nodes, so clients have to prove who they are. They need copies of these two files:
   export SYNOD_TOKEN=$(cat ${quoteForShell(tokenFile)})
   export NODE_EXTRA_CA_CERTS=${quoteForShell(authority)}`

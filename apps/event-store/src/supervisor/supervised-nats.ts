@@ -77,9 +77,12 @@ export class SupervisedNats {
       if (!this.#options.signal.aborted) this.#options.report(`NATS did not start: ${error.message}`)
       return undefined
     })
-    if (server !== undefined && this.#stopping.signal.aborted) await server.stop()
-    else if (server !== undefined) return (this.#server = server)
-    return undefined
+    if (this.#stopping.signal.aborted) {
+      await server?.stop()
+      return undefined
+    }
+    this.#server = server
+    return server
   }
 
   #startServer(): Promise<NatsServer> {

@@ -66,7 +66,7 @@ export class Supervisor {
   #lock: { release(): void } | undefined
   #ports: readonly PortReservation[] = []
   #nodes: readonly SupervisedNode[] = []
-  #places: TransportSetup | undefined
+  #transportSetup: TransportSetup | undefined
   #certificates: OwnCertificates | undefined
   /** Undefined if only this machine can reach the nodes, or if the transport uses no certificates. */
   #access: OwnAccess | undefined
@@ -92,7 +92,7 @@ export class Supervisor {
    * The files that clients need in order to connect. Undefined if they need none: either only this machine can reach
    * the cluster, or the transport uses no certificates and the cluster is unprotected.
    */
-  get keys(): { readonly tokenFile: string; readonly authority: string } | undefined {
+  get clientFiles(): { readonly tokenFile: string; readonly authority: string } | undefined {
     if (this.#access === undefined || this.#certificates === undefined) return undefined
     return { tokenFile: this.#access.tokenFile, authority: this.#certificates.authority }
   }
@@ -131,29 +131,23 @@ export class Supervisor {
     // Remove variables such as PGSSLMODE. They are meant for the user's other Postgres servers, but `pg` would also
     // apply them to the nodes' databases.
     for (const name of Object.keys(process.env)) if (name.startsWith('PG')) delete process.env[name]
-    const { data, report, host, port } = this.#options
+    const { data, report, host, port, transport, restarts } = this.#options
     await makeDataFolder(data)
     this.#lock = lockFolder(join(data, 'start.lock'))
-    const found = openClusterFile(data, this.#options)
-    const { transport, allowed = [], restarts } = this.#options
-    let file: ClusterFile = { ...found, allowed: [...new Set([...found.allowed, ...allowed])] }
-    // Check the packages before anything is written, so that a mistyped package name does not end up in a new cluster.
-    await checkPackages(file.state === 'founding' ? file : undefined, transport, allowed, join(data, 'cluster.json'))
+    const file = await this.#openClusterFile()
     const ids = file.nodes.map(({ id }) => id)
-    const unknown = this.#options.keepHistory?.find((id) => !ids.includes(id))
-    if (unknown !== undefined) throw new StartError(`--keep-history names ${unknown}, but the nodes of this cluster are: ${ids.join(', ')}`)
     await this.#waitForLeftovers(ids)
     this.#ports = await reserveNodePorts(host, port, ids)
     report(`data in ${data}`)
     const environment = this.#environment
     const { signal } = this.#stopping
-    const places = await setUpTransport({ transport, file, data, host: hostForUrl(host), restarts, report, signal, environment })
-    this.#places = places
-    await this.#createCredentials(file, places)
+    const transportSetup = await setUpTransport({ transport, file, data, host: hostForUrl(host), restarts, report, signal, environment })
+    this.#transportSetup = transportSetup
+    await this.#createCredentials(file, transportSetup)
     await this.#runSequencer(file)
     await writeClusterFile(data, file)
     for (const id of ids) await makeFolder(join(data, id), 0o755)
-    this.#nodes = ids.map((id, index) => this.#node(file, places, id, index))
+    this.#nodes = ids.map((id, index) => this.#node(file, transportSetup, id, index))
     if (signal.aborted) return
     report(`starting Postgres for ${ids.join(', ')}`)
     const databases = this.#nodes.map((node) => node.database())
@@ -164,7 +158,7 @@ export class Supervisor {
     }
     await Promise.all(databases.map((database) => database.catch(ignoreDamage)))
     if (signal.aborted) return
-    if (file.state === 'founding') file = await this.#initStores(file, places, await Promise.all(databases))
+    if (file.state === 'founding') await this.#initStores(file, transportSetup, await Promise.all(databases))
     if (signal.aborted) return
     report(`starting nodes ${ids.join(', ')}`)
     for (const node of this.#nodes) node.run()
@@ -173,8 +167,23 @@ export class Supervisor {
   }
 
   /**
+   * Returns the cluster file, with the packages that are newly allowed. It checks the options and writes nothing, so
+   * that a mistyped package name does not end up in a new cluster.
+   */
+  async #openClusterFile(): Promise<ClusterFile> {
+    const { data, transport, allowed = [], keepHistory } = this.#options
+    const found = openClusterFile(data, this.#options)
+    const file = { ...found, allowed: [...new Set([...found.allowed, ...allowed])] }
+    await checkPackages(file.state === 'founding' ? file : undefined, transport, allowed, join(data, 'cluster.json'))
+    const ids = file.nodes.map(({ id }) => id)
+    const unknown = keepHistory?.find((id) => !ids.includes(id))
+    if (unknown !== undefined) throw new StartError(`--keep-history names ${unknown}, but the nodes of this cluster are: ${ids.join(', ')}`)
+    return file
+  }
+
+  /**
    * If other machines can reach the cluster, makes the nodes require certificates from each other, and tokens from
-   * clients.
+   * clients. Also sets the nodes' URLs, whose scheme depends on this.
    */
   async #createCredentials(file: ClusterFile, { isReachable, usesCertificates }: TransportSetup): Promise<void> {
     const { data, host, port, hosts = [], transport, report } = this.#options
@@ -190,12 +199,12 @@ export class Supervisor {
     this.#urls = file.nodes.map((_, index) => `${scheme}://${hostForUrl(reachable[0] ?? host)}:${port + index}`)
   }
 
-  #node(file: ClusterFile, places: TransportSetup, id: string, index: number): SupervisedNode {
+  #node(file: ClusterFile, transportSetup: TransportSetup, id: string, index: number): SupervisedNode {
     const { data, report, restarts, keepHistory = [] } = this.#options
     return new SupervisedNode({
       id,
       folder: join(data, id),
-      configure: (postgres) => this.#writeConfig(file, places, id, index, postgres),
+      configure: (postgres) => this.#writeConfig(file, transportSetup, index, postgres),
       optionsOf: (name) => this.#optionsOf(name),
       restarts,
       keepsHistory: keepHistory.includes(id),
@@ -234,24 +243,23 @@ export class Supervisor {
    * Founds the stores, while no node is running. This step can be repeated if it is interrupted, because writing the
    * same genesis record again changes nothing.
    */
-  async #initStores(file: ClusterFile, places: TransportSetup, databases: readonly PostgresServer[]): Promise<ClusterFile> {
+  async #initStores(file: ClusterFile, transportSetup: TransportSetup, databases: readonly PostgresServer[]): Promise<void> {
     this.#options.report(`founding cluster ${file.cluster}`)
     await Promise.all(
       databases.map((postgres, index) => {
-        const path = this.#writeConfig(file, places, file.nodes[index]?.id ?? '', index, postgres)
+        const path = this.#writeConfig(file, transportSetup, index, postgres)
         return initStore(readNodeConfig(path), path)
       }),
     )
-    const founded: ClusterFile = { ...file, state: 'founded' }
-    await writeClusterFile(this.#options.data, founded)
-    return founded
+    await writeClusterFile(this.#options.data, { ...file, state: 'founded' })
   }
 
-  #writeConfig(file: ClusterFile, places: TransportSetup, id: string, index: number, postgres: PostgresServer): string {
+  #writeConfig(file: ClusterFile, transportSetup: TransportSetup, index: number, postgres: PostgresServer): string {
+    const { id } = file.nodes[index]!
     const { host, port, transport, data, origins = [], hosts = [] } = this.#options
     const peers = file.nodes.map((node, at) => [
       node.id,
-      { address: places.addressOf(node.id, port + at), url: this.#urls[at] ?? '', incarnation: node.incarnation },
+      { address: transportSetup.addressOf(node.id, port + at), url: this.#urls[at] ?? '', incarnation: node.incarnation },
     ])
     const config: Omit<NodeConfig, 'limits' | 'scrub'> = {
       id,
@@ -260,7 +268,7 @@ export class Supervisor {
       http: { host, port: port + index, tls: this.#access !== undefined, origins: [...origins], hosts: [...hosts] },
       operating: { host: operatingHost, port: operatingPort(port + index) },
       consensus: { package: file.protocol, options: file.protocolOptions, allowed: [...ownConsensus, ...file.allowed] },
-      transport: { package: transport, options: { ...places.options } },
+      transport: { package: transport, options: { ...transportSetup.options } },
       tls: this.#certificates?.tlsOf(id) ?? { mode: 'off' },
       access: this.#access?.file,
       insecure: this.#access === undefined && !isLoopback(host),
@@ -349,7 +357,7 @@ export class Supervisor {
     await this.#sequencerSteps.settled()
     await Promise.all([
       ...this.#nodes.map((node) => reportIfSlow(`the Postgres of ${node.id}`, node.stopDatabase(databases), report)),
-      reportIfSlow('NATS', Promise.all([this.#places?.stop(), this.#sequencer?.stop()]), report),
+      reportIfSlow('NATS', Promise.all([this.#transportSetup?.stop(), this.#sequencer?.stop()]), report),
     ])
     for (const port of this.#ports) port.release()
     this.#lock?.release()

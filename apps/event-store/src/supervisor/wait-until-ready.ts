@@ -56,32 +56,32 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
   let slowAt = performance.now() + slowMilliseconds
   while (!signal.aborted && nodes.some(({ over }) => over === undefined)) {
     const unready = nodes.filter((node) => !ready.has(node))
-    const parts = await Promise.all(
+    const answers = await Promise.all(
       unready.map(async ({ id, url }) => describeNode(url, answerMillisecondsMax, { token: await passes?.issue(id) })),
     )
     const isSlow = performance.now() > slowAt
     if (isSlow) slowAt = performance.now() + slowMilliseconds
-    const out: string[] = []
+    const excluded: string[] = []
     let learners = 0
     for (const [index, node] of unready.entries()) {
-      const { state, why = 'no reason given' } = parts[index] ?? { state: 'unreachable', why: 'it does not answer yet; see its node.log' }
+      const { state, why = 'no reason given' } = answers[index] ?? { state: 'unreachable', why: 'it does not answer yet; see its node.log' }
       if (state === 'serving') {
         ready.add(node)
         reportOnce(node.id, `${node.id} is ready`)
       } else if (stuckStates.has(state)) {
-        out.push(node.id)
+        excluded.push(node.id)
         reportOnce(node.id, `${node.id} takes no part. It is ${state}: ${why}`)
-      } else if (node.over !== undefined) out.push(node.id)
-      else if (state === 'learning' && isOver(learningSince, node)) {
+      } else if (node.over !== undefined) excluded.push(node.id)
+      else if (state === 'learning' && hasLearnedTooLong(learningSince, node)) {
         learners++
         reportOnce(node.id, `${node.id} has no vote: ${why}`)
       } else if (isSlow) reportOnce(node.id, `${node.id} is not ready. It is ${state}: ${why}`)
     }
-    if (ready.size > 0 && ready.size + out.length + learners === nodes.length) return
-    if (ready.size === 0 && nodes.length - out.length < quorumSize) {
+    if (ready.size > 0 && ready.size + excluded.length + learners === nodes.length) return
+    if (ready.size === 0 && nodes.length - excluded.length < quorumSize) {
       reportOnce(
         '',
-        `no quorum is possible: ${quorumSize} of ${nodes.length} nodes are needed, and ${out.join(', ')} cannot take part. ` +
+        `no quorum is possible: ${quorumSize} of ${nodes.length} nodes are needed, and ${excluded.join(', ')} cannot take part. ` +
           `Nothing can be appended until these problems are solved. ` +
           `If their databases are lost for good, docs/reconfiguration.md says how the remaining nodes can continue`,
       )
@@ -91,7 +91,7 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
 }
 
 /** Returns whether the node has been in the state `learning` for long enough to count as a node without a vote. */
-function isOver(since: Map<AwaitedNode, number>, node: AwaitedNode): boolean {
+function hasLearnedTooLong(since: Map<AwaitedNode, number>, node: AwaitedNode): boolean {
   const begun = since.get(node) ?? performance.now()
   since.set(node, begun)
   return performance.now() - begun > learningMilliseconds

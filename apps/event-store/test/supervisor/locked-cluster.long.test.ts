@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { trustAuthority } from '../../src/config/trust-authority.ts'
 import { exitCodes } from '../../src/exit-codes.ts'
-import { explainKeys } from '../../src/supervisor/start.ts'
+import { explainClientFiles } from '../../src/supervisor/start.ts'
 import { SynodProcess } from '../command-line/run-synod.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
 import { ask, post } from '../http/served.ts'
@@ -40,7 +40,7 @@ test('`start --host` admits only clients that have the token that it generated',
 })
 
 test('the commands that `start --host` prints work if the path of the data folder has a space', () => {
-  const text = explainKeys({ tokenFile: '/my data/admin-token', authority: '/my data/authority.pem' })
+  const text = explainClientFiles({ tokenFile: '/my data/admin-token', authority: '/my data/authority.pem' })
   expect(text).toContain("SYNOD_TOKEN=$(cat '/my data/admin-token')")
   expect(text).toContain("NODE_EXTRA_CA_CERTS='/my data/authority.pem'")
 })
