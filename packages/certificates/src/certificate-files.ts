@@ -52,7 +52,7 @@ const advice: Readonly<Record<string, string>> = {
 
 export class CertificateFiles implements Credentials {
   readonly isRequired: boolean
-  readonly #with: CertificateFilesOptions
+  readonly #options: CertificateFilesOptions
   readonly #throttle: WarningThrottle
   #current: ValidCertificates
   #readAt = performance.now()
@@ -60,13 +60,13 @@ export class CertificateFiles implements Credentials {
   /** Throws a CertificateError if the files cannot be used. */
   constructor(options: CertificateFilesOptions) {
     this.isRequired = options.isRequired
-    this.#with = options
+    this.#options = options
     this.#throttle = new WarningThrottle(options.warn)
     this.#current = this.#check(this.#read())
   }
 
   nameOf(node: NodeId): string {
-    return nodeName(this.#with.cluster, node)
+    return nodeName(this.#options.cluster, node)
   }
 
   current(): Certificates {
@@ -87,22 +87,7 @@ export class CertificateFiles implements Credentials {
       const { ca, cert, key } = this.#current.files
       if (found.ca === ca && found.cert === cert && found.key === key) return
       const renewed = this.#check(found)
-      // Reject a renewed certificate that is not valid yet, because peers would refuse it. A starting node skips this
-      // check: it has no other certificate to use, and its clock may not have been set yet.
-      if (renewed.startsAt.getTime() > Date.now())
-        throw new CertificateError(
-          `${this.#with.certificate}, or its authority, is not valid before ${renewed.startsAt.toISOString()}: wait, or correct the clocks`,
-        )
-      // The host in the node's URL may be a proxy with its own certificate. So the renewed certificate has to name the
-      // host only if the previous certificate did.
-      const host = URL.parse(this.#with.url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
-      const losesHost = host !== undefined && namesHost(cert, host) && !namesHost(renewed.cert, host)
-      // If the new certificate lacks the host, keep the previous certificate, unless the peers no longer trust it. An
-      // untrusted certificate would cut the node off from its peers.
-      if (losesHost && isTrusted(parseCertificates(cert), parseCertificates(renewed.ca)))
-        throw new CertificateError(
-          `${this.#with.certificate} does not name the host ${host}, so clients would refuse it: get a certificate for this host, or restart the node if its URL has changed`,
-        )
+      this.#checkRenewal(renewed)
       this.#current = renewed
     } catch (error) {
       if (!(error instanceof CertificateError)) throw error
@@ -110,14 +95,35 @@ export class CertificateFiles implements Credentials {
     }
   }
 
+  /** Throws a CertificateError if the current certificate should stay in use, although the new one is correct. */
+  #checkRenewal(renewed: ValidCertificates): void {
+    const { cert } = this.#current
+    // Reject a renewed certificate that is not valid yet, because peers would refuse it. A starting node skips this
+    // check: it has no other certificate to use, and its clock may not have been set yet.
+    if (renewed.startsAt.getTime() > Date.now())
+      throw new CertificateError(
+        `${this.#options.certificate}, or its authority, is not valid before ${renewed.startsAt.toISOString()}: wait, or correct the clocks`,
+      )
+    // The host in the node's URL may be a proxy with its own certificate. So the renewed certificate has to name the
+    // host only if the previous certificate did.
+    const host = URL.parse(this.#options.url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
+    const losesHost = host !== undefined && namesHost(cert, host) && !namesHost(renewed.cert, host)
+    // If the new certificate lacks the host, keep the previous certificate, unless the peers no longer trust it. An
+    // untrusted certificate would cut the node off from its peers.
+    if (losesHost && isTrusted(parseCertificates(cert), parseCertificates(renewed.ca)))
+      throw new CertificateError(
+        `${this.#options.certificate} does not name the host ${host}, so clients would refuse it: get a certificate for this host, or restart the node if its URL has changed`,
+      )
+  }
+
   #read(): Certificates {
-    const { authority, certificate, key } = this.#with
-    const [ca, cert, secret] = [authority, certificate, key].map((path) => orExplain(path, () => readFileSync(path, 'utf8')))
-    return { ca: ca!, cert: cert!, key: secret! }
+    const { authority, certificate, key } = this.#options
+    const read = (path: string): string => orExplain(path, () => readFileSync(path, 'utf8'))
+    return { ca: read(authority), cert: read(certificate), key: read(key) }
   }
 
   #check(files: Certificates): ValidCertificates {
-    const { authority, certificate, key: keyFile, node } = this.#with
+    const { authority, certificate, node } = this.#options
     const { cert, key } = files
     const usable = usableAuthorities(parse(authority, files.ca))
     const ca = usable.join('')
@@ -130,35 +136,16 @@ export class CertificateFiles implements Credentials {
       throw new CertificateError(
         `${certificate} has more than ${chainMax} certificates: keep only the node's certificate and its intermediate authorities`,
       )
-    if (/^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(key))
-      throw new CertificateError(`${keyFile} has an encrypted key, but a node cannot use a passphrase: decrypt the key with "openssl pkey"`)
-    const secret = orExplain(keyFile, () => createPrivateKey(key))
-    if (signatureAlgorithm(secret) === undefined)
-      throw new CertificateError(
-        `${keyFile} has a key of the type ${keyType(secret)}, which a node cannot use: get a certificate for an RSA, Ed25519, P-256, P-384 or P-521 key`,
-      )
-    if (!own!.checkPrivateKey(secret))
-      throw new CertificateError(
-        `${keyFile} is not the key of the first certificate in ${certificate}: copy both again, or put the node's certificate first`,
-      )
-    const mismatch = nameProblem(own!.subjectAltName, this.nameOf(node))
+    this.#checkKey(key, own)
+    const mismatch = nameProblem(own.subjectAltName, this.nameOf(node))
     if (mismatch !== undefined)
       throw new CertificateError(`${certificate} does not belong to ${node}: ${mismatch}. To correct it, ${renewalAdvice}`)
-    const path = pathToAuthority(own!, chain, authorities)
+    const path = pathToAuthority(own, chain, authorities)
     if (path === undefined)
       throw new CertificateError(
         `${certificate} was not issued by the authority in ${authority}: copy both from the same folder. With your own authority, ${authority} must contain the root, and the intermediate authorities must follow the certificate in ${certificate}`,
       )
-    if (path.slice(1, -1).some((issuer) => !issuer.ca))
-      throw new CertificateError(
-        `${certificate} has an intermediate authority that may not issue certificates: create that authority with basicConstraints=CA:TRUE`,
-      )
-    // Node.js calls the extended key usages `keyUsage`. A certificate without them may be used for anything.
-    const usages = path.map(({ keyUsage }): readonly string[] | undefined => keyUsage)
-    if (neededUsages.some((needed) => usages.some((given) => given?.includes(needed) === false)))
-      throw new CertificateError(
-        `${certificate}, or its authority, does not allow both server and client authentication: get a certificate with the extended key usages serverAuth and clientAuth`,
-      )
+    checkPurposes(certificate, path)
     const expiresAt = new Date(Math.min(...path.map(({ validTo }) => Date.parse(validTo))))
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${certificate}, or its authority, expired on ${expiresAt.toISOString()}: ${renewalAdvice}`)
@@ -167,6 +154,35 @@ export class CertificateFiles implements Credentials {
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
     return { ca, cert, key, files, startsAt: new Date(Math.max(...path.map(({ validFrom }) => Date.parse(validFrom)))), expiresAt }
   }
+
+  #checkKey(key: string, own: X509Certificate): void {
+    const { certificate, key: keyFile } = this.#options
+    if (/^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(key))
+      throw new CertificateError(`${keyFile} has an encrypted key, but a node cannot use a passphrase: decrypt the key with "openssl pkey"`)
+    const secret = orExplain(keyFile, () => createPrivateKey(key))
+    if (signatureAlgorithm(secret) === undefined)
+      throw new CertificateError(
+        `${keyFile} has a key of the type ${keyType(secret)}, which a node cannot use: get a certificate for an RSA, Ed25519, P-256, P-384 or P-521 key`,
+      )
+    if (!own.checkPrivateKey(secret))
+      throw new CertificateError(
+        `${keyFile} is not the key of the first certificate in ${certificate}: copy both again, or put the node's certificate first`,
+      )
+  }
+}
+
+/** Checks that each certificate on the path to the authority may be used for its purpose. */
+function checkPurposes(file: string, path: readonly X509Certificate[]): void {
+  if (path.slice(1, -1).some((issuer) => !issuer.ca))
+    throw new CertificateError(
+      `${file} has an intermediate authority that may not issue certificates: create that authority with basicConstraints=CA:TRUE`,
+    )
+  // Node.js calls the extended key usages `keyUsage`. A certificate without them may be used for anything.
+  const usages = path.map(({ keyUsage }): readonly string[] | undefined => keyUsage)
+  if (neededUsages.some((needed) => usages.some((given) => given?.includes(needed) === false)))
+    throw new CertificateError(
+      `${file}, or its authority, does not allow both server and client authentication: get a certificate with the extended key usages serverAuth and clientAuth`,
+    )
 }
 
 function namesHost(pem: string, host: string): boolean {
@@ -174,11 +190,11 @@ function namesHost(pem: string, host: string): boolean {
   return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined
 }
 
-/** Returns all certificates in a file. There is at least one. */
-function parse(path: string, pem: string): readonly X509Certificate[] {
-  const certificates = orExplain(path, () => parseCertificates(pem))
-  if (certificates.length === 0) throw new CertificateError(`${path} has no certificate: replace it with a complete PEM file`)
-  return certificates
+/** Returns all certificates in a file. */
+function parse(path: string, pem: string): readonly [X509Certificate, ...X509Certificate[]] {
+  const [first, ...others] = orExplain(path, () => parseCertificates(pem))
+  if (first === undefined) throw new CertificateError(`${path} has no certificate: replace it with a complete PEM file`)
+  return [first, ...others]
 }
 
 function orExplain<T>(path: string, read: () => T): T {

@@ -19,10 +19,10 @@ export interface CertificateFolderOptions {
 export class CertificateFolder {
   readonly authority: string
   readonly authorityKey: string
-  readonly #with: CertificateFolderOptions
+  readonly #options: CertificateFolderOptions
 
   constructor(options: CertificateFolderOptions) {
-    this.#with = options
+    this.#options = options
     this.authority = join(options.folder, 'authority.pem')
     this.authorityKey = join(options.folder, 'authority-key.pem')
   }
@@ -38,12 +38,12 @@ export class CertificateFolder {
 
   /** Returns the path of the file that holds a node's certificate and key. */
   pathOf(node: NodeId): string {
-    return join(this.#with.folder, `node-${node}.pem`)
+    return join(this.#options.folder, `node-${node}.pem`)
   }
 
   /** Creates the authority of the cluster. Throws a CertificateError if there is one already. */
   async createAuthority(days: number): Promise<void> {
-    const { folder, cluster } = this.#with
+    const { folder, cluster } = this.#options
     if (this.hasAuthority) throw new CertificateError(`${this.authority} already exists. To replace the authority, see docs/security.md`)
     const { createAuthority } = await loadIssuer()
     const { certificate, key } = await createAuthority(cluster, days)
@@ -57,18 +57,18 @@ export class CertificateFolder {
    * Throws a CertificateError if the folder has no usable authority.
    */
   issue(node: NodeId, days: number, hosts: readonly string[] = []): Promise<void> {
-    return this.#issue(this.pathOf(node), { title: node, name: nodeName(this.#with.cluster, node), hosts, days })
+    return this.#issue(this.pathOf(node), { title: node, name: nodeName(this.#options.cluster, node), hosts, days })
   }
 
   /** Creates or renews the certificate of a client, and returns its path. Throws the same errors as `issue`. */
   async issueToClient(client: string, days: number): Promise<string> {
-    const path = join(this.#with.folder, `client-${toFileName(client)}.pem`)
-    await this.#issue(path, { title: client, name: clientName(this.#with.cluster, client), hosts: [], days, isClientOnly: true })
+    const path = join(this.#options.folder, `client-${toFileName(client)}.pem`)
+    await this.#issue(path, { title: client, name: clientName(this.#options.cluster, client), hosts: [], days, isClientOnly: true })
     return path
   }
 
   async #issue(path: string, request: Omit<CertificateRequest, 'authority'>): Promise<void> {
-    const { cluster } = this.#with
+    const { cluster } = this.#options
     const pem = this.#readAuthority()
     const certificate = new X509Certificate(pem)
     const name = certificate.subjectAltName
