@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { waitUntil } from './process-table.ts'
+import { hasExited, waitUntil } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 import { watchdog } from './watchdog.ts'
 
@@ -35,7 +35,7 @@ export function startInBackground(path: string, parameters: readonly string[], f
   // Remove the pid file once the server has exited. Another process may reuse the id, and the watchdog must not kill
   // that process.
   void exited.then(() => rmSync(pidFile, { force: true }))
-  const isOver = (): boolean => child.exitCode !== null || child.signalCode !== null
+  const isOver = (): boolean => hasExited(child)
   return {
     pid,
     isOver,

@@ -63,20 +63,33 @@ export async function ensureCluster(folder: string, programs: PostgresPrograms, 
   for (const name of readdirSync(parent)) {
     if (name.startsWith(`${basename(folder)}.new-`)) rmSync(join(parent, name), { recursive: true, force: true })
   }
-  const half = `${folder}.new-${process.pid}`
-  mkdirSync(half, { mode: 0o700 })
-  chownToServer(half, folder)
-  const template = templateOf(programs)
-  const isCopy = template !== undefined && existsSync(template)
-  if (isCopy) await copyFolder(template, half)
-  const password = isCopy ? readRecord(half).password : randomBytes(18).toString('base64url')
-  if (!isCopy) await initdb(half, programs, password, durable)
-  const record = { port: await freePort(), password }
-  await writeRecord(half, record)
-  if (template !== undefined && !isCopy) await keepAsTemplate(half, template)
+  const unfinished = `${folder}.new-${process.pid}`
+  mkdirSync(unfinished, { mode: 0o700 })
+  chownToServer(unfinished, folder)
+  const record = await createCluster(unfinished, programs, durable)
   rmSync(folder, { recursive: true, force: true })
-  renameSync(half, folder)
+  renameSync(unfinished, folder)
   if (durable) await syncFolder(parent)
+  return record
+}
+
+/** Fills an empty folder with a copy of the template if there is one, and otherwise runs `initdb`. */
+async function createCluster(folder: string, programs: PostgresPrograms, durable: boolean): Promise<ClusterRecord> {
+  const template = templateOf(programs)
+  if (template !== undefined && existsSync(template)) {
+    await copyFolder(template, folder)
+    return writeNewRecord(folder, readRecord(folder).password)
+  }
+  const password = randomBytes(18).toString('base64url')
+  await initdb(folder, programs, password, durable)
+  const record = await writeNewRecord(folder, password)
+  if (template !== undefined) await keepAsTemplate(folder, template)
+  return record
+}
+
+async function writeNewRecord(folder: string, password: string): Promise<ClusterRecord> {
+  const record = { port: await freePort(), password }
+  await writeRecord(folder, record)
   return record
 }
 
@@ -92,13 +105,13 @@ function templateOf({ major }: PostgresPrograms): string | undefined {
 
 async function keepAsTemplate(folder: string, template: string): Promise<void> {
   mkdirSync(dirname(template), { recursive: true })
-  const half = mkdtempSync(`${template}.new-`)
-  await copyFolder(folder, half)
+  const unfinished = mkdtempSync(`${template}.new-`)
+  await copyFolder(folder, unfinished)
   try {
-    renameSync(half, template)
+    renameSync(unfinished, template)
   } catch {
     // Another call, perhaps in another process, has already created the template.
-    rmSync(half, { recursive: true, force: true })
+    rmSync(unfinished, { recursive: true, force: true })
   }
 }
 
@@ -142,13 +155,13 @@ async function initdb(folder: string, programs: PostgresPrograms, password: stri
   writeFileSync(passwordFile, password, { mode: 0o600, flag: 'wx' })
   chownToServer(passwordFile, folder)
   const secret = openSync(passwordFile, 'r')
-  const seen = openForServer(folder)
+  const opened = openForServer(folder)
   try {
-    const child = spawn(programs.initdb, initdbArguments(seen.name, durable), {
+    const child = spawn(programs.initdb, initdbArguments(opened.name, durable), {
       ...unprivilegedUser(folder),
       cwd: '/',
       env: serverEnvironment(programs),
-      stdio: [secret, 'pipe', 'pipe', ...seen.stdio],
+      stdio: [secret, 'pipe', 'pipe', ...opened.stdio],
     })
     let output = ''
     child.stdout?.on('data', (chunk) => (output += String(chunk)))
@@ -156,7 +169,7 @@ async function initdb(folder: string, programs: PostgresPrograms, password: stri
     const code = await new Promise((settle, fail) => child.once('error', fail).once('close', settle))
     if (code !== 0) throw new ServerError('server_did_not_start', `initdb failed (${String(code)}) in ${folder}:\n${output.slice(-2000)}`)
   } finally {
-    seen.close()
+    opened.close()
     closeSync(secret)
     rmSync(passwordFile, { force: true })
   }

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { isPostgresOf, postgresProcessesIn, signal, waitUntil } from './process-table.ts'
+import { isPostgresOf, postgresProcessesIn, sendSignal, waitUntil } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 
 /** Reads `postmaster.pid`. Its eighth line says whether the server is ready. */
@@ -22,9 +22,9 @@ export function readPostmasterFile(folder: string): { readonly pid: number; read
 export async function stopLeftover(folder: string): Promise<void> {
   const left = readPostmasterFile(folder)
   if (left !== undefined && isPostgresOf(left.pid, folder)) {
-    signal(left.pid, 'SIGINT') // fast shutdown: closes connections and writes a checkpoint
+    sendSignal(left.pid, 'SIGINT') // fast shutdown: closes connections and writes a checkpoint
     if (!(await waitUntil(() => !isPostgresOf(left.pid, folder), 5_000))) {
-      signal(left.pid, 'SIGQUIT') // immediate shutdown: the next start replays the log
+      sendSignal(left.pid, 'SIGQUIT') // immediate shutdown: the next start replays the log
       await waitUntil(() => !isPostgresOf(left.pid, folder), 5_000)
     }
   }
@@ -33,7 +33,7 @@ export async function stopLeftover(folder: string): Promise<void> {
   for (const name of ['SIGQUIT', 'SIGKILL'] as const) {
     const children = postgresProcessesIn(folder)
     if (children.length === 0) break
-    for (const pid of children) signal(pid, name)
+    for (const pid of children) sendSignal(pid, name)
     await waitUntil(() => postgresProcessesIn(folder).length === 0, 3_000)
   }
   const remaining = postgresProcessesIn(folder)

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, type ChildProcess } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -12,6 +12,10 @@ export function isAlive(pid: number): boolean {
   }
   // A killed process that its parent has not reaped yet still accepts signal 0.
   return !stateOf(pid).startsWith('Z')
+}
+
+export function hasExited({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode !== null || signalCode !== null
 }
 
 /**
@@ -75,7 +79,7 @@ export function isPostgresOf(pid: number, folder: string): boolean {
 }
 
 /** Sends a signal to a process that this package started. It is not an error if the process has already ended. */
-export function signal(pid: number, name: NodeJS.Signals): void {
+export function sendSignal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name)
   } catch (error) {

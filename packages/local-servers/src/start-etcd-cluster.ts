@@ -44,10 +44,12 @@ export async function startEtcdCluster(): Promise<EtcdCluster> {
   // Kill the servers, because a graceful stop would wait several seconds for connections, and the data is deleted
   // anyway.
   const stop = async (): Promise<void> => void (await Promise.all(servers.map(({ process }) => process.end('SIGKILL'))))
-  const found: { leader: Leader | undefined } = { leader: undefined }
-  const isLed = async (): Promise<boolean> => (found.leader = await leaderOf(urls)) !== undefined
-  await waitUntil(async () => servers.some(({ process }) => process.isOver()) || (await isLed()), startMillisecondsMax)
-  const { leader } = found
+  let leader: Leader | undefined
+  await waitUntil(async () => {
+    if (servers.some(({ process }) => process.isOver())) return true
+    leader = await leaderOf(urls)
+    return leader !== undefined
+  }, startMillisecondsMax)
   if (leader === undefined) {
     const tails = servers.map(({ logFile }) => readFileSync(logFile, 'utf8').slice(-1000))
     await stop()

@@ -1,5 +1,4 @@
-import { spawn } from 'node:child_process'
-import type { ChildProcess } from 'node:child_process'
+import { spawn, type ChildProcess } from 'node:child_process'
 import { closeSync, fstatSync, mkdirSync, openSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -10,7 +9,7 @@ import { freePort } from './free-port.ts'
 import { ensureCluster, openForServer, serverEnvironment, superuser, writeRecord } from './postgres-cluster.ts'
 import { postgresSettings } from './postgres-settings.ts'
 import { readPostmasterFile, stopLeftover } from './postmaster-file.ts'
-import { clusterNameOf, postgresProcessesIn, signal, waitUntil } from './process-table.ts'
+import { clusterNameOf, hasExited, postgresProcessesIn, sendSignal, waitUntil } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 import { unprivilegedUser } from './unprivileged-user.ts'
 import { waitForStart } from './wait-for-start.ts'
@@ -87,7 +86,7 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
         { ...settings, port: String(port), cluster_name: clusterNameOf(folder) },
         options,
       )
-      if (started.child !== undefined) return handle(folder, started.child, record.password, port, lock)
+      if ('child' in started) return runningServer(folder, started.child, record.password, port, lock)
       options.signal?.throwIfAborted()
       // Another process may have taken the port since it was found to be free. If so, try another port.
       if (attempt === 3 || !started.log.includes('could not bind')) {
@@ -104,46 +103,45 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
   }
 }
 
-type Started = { readonly child: ChildProcess & { readonly pid: number } } | { readonly child?: never; readonly log: string }
-
+/** Returns the postmaster once it is ready. If it does not get that far, returns what it has logged. */
 async function spawnPostgres(
   folder: string,
   programs: PostgresPrograms,
   settings: Readonly<Record<string, string>>,
   options: PostgresOptions,
-): Promise<Started> {
+): Promise<{ readonly child: ChildProcess } | { readonly log: string }> {
   const logFile = `${folder}.log`
   rotateLog(logFile)
   const log = openSync(logFile, 'a', 0o600)
   const logFrom = fstatSync(log).size
-  const seen = openForServer(folder)
+  const opened = openForServer(folder)
   const child = spawn(
     programs.postgres,
-    ['-D', seen.name, ...Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`])],
+    ['-D', opened.name, ...Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`])],
     {
       ...unprivilegedUser(folder),
       cwd: '/',
       env: serverEnvironment(programs),
       detached: true,
-      stdio: ['ignore', log, log, ...seen.stdio],
+      stdio: ['ignore', log, log, ...opened.stdio],
     },
   )
-  const failure: { error?: Error } = {}
-  child.once('error', (error) => (failure.error = error))
-  seen.close()
+  let spawnError: Error | undefined
+  child.once('error', (error) => (spawnError = error))
+  opened.close()
   closeSync(log)
   const isReady = (): boolean => {
     const file = readPostmasterFile(folder)
     return file !== undefined && file.pid === child.pid && file.ready
   }
-  const isOver = (): boolean => failure.error !== undefined || child.exitCode !== null || child.signalCode !== null
+  const isOver = (): boolean => spawnError !== undefined || hasExited(child)
   await waitForStart(() => isReady() || isOver(), {
     onSlow: () => options.report?.(`Postgres is still starting, and may be recovering from a crash (log: ${logFile})`),
     signal: options.signal,
   })
   if (!isOver() && isReady()) {
     child.unref()
-    return { child: child as ChildProcess & { readonly pid: number } }
+    return { child }
   }
   if (!isOver()) {
     child.kill('SIGQUIT')
@@ -151,18 +149,12 @@ async function spawnPostgres(
   }
   // A server that is killed, for example because memory has run out, cannot write the reason to its log.
   const killed = child.signalCode === null ? '' : `the server was ended by ${child.signalCode}`
-  return { log: `${readFileSync(logFile).subarray(logFrom).toString('utf8')}${failure.error?.message ?? killed}` }
+  return { log: `${readFileSync(logFile).subarray(logFrom).toString('utf8')}${spawnError?.message ?? killed}` }
 }
 
-function handle(
-  folder: string,
-  child: ChildProcess & { readonly pid: number },
-  password: string,
-  port: number,
-  lock: { release(): void },
-): PostgresServer {
+function runningServer(folder: string, child: ChildProcess, password: string, port: number, lock: { release(): void }): PostgresServer {
   const host = '127.0.0.1'
-  const isGone = (): boolean => child.exitCode !== null || child.signalCode !== null
+  const isGone = (): boolean => hasExited(child)
   const exited = new Promise<void>((settle) => {
     const finish = (): void => {
       lock.release()
@@ -178,7 +170,7 @@ function handle(
     user: superuser,
     password,
     database: 'postgres',
-    pid: child.pid,
+    pid: child.pid!,
     dataDir: folder,
     exited,
     async stop(mode = 'fast') {
@@ -198,7 +190,7 @@ function handle(
     async kill() {
       const children = postgresProcessesIn(folder)
       child.kill('SIGKILL')
-      for (const pid of children) if (pid !== child.pid) signal(pid, 'SIGKILL')
+      for (const pid of children) if (pid !== child.pid) sendSignal(pid, 'SIGKILL')
       await waitUntil(() => isGone() && postgresProcessesIn(folder).length === 0, 5_000)
       lock.release()
     },
