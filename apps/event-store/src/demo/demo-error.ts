@@ -1,5 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-
 /**
  * Thrown if the demo cannot continue. The message says what to look at. A mismatch between the events sent and the
  * events found is not an error: the demo reports it as its result.
@@ -7,24 +5,4 @@ import { setTimeout as sleep } from 'node:timers/promises'
 export class DemoError extends Error {
   readonly code = 'demo_failed'
   override readonly name = 'DemoError'
-}
-
-const pollMilliseconds = 25
-
-/**
- * Polls until `look` returns a value.
- * @throws DemoError with the message from `late` if that takes too long, or the signal's reason if it aborts
- */
-export async function until<T>(
-  look: () => Promise<T | undefined>,
-  late: () => string,
-  millisecondsMax: number,
-  signal: AbortSignal,
-): Promise<T> {
-  for (const deadline = performance.now() + millisecondsMax; ; await sleep(pollMilliseconds)) {
-    signal.throwIfAborted()
-    const found = await look()
-    if (found !== undefined) return found
-    if (performance.now() > deadline) throw new DemoError(late())
-  }
 }

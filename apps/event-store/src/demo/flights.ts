@@ -47,15 +47,8 @@ export function loadFlights(count: number): Flight[] {
  * will get.
  */
 export function flightStreams(flights: readonly Flight[]): ReadonlyMap<string, readonly FlightEvent[]> {
-  const streams = new Map<string, FlightEvent[]>()
-  for (const data of flights) {
-    const stream = `airport-${data.origin}`
-    const event = { id: randomUUID(), type: 'FlightDeparted', data, tags: [`destination:${data.destination}`] }
-    const events = streams.get(stream)
-    if (events === undefined) streams.set(stream, [event])
-    else events.push(event)
-  }
-  return streams
+  const events = flights.map((data) => ({ id: randomUUID(), type: 'FlightDeparted', data, tags: [`destination:${data.destination}`] }))
+  return Map.groupBy(events, ({ data }) => `airport-${data.origin}`)
 }
 
 function datasetsFolder(): string {

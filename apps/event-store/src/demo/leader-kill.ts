@@ -1,7 +1,8 @@
 import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
-import { DemoError, until } from './demo-error.ts'
+import { DemoError } from './demo-error.ts'
+import { until } from './until.ts'
 
 export interface LeaderKill {
   readonly id: string

@@ -1,7 +1,8 @@
 import type { EventJson } from '../node/http/json/event-shapes.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { compareHistories, compareWithInput, type History, type Input } from './compare-histories.ts'
-import { DemoError, until } from './demo-error.ts'
+import { DemoError } from './demo-error.ts'
+import { until } from './until.ts'
 
 const samePositionMillisecondsMax = 60_000
 
