@@ -61,6 +61,13 @@ export function exitAfter<A extends readonly unknown[]>(action: (...given: A) =>
   return async (...given) => process.exit(await action(...given))
 }
 
+/** Like `exitAfter`, but only sets the exit code, and lets the process end when it has nothing left to do. */
+export function setExitCode<A extends readonly unknown[]>(action: (...given: A) => Promise<number>): (...given: A) => Promise<void> {
+  return async (...given) => {
+    process.exitCode = await action(...given)
+  }
+}
+
 export function isOrAre(names: readonly string[]): string {
   return names.length === 1 ? 'is' : 'are'
 }

@@ -13,7 +13,17 @@ import type { AuditOptions } from './cluster/audit.ts'
 import { addCertificates } from './access/certificate-commands.ts'
 import { addChanges, addLimits } from './cluster/change-commands.ts'
 import { UsageError } from './command-errors.ts'
-import { clusterOptions, configOption, countMax, examples, isOrAre, timeoutOption, tokenFile, exitAfter } from './command-parts.ts'
+import {
+  clusterOptions,
+  configOption,
+  countMax,
+  examples,
+  isOrAre,
+  timeoutOption,
+  tokenFile,
+  exitAfter,
+  setExitCode,
+} from './command-parts.ts'
 import type { CompareOptions } from './cluster/compare.ts'
 import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
 import { filterOptions } from './read/filter-options.ts'
@@ -316,10 +326,7 @@ function addStart(program: Command): void {
         'SYNOD_DATA=/srv/synod synod start --paxos basic',
       ),
     )
-    .action(async (options: StartCommandOptions) => {
-      const { start } = await import('../supervisor/start.ts')
-      process.exitCode = await start(options)
-    })
+    .action(setExitCode(async (options: StartCommandOptions) => (await import('../supervisor/start.ts')).start(options)))
 }
 
 function addCompare(program: Command): void {
@@ -367,10 +374,7 @@ function addInit(program: Command): void {
     .requiredOption('--config <file>', 'configuration of the node (docs/config.md)', localPath)
     .option('--new', 'create the ids of a new cluster and write them into the file; use it on one node only')
     .addHelpText('after', examples('synod init --config n1.json', 'synod init --new --config n1.json'))
-    .action(async (options: InitOptions) => {
-      const { init } = await import('./cluster/init.ts')
-      process.exitCode = await init(options)
-    })
+    .action(setExitCode(async (options: InitOptions) => (await import('./cluster/init.ts')).init(options)))
 }
 
 function addDemo(program: Command): void {
@@ -383,10 +387,7 @@ function addDemo(program: Command): void {
       '\nTakes about a minute, and never more than five. Exit code 0: every event is there, once and in order; 1: the differences are printed.',
     )
     .addHelpText('after', examples('synod demo', 'synod demo --flights 3000'))
-    .action(async ({ flights }: { readonly flights: number }) => {
-      const { demo } = await import('../demo/demo.ts')
-      process.exitCode = await demo(flights)
-    })
+    .action(setExitCode(async ({ flights }: { readonly flights: number }) => (await import('../demo/demo.ts')).demo(flights)))
 }
 
 function addCompletion(program: Command): void {

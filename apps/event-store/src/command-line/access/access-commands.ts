@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import type { AccessOptions, GrantOptions, RevokeOptions } from './access.ts'
-import { examples } from '../command-parts.ts'
+import { examples, setExitCode } from '../command-parts.ts'
 import { collected, localPath } from '../option-values.ts'
 
 /** Loads the code of these commands only when one of them is used, so that all other commands start faster. */
@@ -40,14 +40,14 @@ export function addAccess(program: Command): void {
         'synod access grant orders --read order- --append order- --groups order- --config n1.json > orders.token',
       ),
     )
-    .action(async (name: string, options: GrantOptions) => void (process.exitCode = await (await load()).grant(name, options)))
+    .action(setExitCode(async (name: string, options: GrantOptions) => (await load()).grant(name, options)))
   access
     .command('token')
     .description('Prints another token for a name. Its other tokens stay valid, so that you can replace them without an interruption')
     .argument('<name>')
     .requiredOption(...config)
     .addHelpText('after', examples('synod access token orders --config n1.json > orders.token'))
-    .action(async (name: string, options: AccessOptions) => void (process.exitCode = await (await load()).issueToken(name, options)))
+    .action(setExitCode(async (name: string, options: AccessOptions) => (await load()).issueToken(name, options)))
   access
     .command('revoke')
     .description('Removes a name with all of its rights and tokens, or only its old tokens')
@@ -58,12 +58,12 @@ export function addAccess(program: Command): void {
       'after',
       examples('synod access revoke orders --old-tokens --config n1.json', 'synod access revoke orders --config n1.json'),
     )
-    .action(async (name: string, options: RevokeOptions) => void (process.exitCode = await (await load()).revoke(name, options)))
+    .action(setExitCode(async (name: string, options: RevokeOptions) => (await load()).revoke(name, options)))
   access
     .command('list')
     .description('Lists the names with their rights and the number of their tokens')
     .requiredOption(...config)
     .option('--json', 'print JSON lines for programs')
     .addHelpText('after', examples('synod access list --config n1.json'))
-    .action(async (options: AccessOptions) => void (process.exitCode = await (await load()).list(options)))
+    .action(setExitCode(async (options: AccessOptions) => (await load()).list(options)))
 }

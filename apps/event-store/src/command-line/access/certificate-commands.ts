@@ -1,7 +1,9 @@
 import type { Command } from 'commander'
 import type { CertificateOptions } from './certificates.ts'
-import { examples } from '../command-parts.ts'
+import { examples, setExitCode } from '../command-parts.ts'
 import { integer, localPath } from '../option-values.ts'
+
+const load = () => import('./certificates.ts')
 
 /** The maximum for `--days`, about 20 years. */
 const daysMax = 7300
@@ -19,9 +21,7 @@ export function addCertificates(program: Command): void {
     .requiredOption(...config)
     .option('--days <count>', 'how long it is valid', integer(1, daysMax), 3650)
     .addHelpText('after', examples('synod certificates authority --config n1.json'))
-    .action(async (options: CertificateOptions) => {
-      process.exitCode = await (await import('./certificates.ts')).createAuthority(options)
-    })
+    .action(setExitCode(async (options: CertificateOptions) => (await load()).createAuthority(options)))
   certificates
     .command('node')
     .description('Creates or renews the certificates of nodes')
@@ -29,9 +29,7 @@ export function addCertificates(program: Command): void {
     .requiredOption(...config)
     .option(...days)
     .addHelpText('after', examples('synod certificates node --config n1.json', 'synod certificates node n4 --config n1.json'))
-    .action(async (nodes: readonly string[], options: CertificateOptions) => {
-      process.exitCode = await (await import('./certificates.ts')).issueToNodes(nodes, options)
-    })
+    .action(setExitCode(async (nodes: readonly string[], options: CertificateOptions) => (await load()).issueToNodes(nodes, options)))
   certificates
     .command('client')
     .description('Creates or renews the certificates that clients use to authenticate, instead of a token')
@@ -39,7 +37,5 @@ export function addCertificates(program: Command): void {
     .requiredOption(...config)
     .option(...days)
     .addHelpText('after', examples('synod certificates client orders --config n1.json'))
-    .action(async (clients: readonly string[], options: CertificateOptions) => {
-      process.exitCode = await (await import('./certificates.ts')).issueToClients(clients, options)
-    })
+    .action(setExitCode(async (clients: readonly string[], options: CertificateOptions) => (await load()).issueToClients(clients, options)))
 }

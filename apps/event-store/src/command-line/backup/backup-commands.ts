@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander'
 import type { BackupOptions } from './backup.ts'
-import { clusterOptions, countMax, examples, exitAfter } from '../command-parts.ts'
+import { clusterOptions, countMax, examples, exitAfter, setExitCode } from '../command-parts.ts'
 import { integer, localPath, moment, place } from '../option-values.ts'
 import type { RestoreOptions } from './restore.ts'
 
@@ -25,9 +25,7 @@ export function addBackups(program: Command): void {
     .argument('<folder>', 'where the backups are: a folder, a file, or - for standard input', localPath)
     .option('--json', 'print JSON lines for programs')
     .addHelpText('after', examples('synod verify /backups/orders', 'synod verify orders.tar.zst'))
-    .action(async (folder: string, options: { json?: boolean }) => {
-      process.exitCode = await (await import('./verify.ts')).verify(folder, options)
-    })
+    .action(setExitCode(async (folder: string, options: { json?: boolean }) => (await import('./verify.ts')).verify(folder, options)))
   program
     .command('restore')
     .description("Founds a new cluster in one node's empty store, with the events of a backup. Run it once on every node")
@@ -49,7 +47,5 @@ export function addBackups(program: Command): void {
         'synod restore /backups/orders --new --config n1.json --to-time 2026-12-24T14:05:00Z',
       ),
     )
-    .action(async (folder: string, options: RestoreOptions) => {
-      process.exitCode = await (await import('./restore.ts')).restore(folder, options)
-    })
+    .action(setExitCode(async (folder: string, options: RestoreOptions) => (await import('./restore.ts')).restore(folder, options)))
 }
