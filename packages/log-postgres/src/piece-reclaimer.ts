@@ -17,7 +17,7 @@ import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { JobQueue } from '@synod/scheduler'
 import type { KnownPiece, PieceRow } from './piece-directory.ts'
-import { createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
+import { createKeptTable, insertParts, replacePieces } from './piece-tables.ts'
 import type { SlotReader } from './slot-reader.ts'
 import { withConnection } from './write-connection.ts'
 import { beginOwned, requireBoot } from './fence-row.ts'
@@ -149,10 +149,7 @@ export class PieceReclaimer {
       const wanted = batch.flatMap(({ index, parts }) => parts.map((part) => ({ index, ...part })))
       for (const chunk of splitIntoBatches(wanted, copyPartsMax, copyBytesMax, ({ length }) => length)) {
         const parts = await this.#withBytes(piece.epoch, chunk)
-        if (table === undefined) {
-          table = await nextNumber(client, schema)
-          await client.query(createKeptTable(schema, table))
-        }
+        table ??= await createKeptTable(client, schema)
         if (shared !== undefined) await this.#beginCopy(client, shared)
         await insertParts(client, `"${schema}".kept_${table}`, piece.epoch, parts)
         if (shared !== undefined) await client.query('commit')

@@ -10,17 +10,19 @@ import { lostRowsError } from './row-counts.ts'
 import { beginOwned } from './fence-row.ts'
 
 /**
- * Returns the SQL that creates a table of slots. Entries are stored uncompressed (storage `external`), which lets
+ * Creates a table of slots, and returns its number. Entries are stored uncompressed (storage `external`), which lets
  * Postgres read part of an entry without loading the rest. An entry is stored in its row if the row fits into a page.
  * `block_checksums` is nullable for one reason: the upsert that replaces a header omits this column
  * (write-statement.ts).
  */
-export function createSlotsTable(schema: string, number: number): string {
-  return `create table "${schema}".slots_${number} (
+export async function createSlotsTable(client: ClientBase, schema: string): Promise<number> {
+  const number = await nextNumber(client, schema)
+  await client.query(`create table "${schema}".slots_${number} (
     epoch bigint not null, index bigint not null, checksum integer not null,
     header bytea not null, entry bytea not null, block_checksums bytea,
     primary key (epoch, index)) with (fillfactor = 100, toast_tuple_target = 8160);
-    alter table "${schema}".slots_${number} alter column header set storage main, alter column entry set storage external`
+    alter table "${schema}".slots_${number} alter column header set storage main, alter column entry set storage external`)
+  return number
 }
 
 export const slotColumns = 'epoch, index, checksum, header, entry, block_checksums'
@@ -31,14 +33,16 @@ export function slotValues(epoch: Epoch, { index, header, entry }: StoredSlot): 
 }
 
 /**
- * Returns the SQL that creates a table of kept parts, which are the parts of entries that remain after a piece is
- * reclaimed. Each row holds one part and its offset in the entry.
+ * Creates a table of kept parts, and returns its number. Kept parts are the parts of entries that remain after a piece
+ * is reclaimed. Each row holds one part and its offset in the entry.
  */
-export function createKeptTable(schema: string, number: number): string {
-  return `create table "${schema}".kept_${number} (
+export async function createKeptTable(client: ClientBase, schema: string): Promise<number> {
+  const number = await nextNumber(client, schema)
+  await client.query(`create table "${schema}".kept_${number} (
     index bigint not null, start integer not null, bytes bytea not null, block_checksums bytea not null,
     primary key (index, start)) with (fillfactor = 100, toast_tuple_target = 8160);
-    alter table "${schema}".kept_${number} alter column bytes set storage external`
+    alter table "${schema}".kept_${number} alter column bytes set storage external`)
+  return number
 }
 
 const pieceColumns = 'epoch, from_index, slots, kept, kept_bytes'
@@ -164,16 +168,14 @@ export async function addPiece(client: ClientBase, schema: string, boot: number,
     await client.query('commit')
     return pieceRow(found.rows[0])
   }
-  const number = await nextNumber(client, schema)
-  await client.query(createSlotsTable(schema, number))
-  const piece = { epoch, from, slots: number, keptBytes: 0 }
+  const piece = { epoch, from, slots: await createSlotsTable(client, schema), keptBytes: 0 }
   await replacePieces(client, schema, [], [piece])
   await client.query('commit')
   return piece
 }
 
 /** Returns a number for a new table. The same number is never returned twice, even if the transaction fails. */
-export async function nextNumber(client: ClientBase, schema: string): Promise<number> {
+async function nextNumber(client: ClientBase, schema: string): Promise<number> {
   const { rows } = await client.query<{ number: string }>(`select nextval('"${schema}".piece_numbers') as number`)
   return Number(rows[0]?.number)
 }

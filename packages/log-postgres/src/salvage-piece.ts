@@ -10,7 +10,7 @@ import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase, QueryResultRow } from 'pg'
 import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
-import { createSlotsTable, nextNumber, slotColumns } from './piece-tables.ts'
+import { createSlotsTable, slotColumns } from './piece-tables.ts'
 import { isNullColumn, isSlotDamage } from './postgres-failure.ts'
 
 /** How many pages to copy at once: 8 MiB of rows, plus the entries that are stored outside their rows. */
@@ -31,8 +31,7 @@ interface SlotRow {
  * the new table, which becomes the piece's table. The caller must call `replaceTable` after the commit.
  */
 export async function salvagePiece(client: ClientBase, schema: string, { epoch, from: first, slots: former }: KnownPiece): Promise<number> {
-  const slots = await nextNumber(client, schema)
-  await client.query(createSlotsTable(schema, slots))
+  const slots = await createSlotsTable(client, schema)
   const table = `"${schema}".slots_${former}`
   const key = `slots_${former}_pkey`
   const target = `"${schema}".slots_${slots}`

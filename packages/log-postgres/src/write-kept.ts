@@ -9,15 +9,7 @@ import type { Epoch, Index, KeptEntry, Piece } from '@synod/log'
 import type { ClientBase } from 'pg'
 import type { OwnedStore } from './fenced-writer.ts'
 import type { KnownPiece, PieceRow } from './piece-directory.ts'
-import {
-  createKeptTable,
-  createSlotsTable,
-  insertParts,
-  nextNumber,
-  readCheckedPieces,
-  replacePieces,
-  slotColumns,
-} from './piece-tables.ts'
+import { createKeptTable, createSlotsTable, insertParts, readCheckedPieces, replacePieces, slotColumns } from './piece-tables.ts'
 import { beginOwned } from './fence-row.ts'
 
 type Range = Pick<Piece, 'from' | 'to'>
@@ -91,10 +83,7 @@ async function storeParts(
   if (table !== undefined) await client.query(`delete from "${schema}".kept_${table} where index > $1::bigint`, [joined?.to])
   const parts = entries.flatMap(({ index, parts: own }) => own.map(({ offset, bytes }) => ({ index, offset, bytes })))
   if (parts.length > 0) {
-    if (table === undefined) {
-      table = await nextNumber(client, schema)
-      await client.query(createKeptTable(schema, table))
-    }
+    table ??= await createKeptTable(client, schema)
     await insertParts(client, `"${schema}".kept_${table}`, epoch, parts)
   }
   const keptBytes = parts.reduce((sum, { bytes }) => sum + bytes.length, joined?.keptBytes ?? 0)
@@ -112,9 +101,8 @@ async function moveAbove(
   lastFree: KnownPiece | undefined,
   { from, to }: Range,
 ): Promise<number> {
-  const table = lastFree?.slots ?? (await nextNumber(client, schema))
-  if (lastFree === undefined) await client.query(createSlotsTable(schema, table))
-  else await client.query(`delete from "${schema}".slots_${table} where index <= $1::bigint`, [to])
+  const table = lastFree?.slots ?? (await createSlotsTable(client, schema))
+  if (lastFree !== undefined) await client.query(`delete from "${schema}".slots_${table} where index <= $1::bigint`, [to])
   for (const { slots } of pieces) {
     if (slots === undefined || slots === table) continue
     await client.query(
