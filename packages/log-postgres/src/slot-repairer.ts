@@ -37,8 +37,10 @@ export class SlotRepairer {
   async repair(epoch: Epoch, slots: readonly StoredSlot[], reloadPieces: () => Promise<void>): Promise<void> {
     try {
       await withConnection(this.#settings, async (client) => {
-        for (const [piece, own] of Map.groupBy(slots, ({ index }) => this.#directory.holding(epoch, index)))
-          await this.#repairPiece(client, piece, own)
+        for (const [piece, own] of Map.groupBy(slots, ({ index }) => this.#directory.holding(epoch, index))) {
+          await this.#repairPiece(client, requireWhole(piece), own)
+          this.#counters.slots_repaired += own.length
+        }
       })
     } finally {
       if (this.#isMoveUnanswered) await reloadPieces()
@@ -51,35 +53,43 @@ export class SlotRepairer {
    * afterwards. If an undecided slot cannot be read, rejects with a StoreError `unavailable`. Errors from pg are passed
    * on.
    */
-  salvage(client: ClientBase, piece: KnownPiece): Promise<void> {
-    return this.#repairPiece(client, piece, undefined)
+  async salvage(client: ClientBase, piece: KnownPiece): Promise<void> {
+    requireWhole(piece)
+    await beginOwned(client, this.#settings.schema, this.#boot, 'update')
+    await this.#moveToNewTable(client, piece, [])
   }
 
   counters(): Readonly<Record<string, number>> {
     return this.#counters
   }
 
-  /**
-   * Rewrites these slots in the piece. If `slots` is undefined, it only copies the piece's readable rows into a new
-   * table.
-   */
-  async #repairPiece(client: ClientBase, piece: KnownPiece | undefined, slots: readonly StoredSlot[] | undefined): Promise<void> {
+  /** Inserts the slots if their rows are merely missing. Otherwise, moves the piece to a new table. */
+  async #repairPiece(client: ClientBase, piece: KnownPiece, slots: readonly StoredSlot[]): Promise<void> {
     const { schema } = this.#settings
-    if (piece?.slots === undefined) throw new StoreError('unavailable', 'the piece of a damaged slot was reclaimed in the meantime')
     await beginOwned(client, schema, this.#boot, 'update')
     const table = `"${schema}".slots_${piece.slots}`
-    const isInPlace =
-      slots !== undefined && (await unlessDamaged(client, () => insertMissing(client, table, piece, slots).then(() => true)))
-    const now = isInPlace ? piece : { ...piece, slots: await salvageWithVotes(client, schema, piece) }
-    if (!isInPlace) await writeSlots(client, `"${schema}".slots_${now.slots}`, piece, slots ?? [])
-    this.#isMoveUnanswered = !isInPlace
+    const isInserted = await unlessDamaged(client, () => insertMissing(client, table, piece, slots).then(() => true))
+    if (isInserted) await client.query('commit')
+    else await this.#moveToNewTable(client, piece, slots)
+  }
+
+  /** Copies the readable rows of the piece into a new table, writes `slots` there, and commits the transaction. */
+  async #moveToNewTable(client: ClientBase, piece: KnownPiece, slots: readonly StoredSlot[]): Promise<void> {
+    const { schema } = this.#settings
+    const moved = { ...piece, slots: await salvageWithVotes(client, schema, piece) }
+    await writeSlots(client, `"${schema}".slots_${moved.slots}`, piece, slots)
+    this.#isMoveUnanswered = true
     await client.query('commit')
     this.#isMoveUnanswered = false
-    this.#counters.slots_repaired += slots?.length ?? 0
-    if (isInPlace) return
     this.#counters.pieces_salvaged++
-    await replaceTable(client, schema, this.#directory, piece, now)
+    await replaceTable(client, schema, this.#directory, piece, moved)
   }
+}
+
+/** Returns the piece, or throws a StoreError `unavailable` if it has been reclaimed. */
+function requireWhole(piece: KnownPiece | undefined): KnownPiece {
+  if (piece?.slots === undefined) throw new StoreError('unavailable', 'the piece of a damaged slot was reclaimed in the meantime')
+  return piece
 }
 
 /**
