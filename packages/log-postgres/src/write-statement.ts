@@ -45,25 +45,26 @@ export function writeStatements(
   boot: number,
   directory: PieceDirectory,
 ): (sequence: number, rowCounts: string, merged: Merged) => WriteStatement {
-  let table = 0
-  let ofOneSlot = { name: '', text: '' }
-  let ofOneSlotDecided = ofOneSlot
+  // The two statements for a single slot are built once for each table.
+  let lastTable = 0
+  let oneSlot = { name: '', text: '' }
+  let oneSlotDecided = oneSlot
   return (sequence, rowCounts, merged) => {
     const fenceValues = [boot, sequence, rowCounts]
     const { slots, decided, meta, truncations } = merged
     const [slot, another] = slots
     const isOneSlot = slot?.isEntryThere === false && another === undefined && meta.length === 0 && truncations.size === 0
-    if (!isOneSlot || decided.size > 1) return anyStatement(schema, fenceValues, merged, directory)
-    const own = tableOf(directory, slot)
-    if (own !== table) {
-      table = own
-      ofOneSlot = { name: `synod_write_one_${own}`, text: oneSlotText(schema, own, false) }
-      ofOneSlotDecided = { name: `synod_write_one_d_${own}`, text: oneSlotText(schema, own, true) }
+    if (!isOneSlot || decided.size > 1) return batchStatement(schema, fenceValues, merged, directory)
+    const table = tableOf(directory, slot)
+    if (table !== lastTable) {
+      lastTable = table
+      oneSlot = { name: `synod_write_one_${table}`, text: oneSlotText(schema, table, false) }
+      oneSlotDecided = { name: `synod_write_one_d_${table}`, text: oneSlotText(schema, table, true) }
     }
     const values = [...fenceValues, ...slotValues(slot.epoch, slot)]
-    if (decided.size === 0) return { ...ofOneSlot, values }
-    for (const [of, through] of decided) values.push(of, through)
-    return { ...ofOneSlotDecided, values }
+    if (decided.size === 0) return { ...oneSlot, values }
+    for (const [epoch, through] of decided) values.push(epoch, through)
+    return { ...oneSlotDecided, values }
   }
 }
 
@@ -88,37 +89,30 @@ function oneSlotText(schema: string, table: number, isDecided: boolean): string 
   return statementText(parts)
 }
 
-function anyStatement(schema: string, fenceValues: readonly unknown[], merged: Merged, directory: PieceDirectory): WriteStatement {
+function batchStatement(schema: string, fenceValues: readonly unknown[], merged: Merged, directory: PieceDirectory): WriteStatement {
   const values = [...fenceValues]
   const parameter = (value: unknown, type: string): string => `$${values.push(value)}::${type}`
   const parts = [fencePart(schema)]
   const kinds: string[] = []
   const slotKeys = new Map<number, string>()
-  const [headers = [], whole = []] = [true, false].map((isThere) => merged.slots.filter(({ isEntryThere }) => isEntryThere === isThere))
-  for (const row of headers) headerPart(schema, tableOf(directory, row), row, parameter, parts)
+  const headers = merged.slots.filter(({ isEntryThere }) => isEntryThere)
+  const whole = merged.slots.filter(({ isEntryThere }) => !isEntryThere)
+  for (const slot of headers) parts.push(`header${parts.length} as (${headerSql(schema, tableOf(directory, slot), slot, parameter)})`)
   for (const [table, slots] of Map.groupBy(whole, (slot) => tableOf(directory, slot))) {
-    slotKeys.set(table, slotPart(schema, table, slots, parameter, parts))
+    const { sql, keys } = slotsSql(schema, table, slots, parameter)
+    parts.push(`slot${table} as (${sql})`)
+    slotKeys.set(table, keys)
     kinds.push(`s${table}`)
   }
   for (const [epoch, index] of merged.truncations) {
     for (const { slots: table } of directory.of(epoch).filter(({ to }) => to >= index)) {
       if (table === undefined) continue // its slots are reclaimed, so they are decided and are never truncated
-      const keys = slotKeys.get(table)
-      const but =
-        keys === undefined
-          ? ''
-          : ` and not exists (select from ${keys} as kept (epoch, index) where kept.epoch = s.epoch and kept.index = s.index)`
-      const from = parameter(index, 'bigint')
-      // The condition is repeated with `+ 0`, because a damaged index may point to the wrong row (slot-reader.ts).
-      // Postgres cannot use the table's index for `s.index + 0`, so it has to check the row itself.
-      parts.push(
-        `cut${parts.length} as (delete from "${schema}".slots_${table} s using fence where s.epoch = ${parameter(epoch, 'bigint')} and s.index >= ${from} and s.index + 0 >= ${from}${but})`,
-      )
+      parts.push(`cut${parts.length} as (${truncationSql(schema, table, { epoch, index }, slotKeys.get(table), parameter)})`)
       kinds.push(`t${table}`)
     }
   }
-  if (merged.meta.length > 0) metaPart(schema, merged, parameter, parts)
-  if (merged.decided.size > 0) decidedPart(schema, merged, parameter, parts)
+  if (merged.meta.length > 0) parts.push(metaPart(schema, merged, parameter))
+  if (merged.decided.size > 0) parts.push(decidedPart(schema, merged, parameter))
   // Rare batches get no prepared statement. A batch is rare if it needs more than two inserts or deletes on tables of
   // slots, or if it changes the header of a slot without writing the entry.
   const name = `synod_write_${kinds.join('')}${merged.meta.length > 0 ? 'm' : ''}${merged.decided.size > 0 ? 'd' : ''}`
@@ -129,6 +123,7 @@ function statementText(parts: readonly string[]): string {
   return `with ${parts.join(',\n')}\nselect boot from fence`
 }
 
+/** Adds a value to the parameters of the statement, and returns the SQL expression that stands for it. */
 type Parameter = (value: unknown, type: string) => string
 
 /**
@@ -146,7 +141,13 @@ function fencePart(schema: string): string {
   returning boot)`
 }
 
-function slotPart(schema: string, table: number, slots: readonly MergedSlot[], parameter: Parameter, parts: string[]): string {
+/** Returns the SQL that writes whole slots, and an SQL expression that lists their keys. */
+function slotsSql(
+  schema: string,
+  table: number,
+  slots: readonly MergedSlot[],
+  parameter: Parameter,
+): { readonly sql: string; readonly keys: string } {
   const epochs = parameter(arrayLiteral(slots.map(({ epoch }) => epoch)), 'bigint[]')
   const indexes = parameter(arrayLiteral(slots.map(({ index }) => index)), 'bigint[]')
   const checksums = parameter(
@@ -160,12 +161,31 @@ function slotPart(schema: string, table: number, slots: readonly MergedSlot[], p
   const entries = parameter(arrayLiteral(slots.map(({ entry }) => entry.length)), 'integer[]')
   const sums = parameter(arrayLiteral(blocks.map(({ length }) => length)), 'integer[]')
   const blob = parameter(packed.bytes, 'bytea')
-  parts.push(`slot${table} as (insert into "${schema}".slots_${table} as former (${slotColumns})
+  const sql = `insert into "${schema}".slots_${table} as former (${slotColumns})
   select t.epoch, t.index, t.checksum, substring(${blob} from t.start for t.header), substring(${blob} from t.start + t.header for t.entry),
     substring(${blob} from t.start + t.header + t.entry for t.sums)
   from fence, unnest(${epochs}, ${indexes}, ${checksums}, ${starts}, ${headers}, ${entries}, ${sums}) as t (epoch, index, checksum, start, header, entry, sums)
-  ${replaceSlot})`)
-  return `unnest(${epochs}, ${indexes})`
+  ${replaceSlot}`
+  return { sql, keys: `unnest(${epochs}, ${indexes})` }
+}
+
+/** Returns the SQL that deletes the slots from `index` onwards, except for those whose keys `written` lists. */
+function truncationSql(
+  schema: string,
+  table: number,
+  { epoch, index }: Pick<MergedSlot, 'epoch' | 'index'>,
+  written: string | undefined,
+  parameter: Parameter,
+): string {
+  const from = parameter(index, 'bigint')
+  const unlessWritten =
+    written === undefined
+      ? ''
+      : ` and not exists (select from ${written} as kept (epoch, index) where kept.epoch = s.epoch and kept.index = s.index)`
+  // The condition is repeated with `+ 0`, because a damaged index may point to the wrong row (slot-reader.ts).
+  // Postgres cannot use the table's index for `s.index + 0`, so it has to check the row itself.
+  return `delete from "${schema}".slots_${table} s using fence
+    where s.epoch = ${parameter(epoch, 'bigint')} and s.index >= ${from} and s.index + 0 >= ${from}${unlessWritten}`
 }
 
 /**
@@ -173,22 +193,16 @@ function slotPart(schema: string, table: number, slots: readonly MergedSlot[], p
  * upsert, because a plain `update` would silently ignore a missing row. If the row is missing, the upsert tries to
  * insert a row without an entry, which makes the statement fail.
  */
-function headerPart(
-  schema: string,
-  table: number,
-  { epoch, index, header, entry }: MergedSlot,
-  parameter: Parameter,
-  parts: string[],
-): void {
+function headerSql(schema: string, table: number, { epoch, index, header, entry }: MergedSlot, parameter: Parameter): string {
   const [ofEpoch, at] = [parameter(epoch, 'bigint'), parameter(index, 'bigint')]
   const checksum = parameter(slotChecksum(epoch, index, header, entry), 'integer')
-  parts.push(`header${parts.length} as (insert into "${schema}".slots_${table} as former (epoch, index, checksum, header, entry)
+  return `insert into "${schema}".slots_${table} as former (epoch, index, checksum, header, entry)
   select ${ofEpoch}, ${at}, ${checksum}, ${parameter(header, 'bytea')},
     (select s.entry from "${schema}".slots_${table} s where s.epoch = ${ofEpoch} and s.index = ${at}) from fence
-  ${replaceHeader})`)
+  ${replaceHeader}`
 }
 
-function metaPart(schema: string, { meta }: Merged, parameter: Parameter, parts: string[]): void {
+function metaPart(schema: string, { meta }: Merged, parameter: Parameter): string {
   const packed = packRows(meta.map(({ value }) => [value]))
   const columns = [
     parameter(arrayLiteral(meta.map(({ epoch }) => epoch)), 'bigint[]'),
@@ -201,16 +215,16 @@ function metaPart(schema: string, { meta }: Merged, parameter: Parameter, parts:
     parameter(arrayLiteral(meta.map(({ value }) => value.length)), 'integer[]'),
   ]
   const blob = parameter(packed.bytes, 'bytea')
-  parts.push(`meta as (insert into "${schema}".meta (epoch, key, checksum, value)
+  return `meta as (insert into "${schema}".meta (epoch, key, checksum, value)
   select t.epoch, t.key, t.checksum, substring(${blob} from t.start for t.length)
   from fence, unnest(${columns.join(', ')}) as t (epoch, key, checksum, start, length)
-  on conflict (epoch, key) do update set checksum = excluded.checksum, value = excluded.value)`)
+  on conflict (epoch, key) do update set checksum = excluded.checksum, value = excluded.value)`
 }
 
-function decidedPart(schema: string, { decided }: Merged, parameter: Parameter, parts: string[]): void {
+function decidedPart(schema: string, { decided }: Merged, parameter: Parameter): string {
   const epochs = parameter(arrayLiteral([...decided.keys()]), 'bigint[]')
   const indexes = parameter(arrayLiteral([...decided.values()]), 'bigint[]')
-  parts.push(decidedText(schema, `select t.epoch, t.index from fence, unnest(${epochs}, ${indexes}) as t (epoch, index)`))
+  return decidedText(schema, `select t.epoch, t.index from fence, unnest(${epochs}, ${indexes}) as t (epoch, index)`)
 }
 
 function decidedText(schema: string, rows: string): string {
