@@ -38,7 +38,7 @@ import { beginOwned, setBackError } from './fence-row.ts'
 import { writeKept } from './write-kept.ts'
 
 /** The connection is replaced each time this many pieces have been added (see `#addPiece`). */
-const piecesAConnection = 64
+const piecesPerConnection = 64
 /**
  * The maximum number of bytes in a transaction that combines several writes. A larger write has a transaction of its
  * own.
@@ -207,10 +207,12 @@ export class FencedWriter {
 
   #execute(merged: Merged): Promise<void> {
     const statement = this.#statement(this.#sequence + 1, this.#options.rowCounter.encode(), merged)
-    return this.#retried((client, isNew) => (isNew ? this.#settle(client, statement) : this.#tryAtOnce(client, statement)))
+    return this.#retried((client, isNewConnection) =>
+      isNewConnection ? this.#executeUnlessDone(client, statement) : this.#executeDirectly(client, statement),
+    )
   }
 
-  async #tryAtOnce(client: ClientBase, statement: WriteStatement): Promise<void> {
+  async #executeDirectly(client: ClientBase, statement: WriteStatement): Promise<void> {
     try {
       const { rowCount } = await client.query(statement)
       if (rowCount === 1) return
@@ -229,8 +231,8 @@ export class FencedWriter {
   async #addPiece(epoch: Epoch, from: Index): Promise<void> {
     const { settings, boot, directory } = this.#options
     // Each piece has its own prepared statements, which last until the connection is closed. To free them, the
-    // connection is replaced after every `piecesAConnection` new pieces.
-    if (++this.#counters.pieces_added % piecesAConnection === 0) this.#cut()
+    // connection is replaced after every `piecesPerConnection` new pieces.
+    if (++this.#counters.pieces_added % piecesPerConnection === 0) this.#cut()
     await this.#retried(async (client) => directory.replace([], [await addPiece(client, settings.schema, boot, epoch, from)]))
   }
 
@@ -238,15 +240,15 @@ export class FencedWriter {
    * Calls `run`, and retries after transient errors for up to `reconnectTimeoutMs`. The connection is replaced after
    * every failure. `run` must detect whether an earlier attempt has already taken effect.
    */
-  #retried(run: (client: ClientBase, isNew: boolean) => Promise<void>): Promise<void> {
+  #retried(run: (client: ClientBase, isNewConnection: boolean) => Promise<void>): Promise<void> {
     const { settings } = this.#options
     const attempt = async (): Promise<void> => {
       if (this.commits.failure !== undefined) throw this.commits.failure
-      const isNew = this.#connection === undefined
+      const isNewConnection = this.#connection === undefined
       try {
         this.#connection ??= await connectForWriting(settings)
-        if (isNew) this.#counters.reconnects++
-        await run(this.#connection, isNew)
+        if (isNewConnection) this.#counters.reconnects++
+        await run(this.#connection, isNewConnection)
       } catch (error) {
         this.#cut()
         throw error
@@ -262,7 +264,7 @@ export class FencedWriter {
   }
 
   /** Finds out whether the statement was executed, and executes it if not. */
-  async #settle(client: ClientBase, statement: WriteStatement): Promise<void> {
+  async #executeUnlessDone(client: ClientBase, statement: WriteStatement): Promise<void> {
     const { boot, settings } = this.#options
     const found = await beginOwned(client, settings.schema, boot, 'update')
     // @fault unknown-commit-written-again

@@ -35,7 +35,7 @@ import { RowCounter } from './row-counts.ts'
 import { migrations } from './schema.ts'
 import { SlotRepairer } from './slot-repairer.ts'
 import { SlotReader } from './slot-reader.ts'
-import { foundStore, readFounding, readMeta, takeOver } from './store-records.ts'
+import { writeGenesis, readGenesisIfMigrated, readMeta, takeOver } from './store-records.ts'
 import { connectForWriting } from './write-connection.ts'
 
 /** The storage size is measured again once the last measurement is this old. */
@@ -87,7 +87,7 @@ class PostgresLogStore implements LogStore {
     this.#refuseClosed()
     try {
       const [{ pool }, { schema }] = [this.#reader, this.#settings]
-      return await firstUseOfSchema(pool, schema, refusal, () => readFounding(pool, schema))
+      return await firstUseOfSchema(pool, schema, refusal, () => readGenesisIfMigrated(pool, schema))
     } catch (error) {
       throw storeErrorOf(error)
     }
@@ -99,7 +99,7 @@ class PostgresLogStore implements LogStore {
       const connection = await connectForWriting(this.#settings, this.#warn)
       await connection.end()
       await this.#migrate()
-      await foundStore(this.#reader.pool, this.#settings.schema, genesis)
+      await writeGenesis(this.#reader.pool, this.#settings.schema, genesis)
     } catch (error) {
       throw storeErrorOf(error)
     }
@@ -188,9 +188,9 @@ class PostgresLogStore implements LogStore {
   }
 
   counters(): Readonly<Record<string, number>> {
-    if (this.#opened !== undefined && this.#closing === undefined && performance.now() - this.#storage.askedAt > storageBytesAgeMs)
-      void this.#measureStorage()
-    const space = this.#opened === undefined || this.#closing !== undefined ? undefined : this.#disk.space
+    const isOpen = this.#opened !== undefined && this.#closing === undefined
+    if (isOpen && performance.now() - this.#storage.askedAt > storageBytesAgeMs) void this.#measureStorage()
+    const space = isOpen ? this.#disk.space : undefined
     return {
       storage_bytes: this.#storage.bytes,
       ...(space && { disk_bytes: space.bytes, disk_free_bytes: space.freeBytes }),

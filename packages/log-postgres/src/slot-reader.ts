@@ -9,12 +9,11 @@
  * reuses the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not
  * notice.
  */
-import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
+import { applySessionSettings, arrayLiteral, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
 import { plainBytes, splitIntoBatches, type Bytes } from '@synod/codec'
 import { StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
 import { KeptSizeChecker, missingSlice, missingSlot, reclaimedError } from '@synod/log/store-parts'
 import type pg from 'pg'
-import { arrayLiteral } from '@synod/postgres-schema'
 import { blockBytes, blockChecksums, slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { isSlotDamage, isRetryable, isTableGone, storeErrorOf } from './postgres-failure.ts'

@@ -20,7 +20,7 @@ const durableCommit = `select set_config('synchronous_commit', 'on', true), set_
 type Queryable = Pick<ClientBase, 'query'>
 
 /** Writes the genesis record into an empty store. */
-export async function foundStore(pool: Pool, schema: string, genesis: Genesis): Promise<void> {
+export async function writeGenesis(pool: Pool, schema: string, genesis: Genesis): Promise<void> {
   await inTransaction(pool, async (client) => {
     await client.query(durableCommit)
     const fence = await readFence(client, schema, 'update')
@@ -85,7 +85,7 @@ export async function takeOver(
 }
 
 /** Reads the genesis record. Returns undefined if there is none, or if the tables do not exist yet. */
-export async function readFounding(client: Queryable, schema: string): Promise<Genesis | undefined> {
+export async function readGenesisIfMigrated(client: Queryable, schema: string): Promise<Genesis | undefined> {
   const { rows } = await client.query<{ is_there: boolean }>('select to_regclass($1) is not null as is_there', [`"${schema}".genesis`])
   return rows[0]?.is_there === true ? readGenesis(client, schema) : undefined
 }
