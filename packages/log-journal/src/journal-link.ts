@@ -3,7 +3,7 @@
  * that was copied into the store. Both are written in the same transaction as that record's contents. If the link does
  * not match the journal's files, then the store or the journal has lost data, or has been replaced by an older copy.
  */
-import { ByteReader, ByteWriter, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
+import { type Bytes, decode, encode, hex, record, u53 } from '@synod/codec'
 import type { StoreOperation } from '@synod/log'
 
 /** The metadata key under which the link is stored, in epoch 0. It is hidden from users of the store. */
@@ -16,15 +16,13 @@ export interface JournalLink {
   readonly sequence: number
 }
 
-export function linkOperation({ journal, sequence }: JournalLink): StoreOperation {
-  const value = new ByteWriter(24).raw(hexToBytes(journal)).u53(sequence).finish()
-  return { op: 'meta', epoch: 0, key: linkKey, value }
+const linkShape = record<JournalLink>({ journal: hex(16), sequence: u53 })
+
+export function linkOperation(link: JournalLink): StoreOperation {
+  return { op: 'meta', epoch: 0, key: linkKey, value: encode(linkShape, link) }
 }
 
 /** Throws a MalformedError if the bytes are invalid. */
 export function decodeLink(value: Bytes): JournalLink {
-  const reader = new ByteReader(value)
-  const link = { journal: bytesToHex(reader.raw(16)), sequence: reader.u53() }
-  reader.end()
-  return link
+  return decode(linkShape, value)
 }

@@ -11,7 +11,7 @@
 import { closeSync, constants, fdatasync, openSync, write } from 'node:fs'
 import { promisify } from 'node:util'
 import { crc32 } from 'node:zlib'
-import { ByteReader, ByteWriter, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
+import { ByteWriter, type Bytes, decode, encode, hex, record, u53 } from '@synod/codec'
 
 export interface SegmentHeader {
   /** The name of the journal: 32 hexadecimal digits. */
@@ -31,6 +31,7 @@ export interface SegmentFile {
 
 export const headerBytes = 64
 const magic = 0x53_4a_53_32 // "SJS2"
+const headerShape = record<SegmentHeader>({ journal: hex(16), boot: u53, number: u53, startsAfter: u53, bytes: u53 })
 const writeFrom = promisify(write)
 const sync = promisify(fdatasync)
 
@@ -55,8 +56,8 @@ export function openSegment(path: string): SegmentFile {
   }
 }
 
-export function encodeHeader({ journal, boot, number, startsAfter, bytes }: SegmentHeader): Bytes {
-  const body = new ByteWriter(headerBytes).raw(hexToBytes(journal)).u53(boot).u53(number).u53(startsAfter).u53(bytes).finish()
+export function encodeHeader(fields: SegmentHeader): Bytes {
+  const body = encode(headerShape, fields)
   const header = new Uint8Array(headerBytes)
   header.set(new ByteWriter(headerBytes).u32(magic).u32(crc32(body)).raw(body).finish())
   return header
@@ -67,14 +68,7 @@ export function decodeHeader(segment: Buffer): SegmentHeader | undefined {
   if (segment.length < headerBytes) return undefined
   const body = segment.subarray(8, 56)
   if (segment.readUInt32BE(0) !== magic || crc32(body) !== segment.readUInt32BE(4)) return undefined
-  const reader = new ByteReader(body)
-  return {
-    journal: bytesToHex(reader.raw(16)),
-    boot: reader.u53(),
-    number: reader.u53(),
-    startsAfter: reader.u53(),
-    bytes: reader.u53(),
-  }
+  return decode(headerShape, body)
 }
 
 /** Returns the initial value for the checksums of this segment's records. */
