@@ -10,11 +10,11 @@ import { closeSync, constants, fsyncSync, openSync, readdirSync, renameSync, rmS
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readFully, syncFolder, temporaryEnding } from '@synod/durable-files'
+import { readAt, readFully, syncFolder, temporaryEnding } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
 import { endBytes } from './journal-record.ts'
-import { hasRecords, readSegmentHeader, type FoundSegment } from './recover-journal.ts'
-import { encodeHeader, headerBytes, openSegment, saltOf, type SegmentFile, type SegmentHeader } from './segment-file.ts'
+import { hasRecords, type FoundSegment } from './recover-journal.ts'
+import { decodeHeader, encodeHeader, headerBytes, openSegment, saltOf, type SegmentFile, type SegmentHeader } from './segment-file.ts'
 
 /** A segment that is open for writing. */
 export interface OpenSegment {
@@ -153,11 +153,13 @@ export function hasJournalRecords(folder: string): boolean {
   }
 }
 
+/** Returns the segments in the order in which they were begun. Leaves out files whose header is damaged. */
 export function segmentsIn(folder: string): readonly FoundSegment[] {
-  return filesIn(folder, '.segment').flatMap((path) => {
-    const header = readSegmentHeader(path)
+  const segments = filesIn(folder, '.segment').flatMap((path) => {
+    const header = decodeHeader(readAt(path, 0, headerBytes))
     return header === undefined ? [] : [{ path, header }]
   })
+  return segments.toSorted((one, other) => one.header.boot - other.header.boot || one.header.number - other.header.number)
 }
 
 function filesIn(folder: string, ending: string): string[] {

@@ -69,7 +69,7 @@ export class JournalWriter {
     let record = encodeRecord({ sequence, operations }, this.#segment.salt)
     try {
       if (this.#at + record.length + endBytes > this.#segment.bytes) {
-        await this.#turn(record.length)
+        await this.#rotate(record.length)
         record = encodeRecord({ sequence, operations }, this.#segment.salt)
       }
       await this.#segment.file.write(record, this.#at)
@@ -110,7 +110,8 @@ export class JournalWriter {
     }
   }
 
-  async #turn(recordBytes: number): Promise<void> {
+  /** Ends the current segment, and continues in one that has room for a record of this size. */
+  async #rotate(recordBytes: number): Promise<void> {
     const { file, path, salt } = this.#segment
     this.#demand = 'now'
     // If preparing the next segment failed, try again. The failure may have happened hours ago, so its cause, such as a

@@ -4,18 +4,13 @@
  * record is written only after the previous one is durable.
  */
 import { readFileSync, statSync } from 'node:fs'
-import { readAt } from '@synod/durable-files'
 import { isEndAt, nextRecord, recordAt, type FoundRecord } from './journal-record.ts'
-import { decodeHeader, headerBytes, saltOf, type SegmentHeader } from './segment-file.ts'
+import { headerBytes, saltOf, type SegmentHeader } from './segment-file.ts'
 
+/** A segment in the folder. Every list of these is in the order in which the segments were begun. */
 export interface FoundSegment {
   readonly path: string
   readonly header: SegmentHeader
-}
-
-/** Returns the header of a segment, or undefined if the file is not a segment or its header is damaged. */
-export function readSegmentHeader(path: string): SegmentHeader | undefined {
-  return decodeHeader(readAt(path, 0, headerBytes))
 }
 
 export function hasRecords(segment: FoundSegment): boolean {
@@ -34,16 +29,14 @@ export function* journalRecords(
   segments: readonly FoundSegment[],
   known: number,
 ): Iterable<FoundRecord & { readonly segment: SegmentHeader }> {
-  const all = ordered(segments)
-  const first = all.findLastIndex((segment) => (firstRecord(segment) ?? Infinity) <= known + 1)
+  const first = segments.findLastIndex((segment) => (firstRecord(segment) ?? Infinity) <= known + 1)
   let last = 0
-  for (const { path, header } of all.slice(Math.max(0, first))) {
-    const successor = Math.min(
-      Infinity,
-      ...segments.filter((other) => other.header.boot > header.boot).map((other) => other.header.startsAfter),
-    )
+  for (const { path, header } of segments.slice(Math.max(0, first))) {
+    // A record is void if a later boot began without it.
+    const laterBoots = segments.filter((other) => other.header.boot > header.boot)
+    const lastValid = Math.min(...laterBoots.map((other) => other.header.startsAfter))
     for (const record of recordsIn(readFileSync(path), saltOf(header))) {
-      if (record.sequence > successor) break
+      if (record.sequence > lastValid) break
       if (record.sequence <= last) continue
       last = record.sequence
       yield { ...record, segment: header }
@@ -58,14 +51,14 @@ export function* journalRecords(
  * not ready yet, there is no gap. In that case, the end mark in segment 4 reveals the loss.
  */
 export function isEndLost(segments: readonly FoundSegment[], last: SegmentHeader | undefined): boolean {
-  const boot = ordered(segments).at(-1)?.header.boot
+  const boot = segments.at(-1)?.header.boot
   const lastNumber = last?.boot === boot ? (last?.number ?? 0) : 0
-  const behind = ordered(segments).filter(({ header }) => header.boot === boot && header.number >= lastNumber)
-  const next = behind.find(({ header }) => header.number > lastNumber)
-  const final = behind.at(-1)
+  const fromLast = segments.filter(({ header }) => header.boot === boot && header.number >= lastNumber)
+  const next = fromLast.find(({ header }) => header.number > lastNumber)
+  const final = fromLast.at(-1)
   return (
     (next !== undefined && next.header.number > lastNumber + 1) ||
-    behind.some(({ path, header }) => statSync(path).size < header.bytes) ||
+    fromLast.some(({ path, header }) => statSync(path).size < header.bytes) ||
     (final !== undefined && hasSuccessor(final))
   )
 }
@@ -81,10 +74,6 @@ function hasSuccessor({ path, header }: FoundSegment): boolean {
 
 export function lastBoot(segments: readonly FoundSegment[]): number {
   return Math.max(0, ...segments.map(({ header }) => header.boot))
-}
-
-export function ordered(segments: readonly FoundSegment[]): readonly FoundSegment[] {
-  return segments.toSorted((one, other) => one.header.boot - other.header.boot || one.header.number - other.header.number)
 }
 
 /** Returns the sequence number of the first intact record in a segment. */

@@ -5,7 +5,7 @@
  */
 import type { LogStore, Recovered, StoreOperation } from '@synod/log'
 import { decodeLink, linkKey, linkOperation, type JournalLink } from './journal-link.ts'
-import { hasRecords, isEndLost, journalRecords, ordered, type FoundSegment } from './recover-journal.ts'
+import { hasRecords, isEndLost, journalRecords, type FoundSegment } from './recover-journal.ts'
 import { RecoveredState } from './recovered-state.ts'
 import type { SegmentHeader } from './segment-file.ts'
 import { copyBytesMax } from './unsaved-operations.ts'
@@ -35,7 +35,7 @@ export async function replayJournal(store: LogStore, opened: Recovered, segments
   const replay = new Replay(store, state, link)
   // Check whether a later boot has replaced this journal with a new one. The files of the replaced journal may still
   // exist, because they have not been released yet.
-  const { boot } = ordered(own).at(-1)!.header
+  const { boot } = own.at(-1)!.header
   const isReplaced = segments.some((segment) => segment.header.boot > boot && hasRecords(segment))
   const why = (await replay.run(own)) ?? (isReplaced ? unknownJournal : undefined)
   return { recovered: state.recovered(why), link: why === undefined ? replay.link : undefined }
@@ -74,7 +74,7 @@ class Replay {
   async #replay(segments: readonly FoundSegment[]): Promise<string | undefined> {
     // Each boot continues after the last record of the previous boot. Every segment header contains the number of that
     // record, even if the segment has no records yet.
-    let last = ordered(segments).at(-1)!.header.startsAfter
+    let last = segments.at(-1)!.header.startsAfter
     let lastSegment: SegmentHeader | undefined
     for (const { sequence, operations, segment } of journalRecords(segments, this.#reached)) {
       last = Math.max(last, sequence)
