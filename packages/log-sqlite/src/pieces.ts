@@ -47,6 +47,10 @@ export class Pieces {
     return row === undefined || from > to ? Infinity : Math.max(row.first, from)
   }
 
+  isReclaimed(epoch: Epoch, index: Index): boolean {
+    return this.firstReclaimed(epoch, index, index) === index
+  }
+
   reclaimedThrough(epoch: Epoch): Index {
     return this.#last(epoch, 'kept IS NOT NULL')
   }

@@ -74,15 +74,15 @@ class SqliteLogStore implements LogStore {
   }
 
   async genesis(): Promise<Genesis | undefined> {
-    return this.#attempt((file) => file.genesis())
+    return this.#withFile((file) => file.genesis())
   }
 
   async writeGenesis(genesis: Genesis): Promise<void> {
-    this.#attempt((file) => file.transaction(() => file.writeGenesis(genesis)))
+    this.#withFile((file) => file.transaction(() => file.writeGenesis(genesis)))
   }
 
   async open(self: NodeId, cluster?: string, usedBoot = 0): Promise<Recovered> {
-    return this.#attempt((file) => {
+    return this.#withFile((file) => {
       if (this.#opened !== undefined) throw new StoreError('fenced', 'this store is already open: create another one')
       const recovered = file.transaction(() => file.takeOver(self, cluster, usedBoot))
       this.#opened = { file, boot: recovered.boot, checker: new StoreOperationChecker(recovered.epochs) }
@@ -96,11 +96,11 @@ class SqliteLogStore implements LogStore {
   }
 
   read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
-    return readInBatches(from, to, (next) => this.#ask((file) => file.slots(epoch, next, to, readBatchBytesMax)))
+    return readInBatches(from, to, (next) => this.#read((file) => file.slots(epoch, next, to, readBatchBytesMax)))
   }
 
   async slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]> {
-    return this.#ask((file) => {
+    return this.#read((file) => {
       // Requests for parts of one slot usually follow each other, so the last slot is remembered.
       let last: { readonly epoch: Epoch; readonly index: Index; readonly parts: KeptEntry['parts'] } | undefined
       return requests.map((request) => {
@@ -108,14 +108,14 @@ class SqliteLogStore implements LogStore {
         if (last?.epoch !== epoch || last.index !== index) last = { epoch, index, parts: partsOf(file, epoch, index) }
         const bytes = rangeOf(last.parts, offset, length)
         if (bytes !== undefined) return bytes
-        if (file.pieces.firstReclaimed(epoch, index, index) === index) return undefined
+        if (file.pieces.isReclaimed(epoch, index)) return undefined
         throw missingSlice(request)
       })
     })
   }
 
   pieces(epoch: Epoch, through: Index): readonly Piece[] {
-    return this.#ask((file) => file.pieces.through(epoch, through))
+    return this.#read((file) => file.pieces.through(epoch, through))
   }
 
   async reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void> {
@@ -135,7 +135,7 @@ class SqliteLogStore implements LogStore {
   }
 
   async meta(epoch: Epoch): Promise<ReadonlyMap<string, Bytes>> {
-    return this.#ask((file) => file.meta(epoch))
+    return this.#read((file) => file.meta(epoch))
   }
 
   async *readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
@@ -143,10 +143,10 @@ class SqliteLogStore implements LogStore {
     // Read the sizes of all pieces in one synchronous step, so that no reclaim can change the pieces in between.
     await Promise.all(
       pieces.map((piece) =>
-        this.#keptSizes.check(epoch, piece, from, () => this.#ask((file) => file.keptBytes(epoch, piece.from, piece.to))),
+        this.#keptSizes.check(epoch, piece, from, () => this.#read((file) => file.keptBytes(epoch, piece.from, piece.to))),
       ),
     )
-    yield* readInBatches(from, to, (next) => this.#ask((file) => file.kept(epoch, next, to, readBatchBytesMax)))
+    yield* readInBatches(from, to, (next) => this.#read((file) => file.kept(epoch, next, to, readBatchBytesMax)))
   }
 
   async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
@@ -199,35 +199,40 @@ class SqliteLogStore implements LogStore {
         opened.file.tallyVotes(() => work(opened))
       })
     } catch (error) {
-      throw this.#explained(error)
+      throw this.#storeErrorOf(error)
     }
   }
 
-  /** Calls `question` with the file if the store is open. Otherwise throws a StoreError. */
-  #ask<T>(question: (file: LogFile) => T): T {
+  /** Calls `read` with the file if the store is open. Otherwise throws a StoreError. */
+  #read<T>(read: (file: LogFile) => T): T {
     this.#usable()
-    return this.#attempt(question)
+    return this.#withFile(read)
   }
 
-  #attempt<T>(work: (file: LogFile) => T): T {
-    if (this.#closing !== undefined) throw new StoreError('closed', 'the store is closed: open another one on the same file')
+  /** Calls `work` with the file, which is opened on first use. The store itself need not be open. */
+  #withFile<T>(work: (file: LogFile) => T): T {
+    this.#refuseClosed()
     try {
       this.#file ??= new LogFile(this.#options.file, this.#options.pieceBytes ?? 8 * 1024 * 1024)
       return work(this.#file)
     } catch (error) {
-      throw this.#explained(error)
+      throw this.#storeErrorOf(error)
     }
   }
 
-  #usable(): Opened {
+  #refuseClosed(): void {
     if (this.#closing !== undefined) throw new StoreError('closed', 'the store is closed: open another one on the same file')
+  }
+
+  #usable(): Opened {
+    this.#refuseClosed()
     if (this.#commits.failure !== undefined) throw this.#commits.failure
     if (this.#opened === undefined) throw new StoreError('closed', 'the store is not open yet')
     return this.#opened
   }
 
   /** Converts an error from SQLite into a StoreError. */
-  #explained(error: unknown): unknown {
+  #storeErrorOf(error: unknown): unknown {
     if (!(error instanceof Error)) return error
     const { file } = this.#options
     const detail = `${file}: ${error.message}`
@@ -248,7 +253,7 @@ class SqliteLogStore implements LogStore {
  * were kept.
  */
 function partsOf(file: LogFile, epoch: Epoch, index: Index): KeptEntry['parts'] {
-  if (file.pieces.firstReclaimed(epoch, index, index) === index) return file.kept(epoch, index, index, Infinity)[0]?.parts ?? []
+  if (file.pieces.isReclaimed(epoch, index)) return file.kept(epoch, index, index, Infinity)[0]?.parts ?? []
   return file.slots(epoch, index, index, Infinity).map(({ entry }) => ({ offset: 0, bytes: entry }))
 }
 
@@ -257,7 +262,7 @@ function cut(file: LogFile, epoch: Epoch, index: Index, wanted: KeptSlot['parts'
   return wanted.map(({ offset, length, bytes: given }) => {
     const bytes = given ?? rangeOf(stored, offset, length)
     if (bytes !== undefined) return { offset, bytes }
-    const isMissing = stored.length === 0 && file.pieces.firstReclaimed(epoch, index, index) !== index
+    const isMissing = stored.length === 0 && !file.pieces.isReclaimed(epoch, index)
     throw isMissing ? missingSlot(epoch, index) : reclaimedError(epoch, index)
   })
 }
