@@ -24,7 +24,15 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import { DiskSpace, GroupCommit, missingSlice, payloadBytes, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
+import {
+  DiskSpace,
+  GroupCommit,
+  missingSlice,
+  payloadBytes,
+  readInBatches,
+  StoreOperationChecker,
+  type IndexRange,
+} from '@synod/log/store-parts'
 import { makeFolder } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
 import { JournalFolder, segmentsIn } from './journal-folder.ts'
@@ -206,7 +214,7 @@ class JournaledLogStore implements LogStore {
     yield* this.#inner.readKept(epoch, from, to)
   }
 
-  async writeKept(epoch: Epoch, { from, to }: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
+  async writeKept(epoch: Epoch, { from, to }: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
     this.#usable().checker.beginKept(epoch, { from, to }, entries)
     await this.#copyAll()
     await this.#inner.writeKept(epoch, { from, to }, entries)

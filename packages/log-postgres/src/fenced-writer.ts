@@ -21,8 +21,8 @@
  * crash, it flushes what it has recovered before it accepts connections. But a synchronous standby may not have the
  * write yet (see `beginOwned`).
  */
-import { StoreError, type Epoch, type Index, type KeptEntry, type Piece, type StoreCommit, type StoreOperation } from '@synod/log'
-import { GroupCommit } from '@synod/log/store-parts'
+import { StoreError, type Epoch, type Index, type KeptEntry, type StoreCommit, type StoreOperation } from '@synod/log'
+import { GroupCommit, type IndexRange } from '@synod/log/store-parts'
 import { retry, type PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { mergeOperations, operationBytes, type Merged } from './operation-merge.ts'
@@ -105,7 +105,7 @@ export class FencedWriter {
    * Adds slots that a peer has reclaimed (write-kept.ts). If that fails, the store fails too, because the slots may or
    * may not have been added. The outcome is known only when the store is next opened.
    */
-  writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
+  writeKept(epoch: Epoch, range: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
     return this.commits.alone(async () => {
       // Read `decidedThrough` once, before the first attempt, because an attempt raises it even if the commit fails.
       const decided = this.#options.rowCounter.decidedThrough(epoch)

@@ -23,7 +23,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import { DiskSpace, readInBatches, StoreOperationChecker } from '@synod/log/store-parts'
+import { DiskSpace, readInBatches, StoreOperationChecker, type IndexRange } from '@synod/log/store-parts'
 import { firstUseOfSchema, migrate } from '@synod/postgres-schema'
 import { FencedWriter } from './fenced-writer.ts'
 import { PieceDirectory } from './piece-directory.ts'
@@ -163,7 +163,7 @@ class PostgresLogStore implements LogStore {
     })
   }
 
-  async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
+  async writeKept(epoch: Epoch, range: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
     const { writer, checker } = this.#usable()
     checker.beginKept(epoch, range, entries)
     await writer.writeKept(epoch, range, entries)

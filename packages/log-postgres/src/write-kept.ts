@@ -5,14 +5,13 @@
  * any later accepted slots. Each call is one transaction, on the connection of the store's writer. Nothing else is
  * written at the same time.
  */
-import type { Epoch, Index, KeptEntry, Piece } from '@synod/log'
+import type { Epoch, Index, KeptEntry } from '@synod/log'
 import type { ClientBase } from 'pg'
 import type { OwnedStore } from './fenced-writer.ts'
 import type { KnownPiece, PieceRow } from './piece-directory.ts'
 import { createKeptTable, createSlotsTable, insertParts, readCheckedPieces, replacePieces, slotColumns } from './piece-tables.ts'
 import { beginOwned } from './fence-row.ts'
-
-type Range = Pick<Piece, 'from' | 'to'>
+import type { IndexRange } from '@synod/log/store-parts'
 
 /**
  * Adds the reclaimed slots, unless an earlier attempt has added them. `decided` is the last decided index before the
@@ -23,7 +22,7 @@ export async function writeKept(
   { settings, boot, directory, rowCounter }: OwnedStore,
   epoch: Epoch,
   decided: Index,
-  range: Range,
+  range: IndexRange,
   entries: readonly KeptEntry[],
 ): Promise<void> {
   const { schema } = settings
@@ -99,7 +98,7 @@ async function moveAbove(
   schema: string,
   pieces: readonly KnownPiece[],
   lastFree: KnownPiece | undefined,
-  { from, to }: Range,
+  { from, to }: IndexRange,
 ): Promise<number> {
   const table = lastFree?.slots ?? (await createSlotsTable(client, schema))
   if (lastFree !== undefined) await client.query(`delete from "${schema}".slots_${table} where index <= $1::bigint`, [to])

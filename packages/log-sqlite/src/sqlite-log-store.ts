@@ -32,6 +32,7 @@ import {
   readInBatches,
   reclaimedError,
   StoreOperationChecker,
+  type IndexRange,
 } from '@synod/log/store-parts'
 import { LogFile } from './log-file.ts'
 
@@ -149,7 +150,7 @@ class SqliteLogStore implements LogStore {
     yield* readInBatches(from, to, (next) => this.#read((file) => file.kept(epoch, next, to, readBatchBytesMax)))
   }
 
-  async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
+  async writeKept(epoch: Epoch, range: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
     this.#usable().checker.beginKept(epoch, range, entries)
     await this.#alone(({ file }) => {
       file.pieces.add(epoch, range, file.decided(epoch), sizeOf(entries))

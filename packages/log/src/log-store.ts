@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { recogniseByName, type Bytes, type NodeId } from '@synod/codec'
 import type { Genesis } from './members/configuration.ts'
-import type { Epoch, Index } from './slot.ts'
+import type { Epoch, Index, IndexRange } from './slot.ts'
 
 export type StoreOperation =
   /**
@@ -55,10 +55,7 @@ export interface Slice {
  * A range of slots whose space is freed together. The pieces of an epoch are adjacent, and the first one begins at
  * index 1.
  */
-export interface Piece {
-  /** `from` and `to` are both inclusive. */
-  readonly from: Index
-  readonly to: Index
+export interface Piece extends IndexRange {
   /** How many bytes were kept when the piece was reclaimed. Absent if the piece has not been reclaimed. */
   readonly keptBytes?: number
 }
@@ -157,7 +154,7 @@ export interface LogStore {
    * unless `from` is above `decidedThrough` and the entries are in the range. Throws a StoreError in the same cases as
    * `write`.
    */
-  writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void>
+  writeKept(epoch: Epoch, range: IndexRange, entries: readonly KeptEntry[]): Promise<void>
   /**
    * Replaces damaged or missing decided slots with copies from a peer. The same damage may have made other slots
    * unreadable too, for example those on the same page of the disk. After this call, those other slots count as

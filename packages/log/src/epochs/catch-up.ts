@@ -17,8 +17,8 @@ import { pause, type Scheduler } from '@synod/scheduler'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import { answerMs, type AnswerTimeout } from '../peers/log-exchange.ts'
-import type { Index } from '../slot.ts'
-import type { EntriesAnswer, IndexRange } from './decided-entries.ts'
+import type { Index, IndexRange } from '../slot.ts'
+import type { EntriesAnswer } from './decided-entries.ts'
 
 interface CatchUpOptions {
   readonly peers: () => readonly NodeId[]

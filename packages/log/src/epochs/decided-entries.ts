@@ -9,7 +9,7 @@ import { isReclaimed, type LogStore } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import { fixed } from '../shapes.ts'
-import type { Epoch, Index, Slot } from '../slot.ts'
+import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
 
 /**
  * A chunk ends once it reaches this size, so its last entry may exceed the limit. Chunks are small, because heartbeats
@@ -51,12 +51,6 @@ export interface RequestedEpoch {
  * two may be on different branches of the log. So the peer sends only entries that were decided before the forced end.
  */
 export const noNextEpoch = firstEpochHash
-
-/** A range of entries of one epoch. Both ends are inclusive. */
-export interface IndexRange {
-  readonly from: Index
-  readonly to: Index
-}
 
 export const indexRangeShape = record<IndexRange>({ from: u53, to: u53 })
 

@@ -21,7 +21,7 @@ import {
 } from '@synod/codec'
 import { configurationShape, type Configuration } from '../members/configuration.ts'
 import { fixed } from '../shapes.ts'
-import type { Epoch, Index, Slot } from '../slot.ts'
+import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
 import { takenVotesShape, type TakenVotes } from '../forced-end/taken-votes.ts'
 
 export interface EpochRecord {
@@ -39,6 +39,12 @@ export interface EpochRecord {
    * normally.
    */
   readonly taken?: TakenVotes
+}
+
+/** A range of slots within one epoch. The slot of an entry is `base` plus its index. */
+export interface EpochRange extends IndexRange {
+  readonly epoch: Epoch
+  readonly base: Slot
 }
 
 export const epochHashBytes = 8
@@ -194,7 +200,7 @@ export class EpochChain {
   /**
    * Yields the slots from `from` to `to`, both inclusive, as one range of indexes for each epoch, in ascending order.
    */
-  *ranges(from: Slot, to: Slot): Iterable<{ readonly epoch: Epoch; readonly base: Slot; readonly from: Index; readonly to: Index }> {
+  *ranges(from: Slot, to: Slot): Iterable<EpochRange> {
     for (const { base, configuration } of this.#records) {
       const end = Math.min(to, this.endOf(configuration.epoch) ?? to)
       if (end > base && from <= end) yield { epoch: configuration.epoch, base, from: Math.max(from, base + 1) - base, to: end - base }

@@ -14,14 +14,7 @@
 import { bytesEqual, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { CatchUp } from './catch-up.ts'
-import {
-  encodeEntriesQuestion,
-  entriesAnswerCodec,
-  noNextEpoch,
-  type EntriesAnswer,
-  type IndexRange,
-  type RequestedEpoch,
-} from './decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec, noNextEpoch, type EntriesAnswer, type RequestedEpoch } from './decided-entries.ts'
 import type { EpochRecord } from './epoch-chain.ts'
 import { askAboutEpoch } from './other-epochs.ts'
 import { markDiverged } from '../history/divergence.ts'
@@ -29,7 +22,7 @@ import { isReclaimed, readSlot, type LogStore } from '../log-store.ts'
 import type { AnswerTimeout, LogExchange } from '../peers/log-exchange.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
-import type { Index, Slot } from '../slot.ts'
+import type { Index, IndexRange, Slot } from '../slot.ts'
 
 interface FollowedLogletOptions extends Omit<RequestedEpoch, 'nextEpochHash'> {
   readonly base: Slot

@@ -16,7 +16,7 @@ import {
   type StoreOperation,
 } from '../log-store.ts'
 import { MemoryPieces } from './memory-pieces.ts'
-import type { Epoch, Index } from '../slot.ts'
+import type { Epoch, Index, IndexRange } from '../slot.ts'
 import { checkKept } from '../store/store-operation-checker.ts'
 
 interface EpochRecords {
@@ -203,7 +203,7 @@ export class MemoryDisk {
   }
 
   /** Like `LogStore.writeKept`, but synchronous. The caller has checked the arguments. */
-  writeKept(boot: number, epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): void {
+  writeKept(boot: number, epoch: Epoch, range: IndexRange, entries: readonly KeptEntry[]): void {
     this.#refuseUnwritable(boot)
     const records = this.#epoch(epoch)
     const { pieces } = records

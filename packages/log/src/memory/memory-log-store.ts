@@ -18,7 +18,7 @@ import {
   type StoreOperation,
 } from '../log-store.ts'
 import { MemoryDisk } from './memory-disk.ts'
-import type { Epoch, Index } from '../slot.ts'
+import type { Epoch, Index, IndexRange } from '../slot.ts'
 import { readInBatches } from '../store/read-in-batches.ts'
 import { StoreOperationChecker } from '../store/store-operation-checker.ts'
 
@@ -136,7 +136,7 @@ class MemoryLogStore implements LogStore {
     )
   }
 
-  async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
+  async writeKept(epoch: Epoch, range: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
     const { boot, checker } = this.#usable()
     checker.beginKept(epoch, range, entries)
     await new Promise<void>((resolve) => this.#defer(resolve))

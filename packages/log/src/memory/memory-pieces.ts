@@ -1,6 +1,6 @@
 import { firstWhere } from '@synod/codec'
 import type { KeptEntry, Piece } from '../log-store.ts'
-import type { Index } from '../slot.ts'
+import type { Index, IndexRange } from '../slot.ts'
 
 type KeptParts = KeptEntry['parts']
 
@@ -83,7 +83,7 @@ export class MemoryPieces {
    * Adds slots that a peer has reclaimed. These slots come right after the decided slots. They either form a new
    * reclaimed piece or extend the previous one. Later slots go into a new piece.
    */
-  add({ from, to }: Pick<Piece, 'from' | 'to'>, decided: Index, kept: Map<Index, KeptParts>): void {
+  add({ from, to }: IndexRange, decided: Index, kept: Map<Index, KeptParts>): void {
     // Replace any pieces that begin after the decided index. They contain only slots that were accepted but not yet
     // decided.
     const free = this.#pieces.findIndex((piece) => piece.from > decided)

@@ -6,7 +6,7 @@ import { JobQueue } from '@synod/scheduler'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, isReclaimed, pieceAt, readSlot, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
-import type { Epoch, Index, Slot } from '../slot.ts'
+import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
 import type { DamagedPart, DamageRecord } from './damage-record.ts'
 import type { FetchedSlots, SlotSource } from './slot-source.ts'
 
@@ -211,6 +211,6 @@ function keptPart(epoch: Epoch, piece: Piece): DamagedPart {
   return { name: `a kept part of ${describeRange(epoch, piece)}`, epoch, index: piece.from }
 }
 
-function describeRange(epoch: Epoch, { from, to }: Pick<Piece, 'from' | 'to'>): string {
+function describeRange(epoch: Epoch, { from, to }: IndexRange): string {
   return `slots ${from} to ${to} of epoch ${epoch}`
 }

@@ -21,7 +21,7 @@ import {
   type StoreOperation,
 } from '../log-store.ts'
 import type { SlicesOptions } from '../ordered-log.ts'
-import type { Epoch, Index, Slot } from '../slot.ts'
+import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
 import { DamageRecord } from './damage-record.ts'
 import { readThrough, Repairer } from './repairer.ts'
 import type { SlotSource } from './slot-source.ts'
@@ -211,7 +211,7 @@ export class RepairingLogStore implements LogStore {
     }
   }
 
-  async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
+  async writeKept(epoch: Epoch, range: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
     await this.#store.writeKept(epoch, range, entries)
     this.#onDecided(epoch, range.to)
   }

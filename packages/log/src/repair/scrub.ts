@@ -5,14 +5,12 @@
  */
 import { ByteReader, ByteWriter } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import type { EpochChain } from '../epochs/epoch-chain.ts'
+import type { EpochChain, EpochRange } from '../epochs/epoch-chain.ts'
 import { pieceAt, StoreError, type LogStore, type Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { repeat } from '../waiting.ts'
 import { IrreparableError } from './repairer.ts'
-
-type SlotRange = ReturnType<EpochChain['ranges']> extends Iterable<infer Range> ? Range : never
 
 interface ScrubOptions {
   readonly store: LogStore
@@ -130,7 +128,7 @@ export class Scrub {
   }
 
   /** Rereads a range of slots. Resolves with the number of bytes read. */
-  async #readAgain({ epoch, base, from, to }: SlotRange): Promise<number> {
+  async #readAgain({ epoch, base, from, to }: EpochRange): Promise<number> {
     const { store, applied } = this.#options
     const piece = pieceAt(store, epoch, from)
     let bytes = 0

@@ -4,14 +4,11 @@
  */
 import { bytes, list, MalformedError, messages, record, u53, type Bytes } from '@synod/codec'
 import type { KeptEntry, StoredSlot } from '../log-store.ts'
-import type { Epoch, Index } from '../slot.ts'
+import type { Epoch, IndexRange } from '../slot.ts'
 import { checkKeptEntries } from '../store/store-operation-checker.ts'
 
-export interface PageRange {
+export interface PageRange extends IndexRange {
   readonly epoch: Epoch
-  /** `from` and `to` are both inclusive. */
-  readonly from: Index
-  readonly to: Index
 }
 
 export type LogPage =

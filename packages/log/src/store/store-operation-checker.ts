@@ -1,5 +1,5 @@
 import type { KeptEntry, KeptSlot, Piece, RecoveredEpoch, StoredSlot, StoreOperation } from '../log-store.ts'
-import type { Epoch, Index } from '../slot.ts'
+import type { Epoch, Index, IndexRange } from '../slot.ts'
 
 /**
  * Validates a batch of operations before any of them is written, and refuses impossible ones. Every LogStore uses this
@@ -32,7 +32,7 @@ export class StoreOperationChecker {
    * Throws a RangeError unless these are valid arguments for `writeKept`. After this call, the range counts as decided
    * and reclaimed.
    */
-  beginKept(epoch: Epoch, { from, to }: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): void {
+  beginKept(epoch: Epoch, { from, to }: IndexRange, entries: readonly KeptEntry[]): void {
     const decided = this.#decided.get(epoch) ?? 0
     if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to) || from <= decided || to < from)
       throw new RangeError(
@@ -94,7 +94,7 @@ function wholeNumber(operation: StoreOperation, name: string, value: number, min
  * and within the piece. Throws a RangeError that names the first mistake. `last` is what the call for the previous
  * batch returned, or 0 for the first batch.
  */
-export function checkKept({ from, to }: Pick<Piece, 'from' | 'to'>, batch: readonly KeptSlot[], last: Index): Index {
+export function checkKept({ from, to }: IndexRange, batch: readonly KeptSlot[], last: Index): Index {
   let before = last
   for (const { index, parts } of batch) {
     if (!Number.isSafeInteger(index) || index < from || index > to || index <= before)
@@ -111,7 +111,7 @@ export function checkKept({ from, to }: Pick<Piece, 'from' | 'to'>, batch: reado
 }
 
 /** Applies the checks of `checkKept` to all entries of a range. */
-export function checkKeptEntries(range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): void {
+export function checkKeptEntries(range: IndexRange, entries: readonly KeptEntry[]): void {
   const slots = entries.map(({ index, parts }) => ({ index, parts: parts.map(({ offset, bytes }) => ({ offset, length: bytes.length })) }))
   checkKept(range, slots, 0)
 }
