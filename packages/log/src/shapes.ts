@@ -26,3 +26,19 @@ export function map<K, V>(key: Shape<K>, value: Shape<V>, entryBytesMin: number)
     read: (reader) => new Map(entries.read(reader).map((entry) => [entry.key, entry.value])),
   }
 }
+
+/** The shape of a SHA-256 hash. */
+export const sha256Shape = fixed(32)
+
+/** Puts a byte with the format's version before a shape. `read` throws the error from `refusal` for another version. */
+export function versioned<T>(version: number, shape: Shape<T>, refusal: (found: number) => Error): Shape<T> {
+  return {
+    ...shape,
+    write: (writer, value) => shape.write(writer.u8(version), value),
+    read(reader) {
+      const found = reader.u8()
+      if (found !== version) throw refusal(found)
+      return shape.read(reader)
+    },
+  }
+}

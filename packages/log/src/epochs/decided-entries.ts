@@ -4,11 +4,10 @@
  */
 import { bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, type Codec, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { epochHashBytes, firstEpochHash, type EpochChain } from './epoch-chain.ts'
+import { epochHashShape, firstEpochHash, type EpochChain } from './epoch-chain.ts'
 import { isReclaimed, type LogStore } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { answerMs } from '../peers/log-exchange.ts'
-import { fixed } from '../shapes.ts'
 import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
 
 /**
@@ -56,8 +55,8 @@ export const indexRangeShape = record<IndexRange>({ from: u53, to: u53 })
 
 const questionShape = record<RequestedEpoch & IndexRange>({
   epoch: u53,
-  epochHash: fixed(epochHashBytes),
-  nextEpochHash: optional(fixed(epochHashBytes)),
+  epochHash: epochHashShape,
+  nextEpochHash: optional(epochHashShape),
   from: u53,
   to: u53,
 })

@@ -6,21 +6,9 @@
  * If the chain in a store shows an epoch as sealed, that store also contains every slot of the epoch.
  */
 import { hash } from 'node:crypto'
-import {
-  ByteReader,
-  ByteWriter,
-  bytesEqual,
-  list,
-  MalformedError,
-  optional,
-  record,
-  u53,
-  type Bytes,
-  type NodeId,
-  encode,
-} from '@synod/codec'
+import { bytesEqual, list, MalformedError, optional, record, u53, type Bytes, type NodeId, encode, decode } from '@synod/codec'
 import { configurationShape, type Configuration } from '../members/configuration.ts'
-import { fixed } from '../shapes.ts'
+import { fixed, versioned } from '../shapes.ts'
 import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
 import { takenVotesShape, type TakenVotes } from '../forced-end/taken-votes.ts'
 
@@ -48,18 +36,23 @@ export interface EpochRange extends IndexRange {
 }
 
 export const epochHashBytes = 8
+export const epochHashShape = fixed(epochHashBytes)
 
 /** The hash of the first epoch. */
 export const firstEpochHash: Bytes = new Uint8Array(epochHashBytes)
 
 export const epochRecordShape = record<EpochRecord>({
   base: u53,
-  hash: fixed(epochHashBytes),
+  hash: epochHashShape,
   configuration: configurationShape,
   taken: optional(takenVotesShape),
 })
-const recordsShape = list(epochRecordShape, 64)
 const version = 1
+const recordsShape = versioned(
+  version,
+  list(epochRecordShape, 64),
+  (found) => new MalformedError(`the chain of epochs has version ${found}, but this build only knows version ${version}`),
+)
 
 export class EpochChain {
   readonly #records: readonly EpochRecord[]
@@ -74,12 +67,7 @@ export class EpochChain {
 
   /** Throws a MalformedError if the bytes are invalid. */
   static decode(bytes: Bytes): EpochChain {
-    const reader = new ByteReader(bytes)
-    const format = reader.u8()
-    if (format !== version)
-      throw new MalformedError(`the chain of epochs has version ${format}, but this build only knows version ${version}`)
-    const records = recordsShape.read(reader)
-    reader.end()
+    const records = decode(recordsShape, bytes)
     const isValid = records.every(({ base, configuration }, at) => {
       const before = records[at - 1]
       if (before === undefined) return base === 0
@@ -94,9 +82,7 @@ export class EpochChain {
   }
 
   encode(): Bytes {
-    const writer = new ByteWriter(512).u8(version)
-    recordsShape.write(writer, this.#records)
-    return writer.finish()
+    return encode(recordsShape, this.#records)
   }
 
   get current(): EpochRecord {

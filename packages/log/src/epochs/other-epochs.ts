@@ -12,10 +12,9 @@
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { RequestedEpoch } from './decided-entries.ts'
-import { epochHashBytes, epochRecordShape, type EpochRecord } from './epoch-chain.ts'
+import { epochHashShape, epochRecordShape, type EpochRecord } from './epoch-chain.ts'
 import { StoreError } from '../log-store.ts'
 import type { AnswerTimeout, LogExchange } from '../peers/log-exchange.ts'
-import { fixed } from '../shapes.ts'
 import type { Epoch } from '../slot.ts'
 import type { TakenVotes } from '../forced-end/taken-votes.ts'
 import type { NodeParts } from '../log-parts.ts'
@@ -85,7 +84,7 @@ const lateMs = 15_000
 const splitAskMs = 1000
 const splitSilentMs = 5000
 
-const questionShape = record<{ readonly epoch: Epoch; readonly epochHash: Bytes }>({ epoch: u53, epochHash: fixed(epochHashBytes) })
+const questionShape = record<{ readonly epoch: Epoch; readonly epochHash: Bytes }>({ epoch: u53, epochHash: epochHashShape })
 const answerShape = record<Answer>({
   isOnOtherBranch: bool,
   isAvailable: bool,

@@ -4,7 +4,7 @@
  * acknowledge an entry that is missing from the new epoch. Such a voter does not enter the new epoch.
  */
 import { record, u53, type Bytes, type NodeId } from '@synod/codec'
-import { fixed, map, text } from '../shapes.ts'
+import { map, sha256Shape, text } from '../shapes.ts'
 import type { Index } from '../slot.ts'
 
 export interface TakenVotes {
@@ -13,4 +13,4 @@ export interface TakenVotes {
   readonly digests: ReadonlyMap<NodeId, Bytes>
 }
 
-export const takenVotesShape = record<TakenVotes>({ from: u53, digests: map(text, fixed(32), 36) })
+export const takenVotesShape = record<TakenVotes>({ from: u53, digests: map(text, sha256Shape, 36) })

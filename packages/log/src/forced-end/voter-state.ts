@@ -4,9 +4,8 @@
  */
 import { hash } from 'node:crypto'
 import { bool, bytes, list, record, u53, type Bytes, type NodeId, hex } from '@synod/codec'
-import { chainStart } from '../history/chain-hash.ts'
 import type { LogStore } from '../log-store.ts'
-import { fixed } from '../shapes.ts'
+import { sha256Shape } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import type { StoredHeader, SurvivorRules } from './survivors.ts'
 
@@ -25,7 +24,7 @@ export const voterStateShape = record<VoterState>({
   incarnation: hex(16),
   isAvailable: bool,
   applied: u53,
-  hash: fixed(chainStart.length),
+  hash: sha256Shape,
   stored: list(record<StoredHeader>({ index: u53, header: bytes }), 12),
 })
 

@@ -17,12 +17,12 @@
 import { bool, bytesEqual, bytesToHex, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { chainStart, nextHash } from './chain-hash.ts'
 import { markDiverged } from './divergence.ts'
-import { epochHashBytes } from '../epochs/epoch-chain.ts'
+import { epochHashShape } from '../epochs/epoch-chain.ts'
 import { storedEpoch } from '../epochs/recover-epoch.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import { LogError } from '../ordered-log.ts'
 import type { NodeStart } from '../peers/peer-network.ts'
-import { fixed } from '../shapes.ts'
+import { fixed, sha256Shape } from '../shapes.ts'
 import type { Slot } from '../slot.ts'
 import { beginIncarnation, nextIncarnation } from '../members/incarnation.ts'
 import type { LogParts } from '../log-parts.ts'
@@ -93,8 +93,8 @@ const tailSlots = 8
  */
 const unflushedSlotsMax = 16_384
 
-const claimFields = { epochHash: fixed(epochHashBytes), slot: u53, hash: fixed(chainStart.length) }
-const questionShape = record<Question>({ ...claimFields, tail: fixed(chainStart.length) })
+const claimFields = { epochHash: epochHashShape, slot: u53, hash: sha256Shape }
+const questionShape = record<Question>({ ...claimFields, tail: sha256Shape })
 const nodeStartShape = record<NodeStart>({ incarnation: fixed(16), boot: u53, nonce: u53 })
 const answerShape = record<Answer>({ ...claimFields, seen: nodeStartShape, isSame: optional(bool) })
 

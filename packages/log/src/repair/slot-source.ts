@@ -4,11 +4,10 @@
  */
 import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { encodeEntriesQuestion, entriesAnswerCodec, noNextEpoch, type EntriesAnswer } from '../epochs/decided-entries.ts'
-import { epochHashBytes, type EpochChain } from '../epochs/epoch-chain.ts'
+import { epochHashShape, type EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, type KeptSlot, type Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
-import { fixed } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { decodeLogPage, encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
 import { logPages, type ReadableStore } from '../snapshot/log-pages.ts'
@@ -32,7 +31,7 @@ const cooldownMs = 1_000
 
 const keptShape = record<{ readonly epoch: Epoch; readonly epochHash: Bytes; readonly from: Index; readonly to: Index }>({
   epoch: u53,
-  epochHash: fixed(epochHashBytes),
+  epochHash: epochHashShape,
   from: u53,
   to: u53,
 })

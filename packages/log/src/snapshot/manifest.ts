@@ -4,15 +4,14 @@
  * has about 70 bytes per page, which is 70 MB for a log of a terabyte.
  */
 import { hash } from 'node:crypto'
-import { bytes, ByteReader, ByteWriter, bytesEqual, bytesToHex, list, MalformedError, record, u53, type Bytes, hex } from '@synod/codec'
+import { bytes, bytesEqual, bytesToHex, list, MalformedError, record, u53, type Bytes, hex, decode, encode } from '@synod/codec'
 import { EpochChain } from '../epochs/epoch-chain.ts'
 import { chainKey } from '../store/log-values.ts'
-import { fixed, map, text } from '../shapes.ts'
+import { map, sha256Shape, text, versioned } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
 const version = 1
-const hashBytes = 32
 
 /** The slots of one epoch, from index 1 to `through`. */
 export interface ManifestEpoch {
@@ -75,12 +74,12 @@ export function nameOf(manifest: Bytes): string {
   return bytesToHex(digestOf(manifest).sha256)
 }
 
-const digestFields = { size: u53, sha256: fixed(hashBytes) }
+const digestFields = { size: u53, sha256: sha256Shape }
 
-const manifestShape = record<Manifest>({
+const contentShape = record<Manifest>({
   logIdentity: hex(16),
   slot: u53,
-  saved: record<Manifest['saved']>({ slot: u53, hash: fixed(hashBytes) }),
+  saved: record<Manifest['saved']>({ slot: u53, hash: sha256Shape }),
   meta: map(text, bytes, 8),
   epochs: list(record<ManifestEpoch>({ epoch: u53, through: u53, wholeFrom: u53 }), 24),
   header: bytes,
@@ -88,10 +87,18 @@ const manifestShape = record<Manifest>({
   machinePages: list(record<PageDigest>(digestFields), 40),
 })
 
+const manifestShape = versioned(
+  version,
+  contentShape,
+  (found) =>
+    new SnapshotError(
+      'unknown_version',
+      `the snapshot has version ${found}, but this build only knows version ${version}: run the same build on both nodes`,
+    ),
+)
+
 export function encodeManifest(manifest: Manifest): Bytes {
-  const writer = new ByteWriter(4096 + manifestShape.size!(manifest)).u8(version)
-  manifestShape.write(writer, manifest)
-  return writer.finish()
+  return encode(manifestShape, manifest)
 }
 
 /**
@@ -100,15 +107,7 @@ export function encodeManifest(manifest: Manifest): Bytes {
  * cover all slots of every epoch.
  */
 export function decodeManifest(encoded: Bytes): Manifest {
-  const reader = new ByteReader(encoded)
-  const form = reader.u8()
-  if (form !== version)
-    throw new SnapshotError(
-      'unknown_version',
-      `the snapshot has version ${form}, but this build only knows version ${version}: run the same build on both nodes`,
-    )
-  const manifest = manifestShape.read(reader)
-  reader.end()
+  const manifest = decode(manifestShape, encoded)
   checkCoverage(manifest)
   return manifest
 }
