@@ -30,7 +30,7 @@ import { VirtualLog } from './virtual-log.ts'
  */
 export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<OrderedLog<O>> {
   const options = completeOptions(given)
-  const { self, machine } = options
+  const { self, machine, keepsHistory = false } = options
   if (options.keptSlotsMin !== undefined && machine.snapshots === undefined)
     throw new RangeError(
       'keptSlotsMin needs a state machine that supports snapshots: without them, no new node could join once old slots are gone',
@@ -45,15 +45,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     return placeholder
   }
   const voters = savedChain(found)?.current.configuration.voters ?? []
-  const { genesis, setBack } = await currentIncarnation(
-    self,
-    options.store,
-    founding,
-    found,
-    () => nextIncarnation(self, founding.incarnation, boot, options.nonce),
-    options.keepsHistory === true ? trustedIncarnation(founding, voters) : undefined,
-  )
-  const diverged = await divergence(options.store, found, options.keepsHistory === true)
+  const trusted = keepsHistory ? trustedIncarnation(founding, voters) : undefined
+  const { genesis, setBack } = await currentIncarnation(options.store, founding, found, options.nonce, trusted)
+  const diverged = await divergence(options.store, found, keepsHistory)
   const peers = openLogPeers(options, logIdentity(genesis.configuration), genesis.incarnation, boot)
   answerJoin(peers.exchange, genesis, knownFormats(machine), () => 0)
   answerPrepare(peers.exchange, options.loadLoglet, self, genesis.incarnation)
@@ -90,7 +84,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     // @fault set-back-store-votes-opening
     if (why !== undefined) {
       await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
-      const advice = options.keepsHistory === true ? historyAdvice(reclaimed) : 'start it again, and it will catch up with the other nodes'
+      const advice = keepsHistory ? historyAdvice(reclaimed) : 'start it again, and it will catch up with the other nodes'
       throw new LogError('restart', `the store of ${self} was set back (${why}): ${advice}`)
     }
     const log = new VirtualLog({ ...options, store }, peers, { genesis, recovered, chain, state, setBack, diverged })

@@ -17,13 +17,13 @@ export function markDiverged(store: LogStore, what: string): Promise<void> {
 }
 
 /**
- * Returns the reason why this node must not take part in the cluster, or undefined if it may. `isSettled` means that an
- * operator has confirmed the history of this node.
+ * Returns the reason why this node must not take part in the cluster, or undefined if it may. `keepsHistory` means that
+ * an operator has confirmed the history of this node.
  */
-export async function divergence(store: LogStore, recovered: Recovered, isSettled: boolean): Promise<string | undefined> {
+export async function divergence(store: LogStore, recovered: Recovered, keepsHistory: boolean): Promise<string | undefined> {
   const saved = logValue(recovered, divergedKey)
   if (saved === undefined) return undefined
-  if (isSettled) {
+  if (keepsHistory) {
     await markDiverged(store, '')
     return undefined
   }

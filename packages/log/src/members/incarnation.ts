@@ -30,19 +30,18 @@ const incarnationKey = 'life'
 const savedShape = record<{ readonly incarnation: string; readonly why: string }>({ incarnation: hex(16), why: text })
 
 /**
- * Resolves with the current incarnation once it is durable. A store that was set back begins a new incarnation, which
- * `draw` generates. However, if an operator has vouched for the store (the option `keepsHistory`), the store continues
- * in the incarnation `trusted`.
+ * Resolves with the current incarnation once it is durable. A store that was set back begins a new incarnation.
+ * However, if an operator has vouched for the store (the option `keepsHistory`), the store continues in the incarnation
+ * `trusted`.
  */
 export async function currentIncarnation(
-  self: NodeId,
   store: LogStore,
   genesis: Genesis,
   recovered: Recovered,
-  draw: () => string,
+  nonce: number,
   trusted: string | undefined,
 ): Promise<CurrentIncarnation> {
-  const { setBack } = recovered
+  const { boot, setBack } = recovered
   const saved = logValue(recovered, incarnationKey)
   if (trusted !== undefined && (setBack !== undefined || saved !== undefined)) {
     if (trusted === genesis.incarnation) await writeLogValue(store, incarnationKey, new Uint8Array(0))
@@ -51,9 +50,9 @@ export async function currentIncarnation(
   }
   // @fault set-back-store-votes-incarnation
   if (setBack !== undefined) {
-    const incarnation = draw()
+    const incarnation = nextIncarnation(genesis.node, genesis.incarnation, boot, nonce)
     await beginIncarnation(store, incarnation, setBack)
-    return { genesis: { ...genesis, node: self, incarnation }, setBack }
+    return { genesis: { ...genesis, incarnation }, setBack }
   }
   if (saved === undefined) return { genesis }
   const { incarnation, why } = decode(savedShape, saved)
