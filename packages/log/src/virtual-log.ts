@@ -316,7 +316,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       watchMissingSlots({
         ...parts,
         peers: () => this.#sources(),
-        progress: () => ({ applied: this.#epochs.filled ?? state.slot, decided: this.status().decided }),
+        progress: () => ({ applied: this.#epochs.fetchedThrough ?? state.slot, decided: this.status().decided }),
         onMissing: () => void this.#needSnapshot(`all peers have reclaimed the entries that ${self} needs next`).then(onFailure, onFailure),
       }),
     )
@@ -330,7 +330,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   #answerPeers(genesis: Genesis): void {
     const { store } = this.#options
     const { exchange, known, chain, state, scheduler, diverged } = this.#parts
-    answerJoin(exchange, genesis, known, () => this.#epochs.filled ?? state.slot)
+    answerJoin(exchange, genesis, known, () => this.#epochs.fetchedThrough ?? state.slot)
     // A node that has diverged may have applied wrong entries, so it does not serve entries to its peers.
     if (diverged !== undefined) return
     exchange.answer('entries', (_, question) =>
@@ -357,9 +357,9 @@ export class VirtualLog<O> implements OrderedLog<O> {
     // contain different entries from those that the machine has applied.
     // @fault slot-read-before-it-is-fetched
     if (isFollowed) this.#readableThrough = saved
-    const filled = await this.#epochs.fetchMissingTail(saved, flushed)
-    if (filled === undefined) return
-    const replayed = filled < flushed ? 'otherLog' : await this.#applier.replay()
+    const reached = await this.#epochs.fetchMissingTail(saved, flushed)
+    if (reached === undefined) return
+    const replayed = reached < flushed ? 'otherLog' : await this.#applier.replay()
     if (replayed === 'setBack' && !isFollowed)
       return this.#histories.onSetBack(`the read side has applied the end of an epoch that the log still continues`)
     if (replayed !== 'matching') {

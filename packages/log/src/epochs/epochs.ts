@@ -74,7 +74,7 @@ export class Epochs {
    */
   #provenEnd: { readonly seal: SealProof; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
-  #filled: Slot | undefined
+  #fetchedThrough: Slot | undefined
   #closed = false
 
   constructor(options: EpochsOptions, chain: EpochChain) {
@@ -83,7 +83,7 @@ export class Epochs {
     this.#others = new OtherEpochs({
       ...options,
       part: () => ({ hasVote: this.#running?.isFollowed === false, isAvailable: this.#running?.loglet.status().available === true }),
-      isTakenOver: (taken) => this.#isTakenOver(this.running, taken),
+      coversOwnVotes: (taken) => this.#coversOwnVotes(this.running, taken),
       onOver: (peer, seal) => {
         this.#provenEnd = { peer, seal }
         // Closing the loglet ends this node's part in the epoch. The generator `decided()` then fetches the remaining
@@ -104,8 +104,8 @@ export class Epochs {
   }
 
   /** The last slot that `fetchMissingTail` has fetched. Undefined if `fetchMissingTail` is not fetching. */
-  get filled(): Slot | undefined {
-    return this.#filled
+  get fetchedThrough(): Slot | undefined {
+    return this.#fetchedThrough
   }
 
   get running(): RunningEpoch {
@@ -162,13 +162,13 @@ export class Epochs {
     // from another log.
     const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
     if (isDone(stored)) return stored
-    let filled = (this.#filled = stored)
+    let reached = (this.#fetchedThrough = stored)
     for await (const batch of this.decided(stored + 1)) {
-      filled = this.#filled = batch.at(-1)!.slot
-      if (isDone(filled)) break
+      reached = this.#fetchedThrough = batch.at(-1)!.slot
+      if (isDone(reached)) break
     }
-    this.#filled = undefined
-    return isDone(filled) ? filled : undefined
+    this.#fetchedThrough = undefined
+    return isDone(reached) ? reached : undefined
   }
 
   /** Reads the slots from `from` to `to`, both inclusive, from this node's own store. */
@@ -197,14 +197,14 @@ export class Epochs {
       const { epoch } = record.configuration
       for await (const batch of loglet.decided(next - base)) {
         // @fault last-seal-counts
-        const seal = batch.findIndex(({ entry }) => this.#successorIn(entry) !== undefined)
+        const seal = batch.findIndex(({ entry }) => this.#endingSeal(entry) !== undefined)
         const slots = (seal < 0 ? batch : batch.slice(0, /* @fault sealed-epoch-goes-on */ seal + 1)).map(({ index, entry }) => ({
           slot: base + index,
           entry,
         }))
         // Fetched slots are written together with their seal, for the same reason as in `#sealByForce`.
         const fetched = isFollowed ? batch.map((slot): StoreOperation => ({ op: 'slot', epoch, ...slot })) : []
-        if (seal >= 0) await this.#seal(base + batch[seal]!.index, this.#successorIn(batch[seal]!.entry)!, fetched)
+        if (seal >= 0) await this.#seal(base + batch[seal]!.index, this.#endingSeal(batch[seal]!.entry)!, fetched)
         else if (isFollowed) await this.#options.store.write([...fetched, { op: 'decidedThrough', epoch, index: batch.at(-1)!.index }])
         next += slots.length
         yield slots
@@ -239,7 +239,7 @@ export class Epochs {
   }
 
   /** Returns the seal if this entry ends the current epoch. Specified: Epochs.tla, End. */
-  #successorIn(entry: Bytes): Seal | undefined {
+  #endingSeal(entry: Bytes): Seal | undefined {
     if (!isSeal(entry)) return undefined
     const decoded = decodeEntry(entry)
     return decoded.kind === 'seal' && this.#chain.leadsTo(decoded.next) ? decoded : undefined
@@ -249,7 +249,7 @@ export class Epochs {
   async #sealStored(from: Slot, to: Slot): Promise<Slot | undefined> {
     for await (const batch of this.stored(from, to))
       for (const { slot, entry } of batch) {
-        const seal = this.#successorIn(entry)
+        const seal = this.#endingSeal(entry)
         if (seal === undefined) continue
         await this.#seal(slot, seal)
         return slot
@@ -278,7 +278,7 @@ export class Epochs {
   async #sealByForce({ base, configuration }: EpochRecord, next: Configuration, { slots, taken }: SurvivingLog): Promise<void> {
     const { self } = this.#options
     const { epoch } = configuration
-    if (!(await this.#isTakenOver(this.running, taken)))
+    if (!(await this.#coversOwnVotes(this.running, taken)))
       throw new LogError('restart', `${self} voted while it was ending epoch ${epoch} by force: it will restart, and the epoch continues`)
     const index = (slots.at(-1)?.slot ?? base + taken.from - 1) + 1 - base
     const seal: Seal = { kind: 'seal', next, taken }
@@ -290,7 +290,7 @@ export class Epochs {
   }
 
   /** Whether all of this node's votes were taken into account when the epoch was ended by force (taken-votes.ts). */
-  async #isTakenOver({ record, survivors }: RunningEpoch, { from, digests }: TakenVotes): Promise<boolean> {
+  async #coversOwnVotes({ record, survivors }: RunningEpoch, { from, digests }: TakenVotes): Promise<boolean> {
     const { self, store } = this.#options
     const { epoch, voters } = record.configuration
     const digest = digests.get(self)
@@ -309,7 +309,7 @@ export class Epochs {
     await loglet.close()
     const taken = isFollowed || record !== this.#chain.current ? undefined : this.#provenEnd?.seal.next.taken
     // @fault serving-quorum-follows-a-forced-end-shown
-    if (taken !== undefined && !(await this.#isTakenOver(this.running, taken)))
+    if (taken !== undefined && !(await this.#coversOwnVotes(this.running, taken)))
       throw new LogError(
         'restart',
         `${this.#options.self} has voted since epoch ${record.configuration.epoch} was ended by force: it will restart, and stay in that epoch`,

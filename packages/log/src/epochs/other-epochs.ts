@@ -31,7 +31,7 @@ interface OtherEpochsOptions extends NodeParts {
    * Whether the forced end of the epoch took all of this node's votes into account (taken-votes.ts). False if this node
    * was left out, or if it has voted again since.
    */
-  readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
+  readonly coversOwnVotes: (taken: TakenVotes) => Promise<boolean>
   /** Called when a member in a later epoch has proved that this node's current epoch has ended. */
   readonly onOver: (peer: NodeId, seal: SealProof) => void
   readonly onSplit: () => void
@@ -153,7 +153,7 @@ export class OtherEpochs {
   }
 
   async #askForSeal(peer: NodeId): Promise<void> {
-    const { chain, exchange, network, accepts, isTakenOver, onOver } = this.#options
+    const { chain, exchange, network, accepts, coversOwnVotes, onOver } = this.#options
     const { current } = chain()
     this.#asked.add(peer)
     let isWaiting = true
@@ -173,7 +173,7 @@ export class OtherEpochs {
       isOver =
         next !== undefined &&
         chain().leadsTo(next.configuration) &&
-        /* @fault serving-quorum-follows-a-forced-end-asked */ (next.taken === undefined || (await isTakenOver(next.taken)))
+        /* @fault serving-quorum-follows-a-forced-end-asked */ (next.taken === undefined || (await coversOwnVotes(next.taken)))
     } catch (error) {
       // Ignore store errors. If the store has failed for good, its next write reports the error. If not, this node asks
       // again later.

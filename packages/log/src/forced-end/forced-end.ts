@@ -24,7 +24,7 @@ export interface ForcedEndOptions extends LogParts {
   /** Whether the log has been closed or has failed. If so, waiting for the next epoch is pointless. */
   readonly hasEnded: () => boolean
   /** Ensures that an epoch with this configuration can be opened. `to` is present if the protocol changes. */
-  readonly provide: (next: Configuration, to: WantedProtocol | undefined) => Promise<void>
+  readonly prepareEpoch: (next: Configuration, to: WantedProtocol | undefined) => Promise<void>
 }
 
 type ForceChange = Extract<Change, { kind: 'force' }>
@@ -107,13 +107,13 @@ export class ForcedEnd {
   }
 
   async #endByForce(without: readonly NodeId[], to: WantedProtocol | undefined): Promise<void> {
-    const { self, store, exchange, epochs, scheduler, hasEnded, provide } = this.#options
+    const { self, store, exchange, epochs, scheduler, hasEnded, prepareEpoch } = this.#options
     const { record, loglet, survivors: rules } = epochs.running
     const { configuration, base } = record
     if (rules === undefined) throw new LogError('refused', `${self} has no vote: send this to a member that has one`)
     const left = configuration.voters.filter(({ node }) => !without.includes(node))
     const next = { ...withProtocol(configuration, to ?? configuration), epoch: configuration.epoch + 1, voters: left, firstLeader: self }
-    await provide(next, to)
+    await prepareEpoch(next, to)
     const from = this.#options.state.slot - base
     if (from < 0) throw new LogError('unavailable', `${self} is still applying entries from before epoch ${configuration.epoch}: try again`)
     const states = new Map(

@@ -50,7 +50,7 @@ interface Question extends Claim {
 interface Member {
   readonly nodeStart: NodeStart | undefined
   /** True if the member has answered, and no difference between its history and this node's has been found. */
-  hasAnswered: boolean
+  isAccepted: boolean
   /** Whether the operator has been told that the member's history differs. */
   isReported: boolean
   askedAt: number
@@ -114,7 +114,7 @@ export class HistoryComparison {
       if (this.#isReplaying()) return undefined
       const question = decode(questionShape, body)
       const member = this.#member(from)
-      if (!member.hasAnswered) this.#askSoon(from)
+      if (!member.isAccepted) this.#askSoon(from)
       const isSame = await this.#judge(question)
       if (isSame !== undefined) this.#onCompared(member, isSame, question.slot)
       const seen = options.network.latestStart(from)
@@ -126,7 +126,7 @@ export class HistoryComparison {
   begin(): void {
     this.#hasBegun = true
     this.#firstContacts = 0
-    this.#later(0)
+    this.#compareAfter(0)
   }
 
   /**
@@ -135,7 +135,7 @@ export class HistoryComparison {
    */
   accepts(peer: NodeId, nodeStart?: NodeStart): boolean {
     const member = this.#member(peer)
-    if (member.hasAnswered && (nodeStart === undefined || isSameStart(member.nodeStart, nodeStart))) return true
+    if (member.isAccepted && (nodeStart === undefined || isSameStart(member.nodeStart, nodeStart))) return true
     this.#askSoon(peer)
     return false
   }
@@ -147,7 +147,7 @@ export class HistoryComparison {
 
   /** Asks a node about its history now. Resolves with true if the node answers, and no difference has been found. */
   async agrees(peer: NodeId): Promise<boolean> {
-    return (await this.#ask(peer))?.hasAnswered === true
+    return (await this.#ask(peer))?.isAccepted === true
   }
 
   /** Begins a new incarnation, and requests a restart. `evidence` says what shows that the disk is an older copy. */
@@ -173,7 +173,7 @@ export class HistoryComparison {
     if (!this.#hasBegun) return true
     // If this node takes no part in its epoch, comparisons do not wait for the slots that are missing from its store.
     // The node fetches those slots from its peers, and may have to compare histories with the peers first.
-    if (epochs.running.isFollowed) return state.slot < flushed && epochs.filled === undefined
+    if (epochs.running.isFollowed) return state.slot < flushed && epochs.fetchedThrough === undefined
     // Look up the current epoch on every call. An epoch's decided slots may include a seal with void entries after it.
     // Those entries are never applied, so once the epoch has ended, this node must stop waiting for them.
     const { base, configuration } = epochs.chain.current
@@ -181,7 +181,7 @@ export class HistoryComparison {
     return state.slot < Math.max(flushed, Math.min(decided, flushed + unflushedSlotsMax))
   }
 
-  #later(ms: number): void {
+  #compareAfter(ms: number): void {
     this.#cancel()
     if (this.#closed) return
     const { scheduler } = this.#options
@@ -204,9 +204,9 @@ export class HistoryComparison {
     // store or be removed.
     if (differing === undefined) this.#isUndecided = false
     else if (!this.#closed) await this.#onDifference(differing, members)
-    const awaitsFirstContact = members.some(({ hasAnswered }) => !hasAnswered) && ++this.#firstContacts < firstContactsMax
+    const awaitsFirstContact = members.some(({ isAccepted }) => !isAccepted) && ++this.#firstContacts < firstContactsMax
     const isOpen = this.#isUndecided || members.some(({ claim }) => claim !== undefined)
-    this.#later(awaitsFirstContact ? firstContactPauseMs : isOpen ? shortPauseMs : pauseMs)
+    this.#compareAfter(awaitsFirstContact ? firstContactPauseMs : isOpen ? shortPauseMs : pauseMs)
   }
 
   /**
@@ -219,7 +219,7 @@ export class HistoryComparison {
     if (known !== undefined && (nodeStart === undefined || isSameStart(known.nodeStart, nodeStart))) return known
     const member: Member = {
       nodeStart,
-      hasAnswered: false,
+      isAccepted: false,
       isReported: false,
       askedAt: -Infinity,
       isSame: undefined,
@@ -270,7 +270,7 @@ export class HistoryComparison {
     const member = this.#member(peer)
     if (answered.isSame !== undefined) this.#onCompared(member, answered.isSame, claim.slot)
     this.#onClaim(member, answered)
-    member.hasAnswered = member.isSame !== false
+    member.isAccepted = member.isSame !== false
     return member
   }
 
@@ -297,9 +297,9 @@ export class HistoryComparison {
     if (isSame) member.sameThrough = Math.max(member.sameThrough, slot)
     else member.differsAt = Math.min(member.differsAt, slot, this.#options.state.slot)
     if (isSame || before === false) return
-    member.hasAnswered = false
+    member.isAccepted = false
     // Ask the other members soon, to find out which history is right.
-    this.#later(shortPauseMs)
+    this.#compareAfter(shortPauseMs)
   }
 
   /**

@@ -21,7 +21,7 @@ import { until } from '../waiting.ts'
 /** The highest epoch number that changes may reach. This is enough for a change every minute for almost a year. */
 const epochsMax = 524_288
 
-type ReconfigurationOptions = Omit<ForcedEndOptions, 'provide'> & AdmissionOptions
+type ReconfigurationOptions = Omit<ForcedEndOptions, 'prepareEpoch'> & AdmissionOptions
 
 const pauseMs = 50
 
@@ -31,7 +31,7 @@ export class Reconfiguration {
 
   constructor(options: ReconfigurationOptions) {
     this.#options = options
-    this.#forcedEnd = new ForcedEnd({ ...options, provide: (next, to) => this.#provide(next, to) })
+    this.#forcedEnd = new ForcedEnd({ ...options, prepareEpoch: (next, to) => this.#prepareEpoch(next, to) })
     // Answer only while this node is serving, so that an operator can still roll back an upgraded node that fails to
     // start serving. The answer allows the cluster to raise its formats for good, and after that, the previous build
     // can no longer run.
@@ -152,7 +152,7 @@ export class Reconfiguration {
     const { loglet } = epochs.running
     if (next.epoch > epochsMax)
       throw new LogError('refused', `this cluster has reached the limit of ${epochsMax} epochs: copy its events to a new cluster`)
-    await this.#provide(next, change.kind === 'switch' ? change : undefined)
+    await this.#prepareEpoch(next, change.kind === 'switch' ? change : undefined)
     const leader = loglet.status().leader ?? this.#options.self
     const firstLeader = next.voters.some(({ node }) => node === leader) ? leader : next.voters[0]!.node
     const outcome = await loglet.offer(encodeEntry({ kind: 'seal', next: { ...next, firstLeader } }))
@@ -171,7 +171,7 @@ export class Reconfiguration {
    * succeed before the seal is offered: if the current epoch ended and no node could open the next one, the log would
    * be stuck.
    */
-  async #provide(next: Configuration, to: WantedProtocol | undefined): Promise<void> {
+  async #prepareEpoch(next: Configuration, to: WantedProtocol | undefined): Promise<void> {
     // Check that the configuration can be decoded. Every node would halt at a seal that it cannot decode, and would
     // halt there again after each restart.
     if (unlessMalformed(() => decode(configurationShape, encode(configurationShape, next))) === undefined)
