@@ -86,30 +86,31 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
     size += entry.length
     if (size > bytesMax) throw tooFarBehind(self, furthest)
   }
+  requireSameHistory(options, furthest, hashes)
+  const digests = new Map<NodeId, Bytes>()
+  for (const [node, headers] of above) {
+    const undecided = headers.filter(({ index }) => index > decided)
+    digests.set(node, digestVotes(undecided, rules, voters))
+  }
+  return { slots, taken: { from: decided + 1, digests } }
+}
+
+/**
+ * Throws a LogError `refused` if a survivor has reported a hash that does not match `hashes`. These were built from
+ * this node's own hash and the entries of `furthest`, the survivor that has applied the most slots.
+ */
+function requireSameHistory({ self, states }: SurvivingLogOptions, furthest: NodeId, hashes: ReadonlyMap<Slot, Bytes>): void {
   const differing = [...states]
     .filter(([, state]) => !bytesEqual(hashes.get(state.applied) ?? state.hash, state.hash))
     .map(([node]) => node)
-  // Find a node whose history differs from that of `furthest`. `hashes` was built from this node's own hash and the
-  // entries of `furthest`. So if the hash that `furthest` reported does not match `hashes`, the node that differs is
-  // this one.
+  // Find a node whose history differs from that of `furthest`. If the hash of `furthest` itself does not match, the
+  // node that differs is this one.
   const odd = differing.includes(furthest) ? self : differing[0]
   if (odd !== undefined)
     throw new LogError(
       'refused',
       `${odd} and ${furthest} have applied different events: decide which of them is right, run the command for that node, and add the other one to --without`,
     )
-  const digests = [...above].map(
-    ([node, headers]) =>
-      [
-        node,
-        digestVotes(
-          headers.filter(({ index }) => index > decided),
-          rules,
-          voters,
-        ),
-      ] as const,
-  )
-  return { slots, taken: { from: decided + 1, digests: new Map(digests) } }
 }
 
 function tooFarBehind(self: NodeId, other: NodeId): LogError {
@@ -147,11 +148,11 @@ class HeldPages {
     const page = node === self ? await answerHeld(store, question) : await exchange.ask(node, 'held', question, answerMs)
     const slots = this.#decoded(node, () => decode(slotsShape, page))
     const votes = this.#votesIn(node, slots)
-    const asSaid = new Map(
+    const unchanged = new Map(
       slots.filter((slot) => votes.get(slot.index) === this.#votes.get(node)!.get(slot.index)).map((slot) => [slot.index, slot]),
     )
-    this.#pages.set(node, asSaid)
-    const slot = asSaid.get(index)
+    this.#pages.set(node, unchanged)
+    const slot = unchanged.get(index)
     if (slot === undefined) throw new LogError('unavailable', `${node} has voted again in the meantime: try again`)
     return slot
   }
