@@ -15,7 +15,7 @@ import { installSnapshot, type InstallProgress } from '../snapshot/install-snaps
 import type { MachineSnapshots } from '../snapshot/machine-snapshots.ts'
 import { digestOf, encodeManifest, nameOf, type Manifest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
-import { decodeRequest, encodeReply, manifestPartBytes, type SnapshotReply, type SnapshotRequest } from '../snapshot/snapshot-messages.ts'
+import { decodeRequest, encodeReply, manifestPart, type SnapshotReply, type SnapshotRequest } from '../snapshot/snapshot-messages.ts'
 import type { BackupFolder } from './backup-folder.ts'
 import { chainOf, type RestorePoint } from './restore-point.ts'
 
@@ -130,8 +130,7 @@ class RestoredSnapshot {
     if (request.kind === 'latest' || request.kind === 'fresh') return { kind: 'ready', name: this.name, size: this.#encoded.length }
     if (request.kind === 'done') return { kind: 'gone' }
     const { kind, place } = request
-    if (kind === 'manifest')
-      return { kind: 'part', bytes: this.#encoded.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }
+    if (kind === 'manifest') return manifestPart(this.#encoded, place)
     const { logPages, machinePages } = this.#manifest
     const digest = (kind === 'log' ? logPages : machinePages)[place]
     if (digest === undefined) return { kind: 'gone' }

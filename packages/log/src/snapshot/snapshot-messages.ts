@@ -79,6 +79,11 @@ export function decodeRequest(bytes: Bytes): SnapshotRequest {
   return requests.decode(bytes.subarray(1))
 }
 
+/** Returns the reply to a request for a part of this encoded manifest. */
+export function manifestPart(manifest: Bytes, place: number): SnapshotReply {
+  return { kind: 'part', bytes: manifest.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }
+}
+
 const beginningRequests = [encodeRequest({ kind: 'latest' }), encodeRequest({ kind: 'fresh' })]
 
 /** Whether this request can make the node take a snapshot. */

@@ -30,7 +30,7 @@ import {
   type ManifestEpoch,
   type PageDigest,
 } from './manifest.ts'
-import { decodeRequest, encodeReply, manifestPartBytes, type SnapshotReply, type SnapshotRequest } from './snapshot-messages.ts'
+import { decodeRequest, encodeReply, manifestPart, type SnapshotReply, type SnapshotRequest } from './snapshot-messages.ts'
 
 /** A snapshot is dropped after this time, however often it is requested. */
 const ageMsMax = 12 * 3600 * 1000
@@ -59,6 +59,15 @@ interface SnapshotSourceOptions {
   readonly idleMsMax?: number
   /** Called with warnings for the operator. By default, warnings are ignored. */
   readonly warn?: (message: string) => void
+}
+
+/** Everything that a snapshot contains, apart from the pages of the log. */
+interface CopiedState {
+  readonly machine: MachineSnapshot
+  readonly machinePages: readonly PageDigest[]
+  /** The saved state of the log, if it can be used with this copy of the machine. */
+  readonly saved: (Manifest['saved'] & { readonly encoded: Bytes }) | undefined
+  readonly chain: EpochChain
 }
 
 interface HeldSnapshot {
@@ -170,8 +179,7 @@ export class SnapshotSource {
       return { kind: 'gone' }
     }
     const { kind, place } = request
-    if (kind === 'manifest')
-      return { kind: 'part', bytes: taken.encoded.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }
+    if (kind === 'manifest') return manifestPart(taken.encoded, place)
     // Only page requests keep the snapshot alive. A node that finds the snapshot too old keeps asking for the latest
     // snapshot, but requests no pages. So the old snapshot expires, and a new one can be taken.
     this.#keep(taken)
@@ -246,7 +254,7 @@ export class SnapshotSource {
     this.#progressAt = this.#options.scheduler.now()
     await this.#releasing
     try {
-      const { store, logIdentity, scheduler } = this.#options
+      const { store } = this.#options
       const pace = this.#pace(shareMax)
       // Read the log's saved state before copying the state machine. The machine has already flushed at least up to the
       // saved state's slot, so the copy is usually at least as recent as the saved state.
@@ -256,46 +264,13 @@ export class SnapshotSource {
         machinePages.push(digestOf(page))
         await pace()
       })
-      const found = state && LogState.decode(state)
-      // A state machine that is being rebuilt from the log may still be behind the log's saved state. If so, the
-      // snapshot contains no saved state, and a node that starts from it applies the whole log.
-      const saved = found !== undefined && found.slot <= machine.slot ? found : undefined
-      const known = this.#options.chain()
-      const withLogThrough = async (copy: MachineSnapshot, last: Slot): Promise<HeldSnapshot> => {
-        // If a store's epoch chain shows an epoch as sealed, the store must hold every slot of that epoch. So the chain
-        // in the snapshot must not include seals that come after the snapshot's last slot.
-        const chain = known.asOf(last)
-        const epochs = epochsOf(chain, last, saved?.slot ?? 0)
-        // Slots are reclaimed only after the log has saved its state, but a disk can lose that state without an error.
-        // No node could start from a snapshot that has reclaimed slots but no saved state.
-        const pieces = epochs.flatMap(({ epoch, through }) => store.pieces(epoch, through))
-        if (saved === undefined && pieces.some(({ keptBytes }) => keptBytes !== undefined))
-          throw new StoreError('damaged', 'the log has reclaimed slots, but no usable saved state: check the disk, and replace this node')
-        const pages: (readonly LogPageDigest[])[] = []
-        for (const { epoch, through } of epochs) pages.push(await this.#hashes.of(epoch, through, pace))
-        if (this.#isPieceReplaced) throw new StoreError('unavailable', 'a piece of the log was repaired in the meantime')
-        const manifest: Manifest = {
-          logIdentity,
-          slot: copy.slot,
-          saved: { slot: saved?.slot ?? 0, hash: saved?.hash ?? chainStart },
-          meta: new Map([
-            [chainKey, chain.encode()],
-            .../* @fault log-state-not-in-the-snapshot */ (saved && state ? [[stateKey, state] as const] : []),
-          ]),
-          epochs,
-          header: copy.header,
-          logPages: pages.flat(),
-          machinePages,
-        }
-        const encoded = encodeManifest(manifest)
-        return { name: nameOf(encoded), encoded, manifest, machine: copy, takenAt: scheduler.now() }
-      }
-      const forBackup = await withLogThrough(machine, machine.slot)
+      const copy = { machine, machinePages, saved: usableState(state, machine.slot), chain: this.#options.chain() }
+      const forBackup = await this.#withLogThrough(machine.slot, copy, pace)
       // A node must get either all or none of the slots that a forced end has added (decision 0032), so its snapshot
       // extends to the seal. A backup's log always ends at the machine's slot, because restore-point.ts continues the
       // log from there.
-      const seal = known.forcedSealAfter(machine.slot)
-      this.#taken = { ...(seal === undefined ? forBackup : await withLogThrough(machine, seal)), forBackup }
+      const seal = copy.chain.forcedSealAfter(machine.slot)
+      this.#taken = { ...(seal === undefined ? forBackup : await this.#withLogThrough(seal, copy, pace)), forBackup }
       this.#counters.snapshots_taken++
       this.#keep(this.#taken)
     } catch (error) {
@@ -305,6 +280,39 @@ export class SnapshotSource {
       this.#counters.snapshots_failed++
       this.#options.warn(`another node has requested a snapshot, but it could not be taken: ${this.#failure}`)
     }
+  }
+
+  /** Completes a snapshot: hashes the pages of the log up to the slot `last`, and builds the manifest. */
+  async #withLogThrough(last: Slot, copy: CopiedState, pace: () => Promise<void>): Promise<HeldSnapshot> {
+    const { store, logIdentity, scheduler } = this.#options
+    const { machine, machinePages, saved } = copy
+    // If a store's epoch chain shows an epoch as sealed, the store must hold every slot of that epoch. So the chain in
+    // the snapshot must not include seals that come after the snapshot's last slot.
+    const chain = copy.chain.asOf(last)
+    const epochs = epochsOf(chain, last, saved?.slot ?? 0)
+    // Slots are reclaimed only after the log has saved its state, but a disk can lose that state without an error. No
+    // node could start from a snapshot that has reclaimed slots but no saved state.
+    const pieces = epochs.flatMap(({ epoch, through }) => store.pieces(epoch, through))
+    if (saved === undefined && pieces.some(({ keptBytes }) => keptBytes !== undefined))
+      throw new StoreError('damaged', 'the log has reclaimed slots, but no usable saved state: check the disk, and replace this node')
+    const pages: (readonly LogPageDigest[])[] = []
+    for (const { epoch, through } of epochs) pages.push(await this.#hashes.of(epoch, through, pace))
+    if (this.#isPieceReplaced) throw new StoreError('unavailable', 'a piece of the log was repaired in the meantime')
+    const manifest: Manifest = {
+      logIdentity,
+      slot: machine.slot,
+      saved: { slot: saved?.slot ?? 0, hash: saved?.hash ?? chainStart },
+      meta: new Map([
+        [chainKey, chain.encode()],
+        .../* @fault log-state-not-in-the-snapshot */ (saved ? [[stateKey, saved.encoded] as const] : []),
+      ]),
+      epochs,
+      header: machine.header,
+      logPages: pages.flat(),
+      machinePages,
+    }
+    const encoded = encodeManifest(manifest)
+    return { name: nameOf(encoded), encoded, manifest, machine, takenAt: scheduler.now() }
   }
 
   /** Returns a function to call after each page. That function pauses in proportion to the time that the page took. */
@@ -337,6 +345,16 @@ export class SnapshotSource {
         .catch((error: unknown) => this.#options.warn(`the pages of an old snapshot could not be deleted: ${String(error)}`))
     return this.#releasing
   }
+}
+
+/**
+ * Decodes the log's saved state, but returns undefined if that state is ahead of the machine's copy. That can happen
+ * while a state machine is being rebuilt from the log. A node that starts from such a snapshot applies the whole log.
+ */
+function usableState(encoded: Bytes | undefined, machineSlot: Slot): CopiedState['saved'] {
+  if (encoded === undefined) return undefined
+  const { slot, hash } = LogState.decode(encoded)
+  return slot <= machineSlot ? { slot, hash, encoded } : undefined
 }
 
 /**
