@@ -150,6 +150,11 @@ export class BackupFolder {
     for (const { file } of old) await this.#remove(join(this.path, file))
     // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
     await syncFolder(this.path)
+    return { backups: old.length, pages: await this.#removePagesExcept(needed) }
+  }
+
+  /** Deletes all pages whose names are not in `needed`. Returns how many were deleted. */
+  async #removePagesExcept(needed: ReadonlySet<string>): Promise<number> {
     let pages = 0
     for (const folder of await this.#pageFolders()) {
       // Delete only pages and their temporary files. Anything else belongs to other programs, such as the folder
@@ -162,7 +167,7 @@ export class BackupFolder {
       if (unneeded.length > 0) await syncFolder(folder)
       pages += unneeded.length
     }
-    return { backups: old.length, pages }
+    return pages
   }
 
   async #remove(path: string): Promise<void> {

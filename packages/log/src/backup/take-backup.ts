@@ -117,17 +117,17 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
   const wanted = wantedPages(manifest)
   const pace = pacer(scheduler, options.bytesPerSecondMax)
   const progress = { pages: wanted.length, pagesStored: 0, bytes: 0 }
-  const store = async ({ part, place, digest }: WantedPage, isMissing: boolean): Promise<void> => {
-    signal?.throwIfAborted()
-    if (isMissing) {
-      await folder.addPage(digest, await peer.page(part, place, digest))
-      damaged.delete(pagePath(digest))
-    }
-    const bytes = isMissing ? digest.size : 0
-    progress.bytes += bytes
-    await pace(bytes)
+  const countStored = async (fetchedBytes: number): Promise<void> => {
+    progress.bytes += fetchedBytes
+    await pace(fetchedBytes)
     progress.pagesStored++
     onProgress({ ...progress })
+  }
+  const fetchPage = async ({ part, place, digest }: WantedPage): Promise<void> => {
+    signal?.throwIfAborted()
+    await folder.addPage(digest, await peer.page(part, place, digest))
+    damaged.delete(pagePath(digest))
+    await countStored(digest.size)
   }
   const found: WantedPage[] = []
   let keptAliveAt = scheduler.now()
@@ -139,7 +139,7 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
       keptAliveAt = scheduler.now()
     }
     if (!damaged.has(pagePath(page.digest)) && (await folder.hasPage(page.digest))) found.push(page)
-    else await store(page, true)
+    else await fetchPage(page)
   }
   // Check the pages that were already in the folder, because a damaged page would make every later backup unusable.
   // This check comes after the missing pages have been fetched, because it may take so long that the node drops its
@@ -149,9 +149,12 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
     if ((await folder.isDamaged?.(page.digest)) === true) {
       damaged.add(pagePath(page.digest))
       toReplace.push(page)
-    } else await store(page, false)
+    } else {
+      signal?.throwIfAborted()
+      await countStored(0)
+    }
   }
-  for (const page of toReplace) await store(page, true)
+  for (const page of toReplace) await fetchPage(page)
   return { ...progress, manifest, backup: await folder.add(peer.encoded, node, takenAt) }
 }
 
