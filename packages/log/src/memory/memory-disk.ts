@@ -236,13 +236,8 @@ export class MemoryDisk {
     const gone = records.pieces.nextReclaimed(from, to)
     let bytes = 0
     for (let at = firstAtLeast(records.indexes, from); at < records.indexes.length; at++) {
-      const slot = records.slots.get(records.indexes[at] ?? 0)
-      if (
-        slot === undefined ||
-        slot.index > to ||
-        /* @fault reclaimed-slot-answered-as-empty-after-gap */ (gone !== undefined && slot.index > gone)
-      )
-        break
+      const slot = records.slots.get(records.indexes[at]!)!
+      if (slot.index > to || /* @fault reclaimed-slot-answered-as-empty-after-gap */ (gone !== undefined && slot.index > gone)) break
       bytes += slot.header.length + slot.entry.length
       if (found.length > 0 && bytes > bytesMax) break
       this.#refuseDamaged(epoch, slot.index)

@@ -32,8 +32,8 @@ export class MemoryPieces {
    * Called when a slot is written. If the last piece is full, a new piece begins after the highest slot written so far.
    */
   onWrite(index: Index, bytes: number): void {
-    const last = this.#pieces.at(-1)
-    if (this.#bytes >= this.#bytesMax && index > this.#highest && last !== undefined && this.#highest >= last.from) {
+    const last = this.#pieces.at(-1)!
+    if (this.#bytes >= this.#bytesMax && index > this.#highest && this.#highest >= last.from) {
       this.#pieces.push({ from: this.#highest + 1, kept: undefined })
       this.#bytes = 0
     }
@@ -73,7 +73,7 @@ export class MemoryPieces {
 
   through(last: Index): readonly Piece[] {
     return this.#pieces.slice(0, -1).flatMap(({ from, kept }, at) => {
-      const to = (this.#pieces[at + 1]?.from ?? 0) - 1
+      const to = this.#pieces[at + 1]!.from - 1
       if (to > last) return []
       return kept === undefined ? [{ from, to }] : [{ from, to, keptBytes: bytesOf(kept) }]
     })
