@@ -6,7 +6,7 @@
  * Bytes count as queued until the server has confirmed them, whether they are in this turn's batch, in the NATS client
  * or in a socket. `queueBytesMax` limits the queued bytes, so memory stays bounded if the server hangs.
  */
-import type { Bytes, NodeId } from '@synod/codec'
+import { splitIntoBatches, type Bytes, type NodeId } from '@synod/codec'
 import type { Link, LinkState } from '@synod/transport'
 import type { PeerCounters } from './counters.ts'
 import type { Handshakes } from './handshakes.ts'
@@ -103,7 +103,7 @@ export class PeerLink implements Link<string> {
   }
 
   get queueBytes(): number {
-    return this.#published - this.#confirmed + this.#batchBytes
+    return this.unconfirmedBytes + this.#batchBytes
   }
 
   /** The number of published bytes that the server has not confirmed. */
@@ -131,14 +131,7 @@ export class PeerLink implements Link<string> {
     this.#batch = []
     this.#batchBytes = 0
     const bytesMax = Math.min(messageBytesMax, this.#with.server.payloadBytesMax - overheadBytesMax)
-    for (let from = 0; from < frames.length;) {
-      let bytes = 0
-      let to = from
-      while (to < frames.length && to - from < framesMax && (to === from || bytes + frameCost(frames[to]!) <= bytesMax))
-        bytes += frameCost(frames[to++]!)
-      this.#publish(frames.slice(from, to))
-      from = to
-    }
+    for (const batch of splitIntoBatches(frames, framesMax, bytesMax, frameCost)) this.#publish(batch)
   }
 
   /**
