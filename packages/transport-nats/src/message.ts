@@ -22,6 +22,7 @@ import {
   type Bytes,
   bytesToHex,
   ByteWriter,
+  choice,
   hexToBytes,
   MalformedError,
   plainBytes,
@@ -34,8 +35,8 @@ import { encryptionOverheadBytes, sessionBytes } from './session.ts'
 
 const magic = 0x5359_4e6e
 const version = 1
-const kinds = ['frames', 'hello', 'answer', 'bye', 'handshake'] as const
-const verdicts = ['welcome', 'wrongAddress', 'notAPeer', 'notYou'] as const
+const kindShape = choice('frames', 'hello', 'answer', 'bye', 'handshake')
+const verdictShape = choice('welcome', 'wrongAddress', 'notAPeer', 'notYou')
 const lengthBytes = 4
 
 /**
@@ -51,7 +52,8 @@ export const framesMax = 4096
  */
 export const overheadBytesMax = encryptionOverheadBytes + 4 + 1 + 1 + 65 + 65 + 8 + 4 + lengthBytes
 
-export type Verdict = (typeof verdicts)[number]
+type Kind = ReturnType<typeof kindShape.read>
+export type Verdict = ReturnType<typeof verdictShape.read>
 
 export interface Head {
   readonly from: NodeId
@@ -99,7 +101,9 @@ export function encodeHello(head: Head, answerTo: string): Bytes {
 }
 
 export function encodeAnswer(head: Head, verdict: Verdict, wanted: NodeId): Bytes {
-  return text(headOf('answer', head).u8(verdicts.indexOf(verdict)), wanted).finish()
+  const writer = headOf('answer', head)
+  verdictShape.write(writer, verdict)
+  return text(writer, wanted).finish()
 }
 
 export function encodeBye(head: Head): Bytes {
@@ -120,15 +124,14 @@ export function decodeMessage(bytes: Bytes): Message {
   const reader = new ByteReader(plainBytes(bytes))
   if (reader.u32() !== magic) throw new MalformedError('this is not a message from a Synod node')
   if (reader.u8() !== version) return { kind: 'otherVersion' }
-  const kind = kinds[reader.u8()]
-  if (kind === undefined) throw new MalformedError('an unknown kind of message')
+  const kind = kindShape.read(reader)
   const head = { from: shortNodeId.read(reader), to: shortNodeId.read(reader), instance: reader.u53(), link: reader.u32() }
   const message = readBody(kind, head, reader)
   reader.end()
   return message
 }
 
-function readBody(kind: (typeof kinds)[number], head: Head, reader: ByteReader): Message {
+function readBody(kind: Kind, head: Head, reader: ByteReader): Message {
   switch (kind) {
     case 'frames':
       return { ...head, kind, frames: readFrames(reader) }
@@ -137,11 +140,8 @@ function readBody(kind: (typeof kinds)[number], head: Head, reader: ByteReader):
       if (!isSubject(answerTo)) throw new MalformedError('an invalid subject for the answer')
       return { ...head, kind, answerTo }
     }
-    case 'answer': {
-      const verdict = verdicts[reader.u8()]
-      if (verdict === undefined) throw new MalformedError('an unknown verdict')
-      return { ...head, kind, verdict, wanted: shortNodeId.read(reader) }
-    }
+    case 'answer':
+      return { ...head, kind, verdict: verdictShape.read(reader), wanted: shortNodeId.read(reader) }
     case 'bye':
       return { ...head, kind }
     case 'handshake': {
@@ -162,8 +162,9 @@ function readFrames(reader: ByteReader): Bytes[] {
   return frames
 }
 
-function headOf(kind: (typeof kinds)[number], { from, to, instance, link }: Head): ByteWriter {
-  const writer = new ByteWriter().u32(magic).u8(version).u8(kinds.indexOf(kind))
+function headOf(kind: Kind, { from, to, instance, link }: Head): ByteWriter {
+  const writer = new ByteWriter().u32(magic).u8(version)
+  kindShape.write(writer, kind)
   return text(text(writer, from), to).u53(instance).u32(link)
 }
 

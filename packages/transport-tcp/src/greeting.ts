@@ -14,7 +14,7 @@
  * The three messages differ in their fourth byte, so that a node cannot mistake its own hello for an answer. A node may
  * receive its own hello because TCP allows a socket to connect to itself. call-back.ts explains the question.
  */
-import { ByteReader, type Bytes, bytesEqual, ByteWriter, MalformedError, shortNodeId, type NodeId } from '@synod/codec'
+import { ByteReader, type Bytes, bytesEqual, ByteWriter, choice, MalformedError, shortNodeId, type NodeId } from '@synod/codec'
 
 const version = 1
 const magics = { hello: 0x5359_4e68, question: 0x5359_4e71, answer: 0x5359_4e61 } as const
@@ -24,7 +24,7 @@ const identityBytesMax = 32
 /** The maximum length of a greeting. */
 export const greetingBytesMax = prefixBytes + 255
 
-const verdicts = [
+const verdictShape = choice(
   'welcome',
   'wrongAddress',
   'notAPeer',
@@ -37,8 +37,8 @@ const verdicts = [
   'notFound',
   /** The sender's certificate is not for the node that the sender claims to be. */
   'unproven',
-] as const
-export type Verdict = (typeof verdicts)[number]
+)
+export type Verdict = ReturnType<typeof verdictShape.read>
 
 export interface Hello {
   readonly known: true
@@ -78,7 +78,8 @@ export function encodeHello({ kind, from, to, logIdentity, linkId, pingMs }: Omi
 }
 
 export function encodeAnswer({ verdict, self, frameBytesMax }: Answer): Bytes {
-  const rest = new ByteWriter().u8(version).u8(verdicts.indexOf(verdict))
+  const rest = new ByteWriter().u8(version)
+  verdictShape.write(rest, verdict)
   shortNodeId.write(rest, self)
   return withPrefix(magics.answer, rest.u32(frameBytesMax).finish())
 }
@@ -106,9 +107,7 @@ export function decodeAnswer(bytes: Bytes): DecodedGreeting<Answer> | undefined 
   return decode(bytes, magics.answer, (rest) => {
     const theirs = rest.u8()
     if (theirs !== version) throw new MalformedError(`the answer has version ${theirs}, but this node only knows version ${version}`)
-    const verdict = verdicts[rest.u8()]
-    if (verdict === undefined) throw new MalformedError('an unknown verdict')
-    const answer = { verdict, self: shortNodeId.read(rest), frameBytesMax: rest.u32() }
+    const answer = { verdict: verdictShape.read(rest), self: shortNodeId.read(rest), frameBytesMax: rest.u32() }
     rest.end()
     return answer
   })
