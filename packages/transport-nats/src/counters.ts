@@ -47,7 +47,7 @@ export function countersFromZero() {
   return {
     /** Frames that were dropped because they arrived before there was a listener. */
     droppedNoListener: 0,
-    /** Connections that were opened to a NATS server. This number is also the `link` in the head of each message. */
+    /** Connections that were opened to a NATS server. The head of each message has this number as `connection`. */
     connectionsOpened: 0,
     connectionsClosed: 0,
     /** Connections that were closed because the server did not answer two probes. */

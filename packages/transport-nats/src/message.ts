@@ -4,7 +4,7 @@
  * values of `kind` in the head.
  *
  *   head           "SYNn" · version u8 · kind u8 · [length u8, id] of the sender · [length u8, id] of the receiver ·
- *                  instance u53 · link u32
+ *                  instance u53 · connection u32
  *   frames (0)     head · (length u32, frame)…      frames from one turn, at most 4,096
  *   hello (1)      head · [length u8, subject]      asks the peer to answer on this subject
  *   answer (2)     head · verdict u8 · [length u8, id] of the node that the hello or handshake was for
@@ -13,7 +13,7 @@
  *                  (handshakes.ts). The node that began the handshake names the subject for the replies. The other
  *                  node leaves the subject empty
  *
- * `instance` is a random number that identifies a running instance of the sender, and `link` counts the sender's
+ * `instance` is a random number that identifies a running instance of the sender, and `connection` counts the sender's
  * connections to a server. A frame is stale if it arrives after a frame from a later connection. Without certificates,
  * anybody who may publish on the subject can claim to be any node.
  */
@@ -59,7 +59,7 @@ export interface Head {
   readonly from: NodeId
   readonly to: NodeId
   readonly instance: number
-  readonly link: number
+  readonly connection: number
 }
 
 export interface Handshake {
@@ -125,7 +125,7 @@ export function decodeMessage(bytes: Bytes): Message {
   if (reader.u32() !== magic) throw new MalformedError('this is not a message from a Synod node')
   if (reader.u8() !== version) return { kind: 'otherVersion' }
   const kind = kindShape.read(reader)
-  const head = { from: shortNodeId.read(reader), to: shortNodeId.read(reader), instance: reader.u53(), link: reader.u32() }
+  const head = { from: shortNodeId.read(reader), to: shortNodeId.read(reader), instance: reader.u53(), connection: reader.u32() }
   const message = readBody(kind, head, reader)
   reader.end()
   return message
@@ -162,10 +162,10 @@ function readFrames(reader: ByteReader): Bytes[] {
   return frames
 }
 
-function headOf(kind: Kind, { from, to, instance, link }: Head): ByteWriter {
+function headOf(kind: Kind, { from, to, instance, connection }: Head): ByteWriter {
   const writer = new ByteWriter().u32(magic).u8(version)
   kindShape.write(writer, kind)
-  return text(text(writer, from), to).u53(instance).u32(link)
+  return text(text(writer, from), to).u53(instance).u32(connection)
 }
 
 function text(writer: ByteWriter, characters: string): ByteWriter {

@@ -14,8 +14,8 @@ import { checkNodeId, LinkedTransport, WarningThrottle, TransportError, type Cre
 import type { TransportFactory, TransportOptions } from '@synod/transport'
 import { parseAddress, type Address } from './address.ts'
 import { countersFromZero, peerCountersFromZero, type PeerCounters } from './counters.ts'
-import { FreshLinks } from './fresh-links.ts'
 import { Handshakes } from './handshakes.ts'
+import { LatestConnections } from './latest-connections.ts'
 import { decodeMessage, encodeAnswer, encodeHandshake, overheadBytesMax, type Head, type Message, type Verdict } from './message.ts'
 import { parseNatsOptions, type NatsOptions } from './nats-options.ts'
 import { PeerLink } from './peer-link.ts'
@@ -68,12 +68,13 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   /** Identifies this instance of the node. */
   readonly #instance = randomBytes(6).readUIntBE(0, 6)
   readonly #throttle: WarningThrottle
-  readonly #fresh = new FreshLinks()
+  readonly #latestConnections = new LatestConnections()
   readonly #isProofRequired: boolean
   readonly #handshakes: Handshakes | undefined
   readonly #sessions = new Sessions()
   #isConfirming = false
-  #refusals = 0
+  /** How many refusals this node has wanted to send since the last tick. */
+  #refusalCount = 0
 
   constructor(given: TransportOptions, options: NatsOptions, own: Address, places: ReadonlyMap<NodeId, Address>) {
     super(given, options, peerCountersFromZero)
@@ -141,7 +142,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   protected override tick(): void {
-    this.#refusals = 0
+    this.#refusalCount = 0
     super.tick()
     this.#confirm(1)
   }
@@ -256,10 +257,10 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     return undefined
   }
 
-  #onFrames({ from, instance, link: number, frames }: Incoming<'frames'>, link: PeerLink, bytes: number): void {
+  #onFrames({ from, instance, connection, frames }: Incoming<'frames'>, link: PeerLink, bytes: number): void {
     link.counters.messagesReceived++
     link.counters.bytesReceived += bytes
-    if (!this.#fresh.isFresh(from, instance, number)) link.counters.droppedStale += frames.length
+    if (!this.#latestConnections.isFresh(from, instance, connection)) link.counters.droppedStale += frames.length
     else for (const frame of frames) if (!this.deliver(from, frame)) return
   }
 
@@ -301,13 +302,13 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   #answer({ from, to, answerTo }: Pick<Question, 'from' | 'to' | 'answerTo'>, verdict: Verdict, session?: Session): void {
-    if (verdict !== 'welcome' && ++this.#refusals > refusalsMax) return
+    if (verdict !== 'welcome' && ++this.#refusalCount > refusalsMax) return
     const answer = encodeAnswer(this.#headTo(from), verdict, to)
     this.server.publish(answerTo, session?.encrypt(answer) ?? answer)
   }
 
   #headTo(to: NodeId): Head {
-    return { from: this.self, to, instance: this.#instance, link: this.counts.connectionsOpened }
+    return { from: this.self, to, instance: this.#instance, connection: this.counts.connectionsOpened }
   }
 
   #onRefusal({ from, wanted }: Incoming<'answer'>, verdict: Exclude<Verdict, 'welcome'>): void {

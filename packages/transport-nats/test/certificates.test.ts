@@ -45,7 +45,7 @@ function open(self: string, credentials?: Credentials): Promise<Transport> {
   return nodes.openEcho(self, { warn: (message) => warned.push(message), ...(credentials && { credentials }) })
 }
 
-const head = { from: 'n1', to: 'n2', instance: 1, link: 1 }
+const head = { from: 'n1', to: 'n2', instance: 1, connection: 1 }
 const secret = new TextEncoder().encode('a frame with a secret')
 
 test('without certificates, anyone can publish in the name of a member', async () => {
@@ -149,7 +149,7 @@ test('a member cannot replace the session of two other members', async () => {
   for (const id of ids) {
     const answered = Promise.withResolvers<void>()
     const stream = new MessageStream((part) =>
-      stranger.publish(subject, encodeHandshake({ from: 'n3', to: 'n2', instance: 3, link: 1 }, { id, answerTo, part })),
+      stranger.publish(subject, encodeHandshake({ from: 'n3', to: 'n2', instance: 3, connection: 1 }, { id, answerTo, part })),
     )
     const answers = stranger.subscribe(answerTo, {
       callback(_, { data }) {

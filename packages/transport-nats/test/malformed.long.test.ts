@@ -14,7 +14,7 @@ import {
 } from '../src/message.ts'
 import { encryptionOverheadBytes } from '../src/session.ts'
 
-const head = { from: 'n1', to: 'node-2', instance: 2 ** 48 - 1, link: 7 }
+const head = { from: 'n1', to: 'node-2', instance: 2 ** 48 - 1, connection: 7 }
 const frames = [new Uint8Array(0), Uint8Array.of(1, 2, 3), new Uint8Array(300).fill(9)]
 const good = [
   encodeFrames(head, frames),
@@ -48,7 +48,7 @@ describe('messages', () => {
   })
 
   test('have at most overheadBytesMax in addition to their frames', () => {
-    const longest = { from: 'n'.repeat(64), to: 'm'.repeat(64), instance: 2 ** 53 - 1, link: 2 ** 32 - 1 }
+    const longest = { from: 'n'.repeat(64), to: 'm'.repeat(64), instance: 2 ** 53 - 1, connection: 2 ** 32 - 1 }
     expect(encodeFrames(longest, [new Uint8Array(100)]).length).toBe(overheadBytesMax - encryptionOverheadBytes + 100)
   })
 

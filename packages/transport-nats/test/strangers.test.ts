@@ -36,7 +36,7 @@ beforeEach(async () => {
 })
 afterEach(() => nodes.close())
 
-const head = { from: 'n1', to: 'n2', instance: 1, link: 1 }
+const head = { from: 'n1', to: 'n2', instance: 1, connection: 1 }
 
 describe('a stranger that publishes on the subject of a node', () => {
   test('20,000 invalid messages are counted and reported once, and the link continues', async () => {
@@ -108,8 +108,8 @@ describe('a frame of an earlier connection', () => {
   test('is dropped if it arrives after a frame of a later connection from the same peer process', async () => {
     const heard: number[] = []
     n2.onFrame((_, frame) => heard.push(frame[0]!))
-    const publish = (instance: number, link: number, number: number): void =>
-      stranger.publish(subject, encodeFrames({ ...head, instance, link }, [Uint8Array.of(number)]))
+    const publish = (instance: number, connection: number, number: number): void =>
+      stranger.publish(subject, encodeFrames({ ...head, instance, connection }, [Uint8Array.of(number)]))
     publish(10, 1, 1)
     publish(10, 2, 2)
     publish(10, 1, 3)

@@ -10,23 +10,24 @@ const instancesMax = 4
  * Recognises messages that a peer sent before its latest connection to a server. Such messages can arrive late: when a
  * suspended server resumes, it may deliver messages from several of the peer's connections, in any order.
  */
-export class FreshLinks {
-  readonly #links = new Map<NodeId, Map<number, number>>()
+export class LatestConnections {
+  /** For each peer and each of its instances, the highest `connection` (message.ts) seen so far. */
+  readonly #peers = new Map<NodeId, Map<number, number>>()
 
   /**
    * Returns false for a message from an earlier connection. Call this only for known peers, because the method keeps
    * state for every sender that it sees.
    */
-  isFresh(from: NodeId, instance: number, link: number): boolean {
-    let instances = this.#links.get(from)
-    if (instances === undefined) this.#links.set(from, (instances = new Map()))
+  isFresh(from: NodeId, instance: number, connection: number): boolean {
+    let instances = this.#peers.get(from)
+    if (instances === undefined) this.#peers.set(from, (instances = new Map()))
     const latest = instances.get(instance)
-    if (latest !== undefined && link < latest) return false
+    if (latest !== undefined && connection < latest) return false
     if (latest === undefined && instances.size >= instancesMax) {
       const [oldest] = instances.keys()
       instances.delete(oldest!)
     }
-    instances.set(instance, link)
+    instances.set(instance, connection)
     return true
   }
 }
