@@ -19,12 +19,12 @@ export function parseNatsOptions(given: unknown): NatsOptions {
     dialMsMax: { initial: 1000, min: 20, max: 60_000 },
   }
   const numbers = parseLinkOptions<LinkOptions & Pick<DialOptions, 'dialMsMax'>>(ranges, given, [...textNames, 'requireTls'])
-  const fields = new Map<string, unknown>(Object.entries(given ?? {}))
-  const texts = textNames.flatMap((name) => (fields.get(name) === undefined ? [] : [[name, textIn(name, fields.get(name))]]))
-  if (fields.get('token') !== undefined && texts.length > 1)
+  const fields = (given ?? {}) as Readonly<Record<string, unknown>>
+  const { user, password, token, requireTls } = fields
+  const texts = textNames.filter((name) => fields[name] !== undefined).map((name) => [name, textIn(name, fields[name])])
+  if (token !== undefined && (user !== undefined || password !== undefined))
     throw invalidOption('.token cannot be combined with user and password: give one or the other')
-  if (fields.get('password') !== undefined && fields.get('user') === undefined) throw invalidOption('.password needs a user')
-  const requireTls = fields.get('requireTls')
+  if (password !== undefined && user === undefined) throw invalidOption('.password needs a user')
   if (requireTls !== undefined && typeof requireTls !== 'boolean') throw invalidOption('.requireTls must be true or false')
   return { ...numbers, ...Object.fromEntries(texts), ...(requireTls && { requireTls }) }
 }
