@@ -48,8 +48,10 @@ export class OutgoingLink implements Link<Address> {
   #addresses: readonly Address[]
   /** The index of the address in use. */
   #turn = 0
-  /** Whether to connect without TLS, although this node has credentials. */
+  /** Whether the link connects without TLS, although this node has credentials. */
   #isPlain = false
+  /** Whether the current attempt has failed in TLS, so that the next one tries the same address without TLS. */
+  #isPlainNext = false
   #refusal: string | undefined
   #socket: Socket | undefined
   #retry: NodeJS.Timeout | undefined
@@ -179,7 +181,7 @@ export class OutgoingLink implements Link<Address> {
   }
 
   #dial(): void {
-    const { self, peer, logIdentity, options, counters } = this.#with
+    const { self, peer, logIdentity, options } = this.#with
     this.#retry = undefined
     this.#greeting = new Uint8Array(0)
     const credentials = this.#isPlain ? undefined : this.#with.credentials
@@ -198,17 +200,29 @@ export class OutgoingLink implements Link<Address> {
     if (credentials !== undefined) socket.once('connect', () => socket.on('error', (error) => this.#onTlsError(error, credentials)))
     socket.once('close', () => {
       clearTimeout(late)
-      if (!this.#up && !this.#closed) counters.dialsFailed++
-      this.#socket = undefined
-      const isNextPlain = this.#isPlain && credentials !== undefined
-      this.#isPlain = isNextPlain
-      // Move to the next address only after a failed attempt. If an address has worked, the peer is likely to come back
-      // on it.
-      if (!this.#up && !isNextPlain) this.#turn = (this.#turn + 1) % this.#addresses.length
-      const isTried = !isNextPlain && (this.#up || this.#turn === 0)
-      this.#down()
-      this.#pause(isTried)
+      this.#onClose()
     })
+  }
+
+  /**
+   * Chooses the next connection attempt, and schedules it. The attempt is delayed only if the link was up until now, or
+   * if all addresses have been tried.
+   */
+  #onClose(): void {
+    const wasUp = this.#up
+    if (!wasUp && !this.#closed) this.#with.counters.dialsFailed++
+    this.#socket = undefined
+    this.#isPlain = this.#isPlainNext
+    this.#isPlainNext = false
+    // Move to the next address only after a failed attempt. If an address has worked, the peer is likely to come back
+    // on it.
+    if (!wasUp && !this.#isPlain) this.#turn = (this.#turn + 1) % this.#addresses.length
+    const isDelayed = wasUp || (!this.#isPlain && this.#turn === 0)
+    this.#down()
+    if (this.#closed) return
+    const pause = isDelayed ? Math.min(reconnectMsMax, reconnectMsMin * 2 ** this.#failures++) : 0
+    // The random part prevents nodes that were started together from connecting in lockstep.
+    this.#retry = setTimeout(() => this.#dial(), pause * (0.5 + Math.random() / 2))
   }
 
   #down(): void {
@@ -221,17 +235,6 @@ export class OutgoingLink implements Link<Address> {
   }
 
   /**
-   * Schedules the next connection attempt. The attempt is delayed only if `isTried` is true, which means that all
-   * addresses have been tried, or that the link was up until now.
-   */
-  #pause(isTried: boolean): void {
-    if (this.#closed) return
-    const pause = isTried ? Math.min(reconnectMsMax, reconnectMsMin * 2 ** Math.min(this.#failures++, 10)) : 0
-    // The random part prevents nodes that were started together from connecting in lockstep.
-    this.#retry = setTimeout(() => this.#dial(), pause * (0.5 + Math.random() / 2))
-  }
-
-  /**
    * Reports why a TLS handshake failed. If the peer does not answer with TLS and certificates are optional, makes the
    * next attempt connect without TLS instead.
    */
@@ -241,7 +244,7 @@ export class OutgoingLink implements Link<Address> {
     const why = explainTlsError(error, peer)
     if (why !== undefined) this.#refuse(why)
     else if (isRequired) this.#refuse(`it does not answer with TLS (${error.code}): turn on tls in the config of ${peer}`)
-    else this.#isPlain = true
+    else this.#isPlainNext = true
   }
 
   #onData(chunk: Bytes): void {
