@@ -55,7 +55,8 @@ export class OutgoingLink implements Link<Address> {
   #refusal: string | undefined
   #socket: Socket | undefined
   #retry: NodeJS.Timeout | undefined
-  #greeting: Bytes | undefined
+  /** The bytes of the peer's answer to the greeting that have arrived so far. */
+  #answer: Bytes = new Uint8Array(0)
   #up = false
   #closed = false
   #failures = 0
@@ -183,7 +184,7 @@ export class OutgoingLink implements Link<Address> {
   #dial(): void {
     const { self, peer, logIdentity, options } = this.#with
     this.#retry = undefined
-    this.#greeting = new Uint8Array(0)
+    this.#answer = new Uint8Array(0)
     const credentials = this.#isPlain ? undefined : this.#with.credentials
     const greeting = encodeHello({ kind: 'hello', from: self, to: peer, logIdentity, linkId: this.linkId, pingMs: options.pingMs })
     const socket = dial({ address: this.#address, peer, credentials, greeting })
@@ -249,59 +250,41 @@ export class OutgoingLink implements Link<Address> {
 
   #onData(chunk: Bytes): void {
     if (this.#closed || this.#socket?.destroyed !== false) return
-    const signs = this.#up ? chunk : this.#onGreeting(chunk)
+    const signs = this.#up ? chunk : this.#onAnswer(chunk)
     if (signs === undefined) return
     this.#heard = true
     if (signs.some((byte) => byte !== signOfLife)) this.#refuse('another program answers there: correct the address')
   }
 
   /** Buffers the peer's answer to the greeting. Once the link is up, returns the bytes that follow the answer. */
-  #onGreeting(chunk: Bytes): Bytes | undefined {
+  #onAnswer(chunk: Bytes): Bytes | undefined {
     // Copy at most twice `greetingBytesMax` from the chunk, because no valid answer is longer than that.
-    this.#greeting = Buffer.concat([this.#greeting ?? new Uint8Array(0), chunk.subarray(0, greetingBytesMax * 2)])
+    this.#answer = Buffer.concat([this.#answer, chunk.subarray(0, greetingBytesMax * 2)])
     try {
-      const greeted = decodeAnswer(this.#greeting)
+      const greeted = decodeAnswer(this.#answer)
       if (greeted === undefined) return undefined
-      if (!this.#isWelcome(greeted.greeting)) return undefined
-      const rest = this.#greeting.subarray(greeted.bytes)
-      this.#greeting = undefined
-      return rest
+      const answer = greeted.greeting
+      if (answer.verdict === 'welcome' && answer.self === this.#with.peer) {
+        this.#onWelcome(answer)
+        return this.#answer.subarray(greeted.bytes)
+      }
+      this.#refuse(explainRefusal(answer, this.#with))
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.#refuse(`the answer cannot be decoded (${error.message}): correct the address, or upgrade the older of the two nodes`)
-      return undefined
     }
+    return undefined
   }
 
-  #isWelcome(answer: Answer): boolean {
-    const { self, peer, options } = this.#with
-    const there = answer.self
-    if (answer.verdict === 'welcome' && there === peer) {
-      this.#up = this.#heard = true
-      this.#refusal = undefined
-      this.#probesMissed = 0
-      this.#peerFrameBytesMax = answer.frameBytesMax
-      this.#with.counters.linksOpened++
-      this.#with.onState('up')
-      if (answer.frameBytesMax < options.frameBytesMax)
-        this.#warn(`it only accepts frames of up to ${answer.frameBytesMax} bytes: set the same frameBytesMax on all nodes`)
-      return true
-    }
-    const why = {
-      notAPeer: `${there} does not know ${self}: add ${self} to its config, or to the cluster if ${self} is new`,
-      wrongVersion: `${there} runs a different version: upgrade the older of the two nodes`,
-      otherCluster: `${there} belongs to another cluster: correct the address of ${peer} in the config of ${self}`,
-      notYou: `${there} is connected to another process that is ${self}, so this process is running on a copy of ${self}'s database. Stop this process, or give it addresses that lead only to its own peers`,
-      unproven: `${there} does not accept the certificate of ${self}, and its log says why`,
-      notFound: `${there} cannot reach ${self} at its known address. If this continues, correct the address of ${self} in the config of ${there}`,
-    } as const
-    const { verdict } = answer
-    this.#refuse(
-      there === peer && verdict in why
-        ? why[verdict as keyof typeof why]
-        : `${there} answers there: correct the address of ${peer} in the config of ${self}`,
-    )
-    return false
+  #onWelcome({ frameBytesMax }: Answer): void {
+    this.#up = this.#heard = true
+    this.#refusal = undefined
+    this.#probesMissed = 0
+    this.#peerFrameBytesMax = frameBytesMax
+    this.#with.counters.linksOpened++
+    this.#with.onState('up')
+    if (frameBytesMax < this.#with.options.frameBytesMax)
+      this.#warn(`it only accepts frames of up to ${frameBytesMax} bytes: set the same frameBytesMax on all nodes`)
   }
 
   #refuse(why: string): void {
@@ -315,4 +298,18 @@ export class OutgoingLink implements Link<Address> {
     const { self, peer, warn } = this.#with
     warn(`${self} connected to ${this.#address.text} to reach ${peer}: ${what}`)
   }
+}
+
+/** Tells the operator why an answer to the greeting does not open the link, and what to do. */
+function explainRefusal({ verdict, self: there }: Answer, { self, peer }: OutgoingLinkOptions): string {
+  if (there !== peer || verdict === 'welcome' || verdict === 'wrongAddress')
+    return `${there} answers there: correct the address of ${peer} in the config of ${self}`
+  return {
+    notAPeer: `${there} does not know ${self}: add ${self} to its config, or to the cluster if ${self} is new`,
+    wrongVersion: `${there} runs a different version: upgrade the older of the two nodes`,
+    otherCluster: `${there} belongs to another cluster: correct the address of ${peer} in the config of ${self}`,
+    notYou: `${there} is connected to another process that is ${self}, so this process is running on a copy of ${self}'s database. Stop this process, or give it addresses that lead only to its own peers`,
+    unproven: `${there} does not accept the certificate of ${self}, and its log says why`,
+    notFound: `${there} cannot reach ${self} at its known address. If this continues, correct the address of ${self} in the config of ${there}`,
+  }[verdict]
 }
