@@ -30,12 +30,12 @@ export async function callBack({ addresses, ...question }: CallBackOptions): Pro
   const confirmed = answers.map(async (answer) => {
     if ((await answer) !== 'welcome') throw new Error('not confirmed')
   })
-  const isConfirmed = await Promise.any(confirmed).then(
-    () => true,
-    () => false,
-  )
-  if (isConfirmed) return 'welcome'
-  return (await Promise.all(answers)).includes('notYou') ? 'notYou' : 'notFound'
+  try {
+    await Promise.any(confirmed)
+    return 'welcome'
+  } catch {
+    return (await Promise.all(answers)).includes('notYou') ? 'notYou' : 'notFound'
+  }
 }
 
 /**

@@ -35,9 +35,9 @@ export interface IncomingConnectionOptions extends LocalNode {
   readonly noteUnanswered: (peer: NodeId, linkId: number) => boolean
   readonly warn: (message: string) => void
   /** Called when a greeting has arrived and is being confirmed. */
-  readonly onGreeted: (from: NodeId, connection: IncomingConnection) => void
+  readonly onGreeted: (from: NodeId) => void
   /** Called when the greeting has been confirmed. */
-  readonly onWelcome: (from: NodeId, connection: IncomingConnection) => void
+  readonly onWelcome: (from: NodeId) => void
   /** Returns false if the connection should deliver no more frames. */
   readonly onFrame: (from: NodeId, frame: Bytes) => boolean
   readonly onClose: () => void
@@ -119,7 +119,7 @@ export class IncomingConnection {
     if (hello.kind === 'question') return this.#end(verdict)
     if (verdict !== 'welcome') return this.#refuse(verdict)
     this.#socket.pause()
-    this.#with.onGreeted(hello.from, this)
+    this.#with.onGreeted(hello.from)
     void this.#with.callBack(hello).then((confirmed) => {
       if (this.#socket.destroyed) return
       // @fault greeting-unconfirmed
@@ -141,7 +141,7 @@ export class IncomingConnection {
         this.#pinged = true
       },
     })
-    onWelcome(from, this)
+    onWelcome(from)
     this.#socket.resume()
     this.#onData(frames)
   }

@@ -137,11 +137,11 @@ export class Incoming {
         this.#unanswered.set(peer, linkId)
         return isRepeated
       },
-      onGreeted: (from, greeted) => {
+      onGreeted: (from) => {
         this.#forgetStranger(origin)
-        this.#admit(this.#greeted, from, greeted)
+        this.#admit(this.#greeted, from, connection)
       },
-      onWelcome: (from, welcome) => this.#onWelcome(from, welcome),
+      onWelcome: (from) => this.#onWelcome(from, connection),
       onClose: () => this.#forget(connection),
     })
   }
