@@ -28,7 +28,7 @@ export function parseNatsUrl(text: string): NatsServers {
 }
 
 function parseOne(text: string): URL {
-  const url = URL.canParse(text) ? new URL(text) : undefined
+  const url = URL.parse(text)
   if (
     (url?.protocol !== 'nats:' && url?.protocol !== 'tls:') ||
     url.hostname === '' ||

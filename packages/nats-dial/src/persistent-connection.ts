@@ -84,7 +84,7 @@ export class PersistentConnection {
       if (connection !== undefined) await this.#serve(connection, attempt)
       this.#firstAttempt.resolve()
       failures = connection !== undefined && performance.now() - startedAt > stableMs ? 0 : failures + 1
-      const pause = Math.min(pauseMsMax, pauseMsMin * 2 ** Math.min(failures, 10)) * (0.5 + Math.random() / 2)
+      const pause = Math.min(pauseMsMax, pauseMsMin * 2 ** failures) * (0.5 + Math.random() / 2)
       // `close` aborts the sleep. The error can be ignored, because the loop condition then ends the loop.
       await sleep(pause, undefined, { signal }).catch(() => undefined)
     }
