@@ -67,7 +67,7 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
   }
 
   async acquire(options: LeaseOptions<Db>): Promise<ProjectionLease<Db> | undefined> {
-    await this.#createTable()
+    await this.#ensureTable()
     const { name, version, leaseMs, create } = options
     const owner = randomUUID()
     const { now } = this.#dialect
@@ -94,24 +94,23 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
   }
 
   async versions(name: string): Promise<readonly VersionState[]> {
-    await this.#createTable()
+    await this.#ensureTable()
     const statement = `select version, position, ${liveColumn} from ${table} where name = $1 order by version desc`
     const rows = await this.#client.transaction((db) => this.#client.query(db, statement, [name]))
     return rows.map((row) => ({ version: Number(row.version), position: toPosition(row), isLive: Number(row.live) === 1 }))
   }
 
-  async #createTable(): Promise<void> {
-    this.#ready ??= this.#createOnce()
-    try {
-      await this.#ready
-    } catch (error) {
+  /** Runs `#createTable` once. If that fails, the next call tries again. */
+  #ensureTable(): Promise<void> {
+    this.#ready ??= this.#createTable().catch((error: unknown) => {
       this.#ready = undefined
       throw error
-    }
+    })
+    return this.#ready
   }
 
   /** Checks whether the table exists before creating it, because the service may lack permission to create tables. */
-  async #createOnce(): Promise<void> {
+  async #createTable(): Promise<void> {
     const whyUnreadable = await this.#client
       .transaction((db) => this.#client.query(db, `select name from ${table} limit 0`, []))
       .then(() => undefined, messageOf)
@@ -151,10 +150,10 @@ class SqlLease<Db> implements ProjectionLease<Db> {
 
   async save({ position, checkpoint }: SavedPosition, hasCaughtUp: boolean, write: (db: Db) => Promise<void>): Promise<void> {
     const isLive = await this.#client.transaction(async (db) => {
-      await this.#update(db, ['position = $5', 'checkpoint = $6'], [position, checkpoint ?? null])
+      await this.#renewAndSet(db, ['position = $5', 'checkpoint = $6'], [position, checkpoint ?? null])
       if (this.#wasBehind) await this.#holdBackLive(db, position)
       await write(db)
-      return this.#isLive || (hasCaughtUp && (await this.#replace(db, position, checkpoint)))
+      return this.#isLive || (hasCaughtUp && (await this.#makeLive(db, position, checkpoint)))
     })
     this.#position = position
     this.#isLive = isLive
@@ -162,7 +161,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   }
 
   async renew(): Promise<void> {
-    await this.#client.transaction((db) => this.#update(db, [], []))
+    await this.#client.transaction((db) => this.#renewAndSet(db, [], []))
   }
 
   async release(): Promise<void> {
@@ -186,7 +185,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
    * first statement locks the live versions until the transaction ends. Without that lock, one of them could advance in
    * the meantime. A reader could then see an event in that version, and a moment later not find it in this one.
    */
-  async #replace(db: Db, position: bigint, checkpoint: string | undefined): Promise<boolean> {
+  async #makeLive(db: Db, position: bigint, checkpoint: string | undefined): Promise<boolean> {
     const { name, version } = this.#options
     const lockLive = `update ${table} set is_live = 1 where name = $1 and is_live = 1 returning position, checkpoint`
     const live = await this.#client.query(db, lockLive, [name])
@@ -195,7 +194,8 @@ class SqlLease<Db> implements ProjectionLease<Db> {
     return true
   }
 
-  async #update(db: Db, changes: readonly string[], values: readonly (string | bigint | null)[]): Promise<void> {
+  /** Renews the lease, and makes these changes to the version's row. @throws LeaseLostError */
+  async #renewAndSet(db: Db, changes: readonly string[], values: readonly (string | bigint | null)[]): Promise<void> {
     const { name, version, leaseMs } = this.#options
     const rows = await this.#client.query(
       db,
