@@ -52,15 +52,21 @@ export function project<In extends EventType, Out extends EventType, Db, const F
   return new RunningProjection({ ...(options as unknown as ProjectionOptions<In, Out, Db>), version, leaseMs })
 }
 
+/** The options, with the defaults filled in. */
+interface Settings<In extends EventType, Out extends EventType, Db> extends ProjectionOptions<In, Out, Db> {
+  readonly version: number
+  readonly leaseMs: number
+}
+
 class RunningProjection<In extends EventType, Out extends EventType, Db> implements Projection {
-  readonly #options: ProjectionOptions<In, Out, Db> & { readonly version: number; readonly leaseMs: number }
+  readonly #options: Settings<In, Out, Db>
   readonly #work: BackgroundWork
   readonly #lag: LagMetric
   #isActive = false
   /** The functions that are called when this instance saves a position. They wake up pending `waitFor` calls. */
   readonly #onSaved = new Set<() => void>()
 
-  constructor(options: ProjectionOptions<In, Out, Db> & { readonly version: number; readonly leaseMs: number }) {
+  constructor(options: Settings<In, Out, Db>) {
     this.#options = options
     const { name, version, onError } = options
     this.#work = new BackgroundWork(`version ${version} of the projection ${name}`, (...run) => this.#runWithLease(...run), onError)
@@ -116,9 +122,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
         // shortcut works only while our own version is live, because another version may have another filter.
         if (version === this.#options.version && reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
         seen = reached
-        await Promise.race([saved.promise, sleep(pause, undefined, { signal })]).catch((error: unknown) => {
-          throw signal.aborted ? signal.reason : error
-        })
+        await abortable(Promise.race([saved.promise, sleep(pause, undefined, { signal })]), signal)
       } finally {
         this.#onSaved.delete(saved.resolve)
       }
@@ -255,8 +259,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       const isTraced = Date.now() - event.recordedAt.getTime() < tracedMsMax
       await (isTraced ? handleEvent(target.table, event, () => handle(event, target)) : handle(event, target))
     } catch (error) {
-      const reason = messageOf(error)
-      throw new Error(`position ${event.position} (${event.type} in ${event.stream}): ${reason}`, { cause: error })
+      throw new Error(`position ${event.position} (${event.type} in ${event.stream}): ${messageOf(error)}`, { cause: error })
     }
   }
 }
