@@ -121,33 +121,29 @@ export class FollowUps {
 
   async #append({ scheduled, stream, event }: FollowUp, signal: AbortSignal): Promise<void> {
     if (await this.#isForgotten(scheduled, signal)) return
-    const { id } = scheduled
-    const tags = [tagOf(id)]
-    const note = {
-      stream: this.#stream,
-      events: { type: 'FollowUpAppended', id: idempotencyKey(id, 'appended'), tags, data: { followUp: id } },
-    }
-    const append = (writes: readonly StreamWrite[]): Promise<void> =>
-      ignoreDuplicate(
-        this.#client.append(
-          {
-            writes,
-            condition: { failIfEventsMatch: { items: [{ types: ['FollowUpAppended'], tags }] } },
-            // The scheduling event is hidden only after the follow-up has been appended. So if that event is hidden,
-            // the follow-up was already appended, although this instance may not know it yet.
-            visible: [scheduled],
-          },
-          { signal },
-        ),
-      )
     try {
-      await append([{ stream, events: { id, ...event } }, note])
+      await this.#markAsDone(scheduled, [{ stream, events: { id: scheduled.id, ...event } }], signal)
     } catch (error) {
       // If the target stream is tombstoned, or already has an event with the follow-up's id, append only the event that
       // marks the follow-up as done.
       if (!(error instanceof StreamTombstonedError || error instanceof EventIdConflictError)) throw error
-      await append([note])
+      await this.#markAsDone(scheduled, [], signal)
     }
+  }
+
+  /** Appends `writes` together with a `FollowUpAppended` event, unless the follow-up is already marked as done. */
+  #markAsDone(scheduled: FollowUp['scheduled'], writes: readonly StreamWrite[], signal: AbortSignal): Promise<void> {
+    const { id } = scheduled
+    const tags = [tagOf(id)]
+    const appended = { type: 'FollowUpAppended', id: idempotencyKey(id, 'appended'), tags, data: { followUp: id } }
+    const request = {
+      writes: [...writes, { stream: this.#stream, events: appended }],
+      condition: { failIfEventsMatch: { items: [{ types: ['FollowUpAppended'], tags }] } },
+      // The scheduling event is hidden only after the follow-up has been appended. So if that event is hidden, the
+      // follow-up was already appended, although this instance may not know it yet.
+      visible: [scheduled],
+    }
+    return ignoreDuplicate(this.#client.append(request, { signal }))
   }
 
   /**

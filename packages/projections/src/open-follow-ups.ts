@@ -56,8 +56,8 @@ export class OpenFollowUps {
   /** The first revision that must stay visible. */
   get keptFrom(): bigint {
     const [oldest] = this.#followUps.values()
-    const young = this.#firstRecent ?? this.#last + 1n
-    return oldest === undefined || oldest.scheduled.revision > young ? young : oldest.scheduled.revision
+    const firstRecent = this.#firstRecent ?? this.#last + 1n
+    return oldest === undefined || oldest.scheduled.revision > firstRecent ? firstRecent : oldest.scheduled.revision
   }
 
   add(event: RecordedEvent<FollowUpEvent>): void {
