@@ -43,13 +43,12 @@ export interface StreamWrite<E extends EventType = EventType> {
 
 export type AppendRequest<E extends EventType = EventType> = Append<StreamWrite<E>, bigint>
 
-export interface ReadOptions extends ReadParameters<bigint> {
+export interface ReadOptions extends ReadParameters<bigint>, SignalOption {
   /**
    * The maximum number of events to read. A stored event counts as one, even if it is upcast to several. Defaults to no
    * limit.
    */
   readonly limit?: number
-  readonly signal?: AbortSignal | undefined
 }
 
 export interface ReadAllOptions<F extends EventFilter = EventFilter> extends ReadOptions {
@@ -73,7 +72,7 @@ export interface QueryResult<E extends EventType = EventType> {
   readonly isEnd: boolean
 }
 
-export interface SubscribeOptions<F extends EventFilter = EventFilter> {
+export interface SubscribeOptions<F extends EventFilter = EventFilter> extends SignalOption {
   /** Defaults to all streams. */
   readonly stream?: string
   /** Only allowed when no stream is named. Defaults to all events. */
@@ -87,7 +86,6 @@ export interface SubscribeOptions<F extends EventFilter = EventFilter> {
    * bare position, you could then skip those new events without noticing.
    */
   readonly after?: string | bigint | undefined
-  readonly signal?: AbortSignal | undefined
 }
 
 export type SubscriptionMessage<E extends EventType = EventType> = {

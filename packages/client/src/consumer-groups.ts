@@ -16,12 +16,11 @@ export type Rejection = shared.Rejection
 /** A parked event, as it is stored: it is neither upcast nor checked against a schema. */
 export type ParkedEvent = shared.ParkedEvent<RecordedEvent>
 
-export interface ParkedOptions {
+export interface ParkedOptions extends SignalOption {
   /** Return only events after this position. */
   readonly after?: bigint
   /** The maximum number of events to return. Defaults to all. */
   readonly limit?: number
-  readonly signal?: AbortSignal | undefined
 }
 
 /** An event delivered to this consumer. */
@@ -55,7 +54,7 @@ export interface GroupDelivery<E extends EventType = EventType> {
   nack(rejection: Rejection, reason?: string): void
 }
 
-export interface ConsumeOptions {
+export interface ConsumeOptions extends SignalOption {
   /** The consumer's name in the group's status. By default the node chooses one. */
   readonly consumer?: string
   /**
@@ -65,7 +64,6 @@ export interface ConsumeOptions {
    * to log the failure. By default the event is retried, with the error's message as the reason.
    */
   readonly onFailure?: (error: unknown, delivery: GroupDelivery) => Rejection
-  readonly signal?: AbortSignal | undefined
 }
 
 /**

@@ -23,6 +23,7 @@ import {
 } from './client-error.ts'
 import { DecisionIds } from './decision-ids.ts'
 import type { EventType, NewEvent, RecordedEvent } from './event-types.ts'
+import type { SignalOption } from './signal-option.ts'
 import type { Appended, EventPlace, EventQuery } from './vocabulary.ts'
 
 /** The rules for building a state. They know nothing about the store and may be called several times. */
@@ -48,7 +49,7 @@ export interface QueryDecider<S, In extends EventType = EventType, Out extends E
   readonly decide: (state: S) => OneOrMany<StreamWrite<In>> | Promise<OneOrMany<StreamWrite<In>>>
 }
 
-export interface DecideOptions {
+export interface DecideOptions extends SignalOption {
   /**
    * A UUID that identifies the decision, such as the id of the request that led to the decision. If the decision was
    * already made, its events are returned and the decider's `decide` function is not called. If all of the decision's
@@ -64,7 +65,6 @@ export interface DecideOptions {
    * once the decision has been running for `appendTimeout`.
    */
   readonly attemptsMax?: number
-  readonly signal?: AbortSignal | undefined
 }
 
 export interface Decided<S, E extends EventType = EventType> {

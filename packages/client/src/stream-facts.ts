@@ -1,6 +1,7 @@
 /** Types for listing streams, and for a stream's properties and metadata. */
 import type * as shared from '@synod/event-record'
 import type { EventType, RecordedEvent } from './event-types.ts'
+import type { SignalOption } from './signal-option.ts'
 import type { Consistency, Expected, StreamOrder } from './vocabulary.ts'
 
 /**
@@ -9,10 +10,9 @@ import type { Consistency, Expected, StreamOrder } from './vocabulary.ts'
  */
 export type StreamInfo<E extends EventType = EventType> = shared.StreamInfo<RecordedEvent<E>, bigint>
 
-export interface MetadataOptions {
+export interface MetadataOptions extends SignalOption {
   /** Defaults to `linearizable`. */
   readonly consistency?: Consistency
-  readonly signal?: AbortSignal | undefined
 }
 
 export interface StreamInfoOptions extends MetadataOptions {
@@ -42,10 +42,9 @@ export type StreamMetadata = shared.StreamMetadata<bigint>
 export type StreamMetadataState = shared.StreamMetadataState<bigint>
 export type ForgottenSubject = shared.ForgottenSubject<bigint>
 
-export interface DeleteStreamOptions {
+export interface DeleteStreamOptions extends SignalOption {
   /** Leaves a tombstone: the stream can never be appended to again. */
   readonly isHard?: boolean
   /** Defaults to `any`. */
   readonly expected?: Expected
-  readonly signal?: AbortSignal | undefined
 }
