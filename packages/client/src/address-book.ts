@@ -6,7 +6,7 @@
  */
 import type { Member } from '@synod/client-protocol'
 import type { NodeConnection } from './node-connection.ts'
-import { toNode } from './options.ts'
+import { toReportedNode } from './options.ts'
 
 export interface Address {
   readonly url: string
@@ -69,12 +69,9 @@ export class AddressBook {
     const urls = new Map<string, string>()
     let problem: string | undefined
     for (const { id, url } of members.slice(0, membersMax)) {
-      try {
-        const node = toNode(url)
-        if (isEncrypted(node) || !this.#isEncrypted) urls.set(node, id)
-      } catch {
-        problem = `a node reported that node ${id} is at ${JSON.stringify(url)}, which is not an http or https URL`
-      }
+      const node = toReportedNode(url)
+      if (node === undefined) problem = `a node reported that node ${id} is at ${JSON.stringify(url)}, which is not an http or https URL`
+      else if (isEncrypted(node) || !this.#isEncrypted) urls.set(node, id)
     }
     for (const [url, id] of urls) (this.#addresses.get(url) ?? this.#add(url, false)).node = id
     if (!isServing && this.#addresses.size <= membersMax) return problem

@@ -19,7 +19,7 @@ import type { ClientCounters } from './client-status.ts'
 import type { ClusterConnections } from './cluster-connections.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import { isRenewalDue } from './is-renewal-due.ts'
-import { toNode } from './options.ts'
+import { toReportedNode } from './options.ts'
 import { tickMilliseconds } from './ticker.ts'
 
 export type AnswerMessage = Extract<NodeMessage, { readonly request: number }>
@@ -71,15 +71,6 @@ function unreachable(url: string): string {
   const { origin, protocol } = new URL(url)
   if (location && location.origin !== origin) return `it cannot be reached, or refuses pages of ${location.origin}: see its http.origins`
   return `it cannot be reached: is it running${protocol === 'https:' ? ', with a valid certificate' : ''}?`
-}
-
-/** Compares a URL that a node reported, which may be invalid or spelled differently, with a normalised address. */
-function isSameAddress(reported: string, address: string): boolean {
-  try {
-    return toNode(reported) === address
-  } catch {
-    return false
-  }
 }
 
 export class NodeConnection {
@@ -175,7 +166,7 @@ export class NodeConnection {
     if (this.#silentTicks > ticksMax && [...this.#requests.values()].every(({ graceTicks }) => this.#silentTicks > graceTicks)) {
       for (const request of this.#requests.values()) request.graceTicks = Math.min(2 * this.#silentTicks, graceTicksMax)
       this.#end(`it was silent for ${(this.#silentTicks * tickMilliseconds) / 1000} s`)
-    } else if (this.notServingTicks > balancedTicksMax && !this.topology?.members.some(({ url }) => isSameAddress(url, this.url))) {
+    } else if (this.notServingTicks > balancedTicksMax && !this.topology?.members.some(({ url }) => toReportedNode(url) === this.url)) {
       this.#end('it is not serving')
     } else if (this.isOpen && this.#silentTicks % pingTicks === 0) this.send({ kind: 'ping' })
   }

@@ -150,7 +150,7 @@ function toNodes(nodes: unknown): readonly string[] {
 }
 
 /** @throws InvalidArgumentError */
-export function toNode(node: unknown): string {
+function toNode(node: unknown): string {
   const url = typeof node === 'string' ? URL.parse(node) : null
   if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:')) {
     throw wrongArgument('a node', 'an http or https URL such as http://127.0.0.1:2113', node)
@@ -162,4 +162,13 @@ export function toNode(node: unknown): string {
     )
   }
   return url.origin + url.pathname.replace(/\/+$/, '')
+}
+
+/** Like `toNode`, for an address that a node has reported. Returns undefined if the address is invalid. */
+export function toReportedNode(url: string): string | undefined {
+  try {
+    return toNode(url)
+  } catch {
+    return undefined
+  }
 }
