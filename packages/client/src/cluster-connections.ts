@@ -154,16 +154,16 @@ export class ClusterConnections {
     // node of another cluster at an outdated address could determine the id.
     this.#cluster ??= this.#dispatcher.settings.cluster ?? topology.cluster
     if (topology.cluster !== this.#cluster) {
-      return this.#drop(
-        address,
-        `${connection.url}: it belongs to cluster ${topology.cluster}, not ${this.#cluster}: correct the list of nodes`,
-      )
+      this.#lastProblem = `${connection.url}: it belongs to cluster ${topology.cluster}, not ${this.#cluster}: correct the list of nodes`
+      this.#counters.connectionsFailed++
+      address.failures++
+      return this.#drop(address)
     }
     address.node = topology.node
     address.failures = 0
     this.#deniedSince = undefined
     // The client may already be connected to this node at another address.
-    if (this.#addresses.openTo(topology.node).length > 1) return this.#drop(address, undefined)
+    if (this.#addresses.openTo(topology.node).length > 1) return this.#drop(address)
     connection.topologyNumber = ++this.#topologies
     this.#lastProblem = this.#addresses.learn(topology.members, topology.isServing) ?? this.#lastProblem
     const servesAgain = topology.isServing && before?.isServing !== true
@@ -187,8 +187,8 @@ export class ClusterConnections {
     this.#changed(false)
   }
 
-  #onLost(address: Address, problem: string, hadGreeted: boolean): void {
-    if (hadGreeted) this.#counters.connectionsLost++
+  #onLost(address: Address, problem: string, wasOpen: boolean): void {
+    if (wasOpen) this.#counters.connectionsLost++
     else {
       this.#counters.connectionsFailed++
       address.failures++
@@ -222,17 +222,9 @@ export class ClusterConnections {
     )
   }
 
-  /**
-   * Closes a connection. `problem` says what is wrong with the connection. Pass undefined to close a healthy connection
-   * that is no longer needed.
-   */
-  #drop(address: Address, problem: string | undefined): void {
+  /** Closes the connection to this address on purpose. The address is not dialled again for a while. */
+  #drop(address: Address): void {
     const { connection } = address
-    if (problem !== undefined) {
-      this.#lastProblem = problem
-      this.#counters.connectionsFailed++
-      address.failures++
-    }
     address.dueTick = this.#ticker.now + backoffTicksMax
     address.connection = undefined
     connection?.close()
@@ -272,7 +264,7 @@ export class ClusterConnections {
     for (const address of this.#addresses.all()) {
       const { connection } = address
       if (connection === undefined || connection.idleTicks < idleTicksMax || connection === this.#servingTarget) continue
-      if (this.#addresses.connections().length > 1) this.#drop(address, undefined)
+      if (this.#addresses.connections().length > 1) this.#drop(address)
     }
   }
 
