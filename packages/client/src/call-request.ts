@@ -9,12 +9,12 @@ import { BusyError, ProtocolViolationError, UnavailableError, type ClientError }
 import { toJson } from './json.ts'
 import type { AnswerMessage } from './node-connection.ts'
 import { PendingRequest } from './pending-request.ts'
-import type { RequestSubject } from './refusals.ts'
+import type { RequestNames } from './refusals.ts'
 
 export interface Call {
   readonly method: string
   /** Keys whose value is undefined are not sent. If `consistency` is `local`, any node may answer. */
-  readonly argument: Readonly<Record<string, unknown>> & RequestSubject
+  readonly argument: Readonly<Record<string, unknown>> & RequestNames
   /**
    * `none` marks a read. A `repeatable` change may be sent again even if its outcome is unknown. A `once` change is
    * sent again only if it has certainly not been carried out.
@@ -34,7 +34,7 @@ export class CallRequest extends PendingRequest<string> {
     // A value that was made with `JSON.rawJSON` may contain a lone surrogate, which no message can hold.
     const argument = toText(toJson(call.argument, what), what)
     checkByteSize(what, 3 * argument.length)
-    super({ subject: call.argument, signal })
+    super({ names: call.argument, signal })
     this.#call = call
     this.#argument = argument
     // If there are too many groups, `putGroup` can get `busy` indefinitely. While it pauses, it must not count as in

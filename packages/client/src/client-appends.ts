@@ -46,7 +46,7 @@ export class ClientAppends {
     this.#dispatcher = dispatcher
   }
 
-  toStream(stream: string, events: Events, options: AppendOptions): Promise<Appended> {
+  appendToStream(stream: string, events: Events, options: AppendOptions): Promise<Appended> {
     // This method is not async, because that would cost every append an additional promise.
     try {
       const { expected, signal } = toOptions(options, 'expected')

@@ -18,7 +18,7 @@ import { NodeConnection, type ConnectionRequest, type Topology } from './node-co
 import { backoffTicks, backoffTicksMax, tickMilliseconds, type Ticker } from './ticker.ts'
 
 /** The client warns once requests have waited this many ticks without any connection. */
-const unreachableTicks = 2000 / tickMilliseconds
+const unreachableTicksMax = 2000 / tickMilliseconds
 /**
  * How long a node is avoided after a problem. This must be longer than two pauses between retries (`backoffTicksMax`).
  * Otherwise, a subscription could alternate between two nodes that refuse it, and never try a third one.
@@ -242,17 +242,17 @@ export class ClusterConnections {
 
   /** Whether the client already has all connections that it needs. */
   #isSatisfied(): boolean {
-    const { isBusy, wantsLeader } = this.#dispatcher
-    if (!isBusy && !wantsLeader) return true
+    const { hasRequests, wantsLeader } = this.#dispatcher
+    if (!hasRequests && !wantsLeader) return true
     const target = this.#trustedTarget
     if (target === undefined) return false
     return !wantsLeader || this.#leader === undefined || this.#isLeader(target)
   }
 
   #warnIfUnreachable(): void {
-    const isCutOff = !this.#isClosed && this.#dispatcher.isBusy && !this.#isConnected
+    const isCutOff = !this.#isClosed && this.#dispatcher.hasRequests && !this.#isConnected
     this.#unreachableTicks = isCutOff ? this.#unreachableTicks + 1 : 0
-    if (this.#unreachableTicks !== unreachableTicks) return
+    if (this.#unreachableTicks !== unreachableTicksMax) return
     const urls = this.#addresses.all().map(({ url }) => url)
     // Ignore errors from the user's `warn` callback. In a timer, an uncaught error would crash a Node.js process.
     Promise.resolve(`no Synod node can be reached at ${urls.join(', ')}, so requests are waiting${this.why}`)
@@ -298,13 +298,13 @@ export class ClusterConnections {
   }
 
   /** Returns the open connection with the highest score. Connections with a negative score are left out. */
-  #best(score: (connection: NodeConnection) => number): NodeConnection | undefined {
+  #best(scoreOf: (connection: NodeConnection) => number): NodeConnection | undefined {
     let best: NodeConnection | undefined
     let highest = -1
     for (const { connection } of this.#addresses.all()) {
       if (connection?.isOpen !== true) continue
-      const is = score(connection)
-      if (is > highest) [best, highest] = [connection, is]
+      const score = scoreOf(connection)
+      if (score > highest) [best, highest] = [connection, score]
     }
     return best
   }

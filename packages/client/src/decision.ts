@@ -130,7 +130,7 @@ export async function runDecision<S>(
     const folding = new StateFolder(decider, ids)
     // This is the last revision of the stream, or the last position that the query has considered.
     const last = await (isStream ? readStream(store, source, folding, signal) : store.reads.read(source, folding, signal))
-    if (folding.former.length > 0) return { ...folding.repeat(), attempts }
+    if (folding.earlier.length > 0) return { ...folding.earlierResult(), attempts }
     // A decider for a stream returns events. A decider for a query returns `StreamWrite` objects.
     const decided = toList<object>(await decider.decide(folding.state)) as readonly (NewEvent & StreamWrite)[]
     if (decided.length === 0) return { state: folding.state, events: [], appended: undefined, attempts }
@@ -187,8 +187,8 @@ class StateFolder<S> {
   readonly #first = new Map<string, EventPlace>()
   readonly #ids: DecisionIds | undefined
   /** The events of an earlier decision with the same id, including those that the client leaves out. */
-  readonly former: RecordedEvent[] = []
-  /** The events in `former` that the client does not leave out. A repeated call returns these. */
+  readonly earlier: RecordedEvent[] = []
+  /** The events in `earlier` that the client does not leave out. A repeated call returns these. */
   readonly #returned: RecordedEvent[] = []
   readonly onLeftOut: EventSink['onLeftOut']
   state: S
@@ -201,7 +201,7 @@ class StateFolder<S> {
     this.onLeftOut =
       ids &&
       ((event) => {
-        if (ids.includes(event.id)) this.former.push(event)
+        if (ids.includes(event.id)) this.earlier.push(event)
       })
     this.state = fold.initialState()
   }
@@ -210,7 +210,7 @@ class StateFolder<S> {
     const { stream, revision, position } = event
     if (!this.#first.has(stream)) this.#first.set(stream, { stream, revision, position })
     if (this.#ids?.includes(event.id)) {
-      this.former.push(event)
+      this.earlier.push(event)
       this.#returned.push(event)
     }
     if (!event.forgotten) this.state = this.#fold.evolve(this.state, event)
@@ -225,16 +225,16 @@ class StateFolder<S> {
   }
 
   /** Returns the result of the earlier decision with the same id, together with the current state. */
-  repeat(): Omit<Decided<S>, 'attempts'> {
-    const { position, revision } = this.former.at(-1)!
-    const revisions = new Map(this.former.map((event) => [event.stream, event.revision]))
+  earlierResult(): Omit<Decided<S>, 'attempts'> {
+    const { position, revision } = this.earlier.at(-1)!
+    const revisions = new Map(this.earlier.map((event) => [event.stream, event.revision]))
     return { state: this.state, events: this.#returned, appended: { position, revision, revisions: [...revisions.values()] } }
   }
 
   /** Starts again from the initial state, because the stream no longer exists. */
   restart(): void {
     this.#first.clear()
-    this.former.length = this.#returned.length = 0
+    this.earlier.length = this.#returned.length = 0
     this.state = this.#fold.initialState()
   }
 }

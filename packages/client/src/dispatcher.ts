@@ -39,7 +39,7 @@ export class Dispatcher {
   readonly #linearizableReads: RequestLane
   readonly #localReads: RequestLane
   readonly #lanes: readonly RequestLane[]
-  readonly #active = new Set<LongRequest<unknown>>()
+  readonly #longRequests = new Set<LongRequest<unknown>>()
   #wantsLeaderUntil = 0
   #closing: Promise<void> | undefined
 
@@ -72,8 +72,8 @@ export class Dispatcher {
   }
 
   /** Whether any request needs a node. */
-  get isBusy(): boolean {
-    return this.#active.size > 0 || this.#lanes.some((lane) => lane.open.size > 0)
+  get hasRequests(): boolean {
+    return this.#longRequests.size > 0 || this.#lanes.some((lane) => lane.open.size > 0)
   }
 
   /**
@@ -100,37 +100,37 @@ export class Dispatcher {
   }
 
   /**
-   * Registers a long request until `leave` is called.
+   * Registers a long request until `remove` is called.
    * @throws ClientClosedError, BusyError
    */
-  enter(request: LongRequest<unknown>): void {
+  add(request: LongRequest<unknown>): void {
     if (this.isClosed) throw new ClientClosedError()
-    if (this.#active.size >= subscriptionsMax)
+    if (this.#longRequests.size >= subscriptionsMax)
       throw new BusyError(`at most ${subscriptionsMax} subscriptions can be open: end some of them first`)
-    this.#active.add(request)
+    this.#longRequests.add(request)
     this.ticker.start()
   }
 
-  leave(request: LongRequest<unknown>): void {
-    this.#active.delete(request)
+  remove(request: LongRequest<unknown>): void {
+    this.#longRequests.delete(request)
   }
 
   /** Sends the requests that are waiting for a connection. */
   pump(): void {
     for (const lane of this.#lanes) lane.pump()
-    for (const request of this.#active) request.place()
+    for (const request of this.#longRequests) request.place()
   }
 
   /** Like `pump`, but also sends the refused requests again, without waiting for their pause to end. */
   wake(): void {
     for (const lane of this.#lanes) lane.wake()
-    for (const request of this.#active) request.wake()
+    for (const request of this.#longRequests) request.wake()
   }
 
   /** Fails all requests because no node accepts the client's token. The message says what to do. */
   deny(message: string): void {
     for (const lane of this.#lanes) for (const request of lane.open) request.deny(new UnauthenticatedError(message))
-    for (const request of this.#active) request.fail(new UnauthenticatedError(message))
+    for (const request of this.#longRequests) request.fail(new UnauthenticatedError(message))
   }
 
   status(): ClientStatus {
@@ -140,7 +140,7 @@ export class Dispatcher {
       appendsInFlight: this.#appendLane.inFlight,
       appendBytesInFlight: this.#appendLane.bytesInFlight,
       appendsWaiting: this.#appendLane.open.size - this.#appendLane.inFlight,
-      subscriptions: this.#active.size,
+      subscriptions: this.#longRequests.size,
       counters: { ...this.counters },
     }
   }
@@ -151,7 +151,7 @@ export class Dispatcher {
   }
 
   async #close(): Promise<void> {
-    for (const request of [...this.#active, ...this.#linearizableReads.open, ...this.#localReads.open])
+    for (const request of [...this.#longRequests, ...this.#linearizableReads.open, ...this.#localReads.open])
       request.fail(new ClientClosedError())
     await this.#appendLane.drain()
     this.connections.close()
@@ -175,8 +175,8 @@ export class Dispatcher {
   #tick(): void {
     this.connections.tick()
     for (const lane of this.#lanes) lane.tick()
-    for (const request of this.#active) request.tick()
+    for (const request of this.#longRequests) request.tick()
     this.pump()
-    if (!this.isBusy && this.connections.isEmpty) this.ticker.stop()
+    if (!this.hasRequests && this.connections.isEmpty) this.ticker.stop()
   }
 }

@@ -48,7 +48,7 @@ export class EventStoreClient extends StreamCalls implements Client {
     // The casts are safe, because the overloads allow only matching combinations of arguments.
     return typeof target === 'object'
       ? this.#appends.append(target, second as SignalOption | undefined)
-      : this.#appends.toStream(target, second as NewEvent | readonly NewEvent[], options)
+      : this.#appends.appendToStream(target, second as NewEvent | readonly NewEvent[], options)
   }
 
   async decide<S>(

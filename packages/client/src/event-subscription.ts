@@ -43,7 +43,7 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
   #lastRevision = -1
 
   constructor(range: SubscriptionRange, codec: EventCodec, dispatcher: Dispatcher) {
-    super({ what: 'a subscription', subject: { stream: range.stream }, signal: range.signal }, dispatcher)
+    super({ what: 'a subscription', names: { stream: range.stream }, signal: range.signal }, dispatcher)
     this.#range = range
     this.#codec = codec
     if (range.start.kind === 'afterPosition') this.#received = range.start

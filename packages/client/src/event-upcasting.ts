@@ -60,9 +60,10 @@ export class EventUpcasting {
   requireCurrentTypes({ items = [] }: EventFilter): void {
     for (const { types = [] } of items) {
       for (const type of types) {
-        const today = this.#upcasters.get(type)?.map(([name]) => name) ?? [type]
-        if (today.includes(type) || (today.length > 0 && today.every((name) => types.includes(name)))) continue
-        const instead = today.length === 0 ? 'leaves such events out' : `turns such events into ${today.join(' and ')}: name that instead`
+        const current = this.#upcasters.get(type)?.map(([name]) => name) ?? [type]
+        if (current.includes(type) || (current.length > 0 && current.every((name) => types.includes(name)))) continue
+        const instead =
+          current.length === 0 ? 'leaves such events out' : `turns such events into ${current.join(' and ')}: name that instead`
         throw new InvalidArgumentError(`the filter names the type ${JSON.stringify(type)}, but upcast ${instead}`)
       }
     }

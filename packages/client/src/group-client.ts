@@ -109,18 +109,17 @@ export class GroupClient implements ConsumerGroups {
   }
 
   async *#parked(group: string, after: number | undefined, limit: number, signal: AbortSignal | undefined): AsyncGenerator<ParkedEvent> {
-    let behind = after
     for (let left = limit; left > 0;) {
-      const argument = { after: behind, limit: Math.min(left, parkedPageEvents) }
+      const argument = { after, limit: Math.min(left, parkedPageEvents) }
       const page = parseJsonExactly(
         await this.#askGroup('parkedEvents', group, argument, 'none', signal),
       ) as readonly shared.ParkedEvent<EventJson>[]
       if (page.length === 0) return
       for (const { event: json, ...rest } of page) {
-        if (json.position <= (behind ?? 0)) {
-          throw new ProtocolViolationError(`a node listed the parked event at position ${json.position} after position ${behind}`)
+        if (json.position <= (after ?? 0)) {
+          throw new ProtocolViolationError(`a node listed the parked event at position ${json.position} after position ${after}`)
         }
-        behind = json.position
+        after = json.position
         yield { ...rest, event: this.#codec.decodeJsonAsStored(json) }
       }
       left -= page.length

@@ -171,10 +171,10 @@ export class GroupHandling {
     if (queue !== undefined) return void queue.push(waiting)
     this.#queues.set(partition, [waiting])
     this.#ready.push(partition)
-    this.#begin()
+    this.#startReady()
   }
 
-  #begin(): void {
+  #startReady(): void {
     while (this.#running.size < this.#concurrencyMax) {
       const partition = this.#ready.shift()
       if (partition === undefined) return
@@ -209,7 +209,7 @@ export class GroupHandling {
     } while (isDone && queue[0]?.id === id)
     if (queue.length === 0) this.#queues.delete(partition)
     else if (this.#end === undefined) this.#ready.push(partition)
-    this.#begin()
+    this.#startReady()
     this.#progressed()
   }
 

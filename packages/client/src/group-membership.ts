@@ -89,17 +89,17 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
   readonly #codec: EventCodec
   #assignment: Assignment | undefined
   /** The events of the current assignment that the reader has not taken yet, by position. */
-  readonly #items = new Map<number, GroupRecord>()
+  readonly #buffer = new Map<number, GroupRecord>()
   #beginning: Promise<void> | undefined
   /**
    * The outcomes of acknowledgements that the node has yet to report, by generation and position. This map is bounded,
    * because the node limits how many events this consumer can have in flight.
    */
-  readonly #waiting = new Map<string, PromiseWithResolvers<boolean>>()
+  readonly #outcomes = new Map<string, PromiseWithResolvers<boolean>>()
   #leaving: (PromiseWithResolvers<void> & { readonly dueTick: number }) | undefined
 
   constructor(options: MembershipOptions, codec: EventCodec, dispatcher: Dispatcher) {
-    super({ what: `the consumer of group ${JSON.stringify(options.group)}`, subject: options, signal: options.signal }, dispatcher)
+    super({ what: `the consumer of group ${JSON.stringify(options.group)}`, names: options, signal: options.signal }, dispatcher)
     this.#options = options
     this.#codec = codec
   }
@@ -134,7 +134,7 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
 
   protected take(): readonly WaitingDelivery[] | Promise<readonly WaitingDelivery[]> | undefined {
     const assignment = this.#assignment
-    const [stored] = this.#items.values()
+    const [stored] = this.#buffer.values()
     if (assignment === undefined || stored === undefined) return undefined
     this.#drop(stored.position)
     assignment.checking.set(stored.position, stored)
@@ -150,27 +150,27 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
   }
 
   protected dropBuffer(): void {
-    this.#items.clear()
+    this.#buffer.clear()
     this.bufferedBytes = 0
   }
 
-  protected override leave(): void {
+  protected override leaveConnection(): void {
     this.#report('acknowledge')
-    super.leave()
+    super.leaveConnection()
   }
 
   override onLost(): void {
     super.onLost()
     this.#assignment = undefined
     this.dropBuffer()
-    for (const outcome of this.#waiting.values()) outcome.resolve(false)
-    this.#waiting.clear()
+    for (const outcome of this.#outcomes.values()) outcome.resolve(false)
+    this.#outcomes.clear()
     this.#leaving?.resolve()
   }
 
   /** Waits for the outcome of pending acknowledgements before the consumer leaves. */
   protected override onReturn(): Promise<void> | undefined {
-    if (this.#waiting.size === 0) return undefined
+    if (this.#outcomes.size === 0) return undefined
     this.#leaving ??= { ...Promise.withResolvers<void>(), dueTick: this.dispatcher.ticker.now + leaveTicksMax }
     return this.#leaving.promise
   }
@@ -179,7 +179,7 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
   #beginAssignment(generation: number): void {
     this.#report('acknowledge')
     this.#assignment = { generation, unreported: { begin: [], acknowledge: [] }, answered: new Set(), checking: new Map() }
-    this.#items.clear()
+    this.#buffer.clear()
     this.giveCredit(this.bufferedBytes)
   }
 
@@ -194,7 +194,7 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
       // An earlier delivery of this event may still be buffered. Drop that delivery first, so that its credit goes back
       // to the node.
       this.#drop(stored.position)
-      this.#items.set(stored.position, stored)
+      this.#buffer.set(stored.position, stored)
       this.bufferedBytes += stored.record.length
       if (assignment.answered.has(stored.position)) this.#drop(stored.position)
     }
@@ -203,9 +203,9 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
 
   /** Removes the event at this position from the buffer, if it is there, and gives its credit back to the node. */
   #drop(position: number): void {
-    const bytes = this.#items.get(position)?.record.length
+    const bytes = this.#buffer.get(position)?.record.length
     if (bytes === undefined) return
-    this.#items.delete(position)
+    this.#buffer.delete(position)
     this.giveCredit(bytes)
   }
 
@@ -263,8 +263,8 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
     if (count === 1) queueMicrotask(() => this.#report('acknowledge'))
     else if (count >= acknowledgedAtOnceMax) this.#report('acknowledge')
     const key = `${assignment.generation} ${position}`
-    const outcome = this.#waiting.get(key) ?? Promise.withResolvers()
-    this.#waiting.set(key, outcome)
+    const outcome = this.#outcomes.get(key) ?? Promise.withResolvers()
+    this.#outcomes.set(key, outcome)
     return outcome.promise
   }
 
@@ -300,8 +300,8 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
   #onOutcome(generation: number, position: number, isSettled: boolean): void {
     if (generation === this.#assignment?.generation) this.#assignment.answered.delete(position)
     const key = `${generation} ${position}`
-    this.#waiting.get(key)?.resolve(isSettled)
-    this.#waiting.delete(key)
-    if (this.#waiting.size === 0) this.#leaving?.resolve()
+    this.#outcomes.get(key)?.resolve(isSettled)
+    this.#outcomes.delete(key)
+    if (this.#outcomes.size === 0) this.#leaving?.resolve()
   }
 }

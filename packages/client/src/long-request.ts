@@ -9,13 +9,13 @@ import { abortable } from './abortable.ts'
 import { ProtocolViolationError, UnavailableError } from './client-error.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import type { AnswerMessage, ConnectionRequest, NodeConnection } from './node-connection.ts'
-import { toClientError, type RequestSubject, type RefusedMessage } from './refusals.ts'
+import { toClientError, type RequestNames, type RefusedMessage } from './refusals.ts'
 import { backoffTicks, tickMilliseconds } from './ticker.ts'
 
 export interface LongRequestOptions {
   /** Describes the request in error messages, for example `a subscription`. */
   readonly what: string
-  readonly subject: RequestSubject
+  readonly names: RequestNames
   readonly signal: AbortSignal | undefined
 }
 
@@ -45,14 +45,14 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
   #hasStarted = false
   #placedAt = 0
   /** Whether a node has accepted the request. From then on, `readTimeout` no longer applies. */
-  #wasTaken = false
+  #wasAccepted = false
   #dueTick = 0
   #backoffUntil = 0
   #backoffs = 0
   #isOver = false
   #failure: { readonly error: unknown } | undefined
   /** Decoded items that the caller has not taken yet. */
-  readonly #opened: T[] = []
+  readonly #decoded: T[] = []
   #woken: PromiseWithResolvers<void> | undefined
 
   constructor(options: LongRequestOptions, dispatcher: Dispatcher) {
@@ -84,13 +84,13 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     try {
       this.#start()
       for (;;) {
-        const value = this.#opened.shift()
+        const value = this.#decoded.shift()
         if (value !== undefined) return Promise.resolve({ done: false, value })
-        const opened = this.take()
-        if (opened === undefined) return this.#wait()
-        if (opened instanceof Promise) return this.#finishOpening(opened)
-        if (opened.length === 1) return Promise.resolve({ done: false, value: opened[0]! })
-        this.#opened.push(...opened)
+        const decoded = this.take()
+        if (decoded === undefined) return this.#wait()
+        if (decoded instanceof Promise) return this.#awaitDecoding(decoded)
+        if (decoded.length === 1) return Promise.resolve({ done: false, value: decoded[0]! })
+        this.#decoded.push(...decoded)
       }
     } catch (error) {
       return Promise.reject(this.#failNow(error))
@@ -141,12 +141,12 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
   tick(): void {
     const connection = this.connection
     if (connection === undefined) {
-      if (!this.#wasTaken && this.dispatcher.ticker.now >= this.#dueTick) this.fail(this.#timeoutError())
+      if (!this.#wasAccepted && this.dispatcher.ticker.now >= this.#dueTick) this.fail(this.#timeoutError())
       return
     }
     const age = this.dispatcher.ticker.now - this.#placedAt
     if (age >= refusalTicks) {
-      this.#wasTaken = true
+      this.#wasAccepted = true
       // The backoff is reset only after `refusalTicks` without a refusal. An answer does not reset it, because a node
       // may accept a consumer and then refuse it at once, for example if it cannot read the group's next event.
       this.#backoffs = 0
@@ -154,7 +154,7 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     // Let `graceTicks` expire even if no event arrives. A consumer may get no events for a long time, and while its
     // `graceTicks` is above 0, the client takes longer to give up on a node that has failed.
     if (age > 2 * this.graceTicks) this.graceTicks = 0
-    if (connection.notServingTicks > notServingTicksMax && this.dispatcher.connections.serving() !== undefined) this.leave()
+    if (connection.notServingTicks > notServingTicksMax && this.dispatcher.connections.serving() !== undefined) this.leaveConnection()
   }
 
   onAnswer(answer: AnswerMessage): void {
@@ -162,7 +162,7 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     // consumer's first answer on every connection. The events that follow it may take much longer to arrive.
     if (answer.kind !== 'assigned') this.graceTicks = 0
     if (answer.kind === 'refused') return this.#onRefused(answer)
-    this.#wasTaken = true
+    this.#wasAccepted = true
     this.onMessage(answer)
   }
 
@@ -213,9 +213,9 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     if (this.#isOver) return
     this.#isOver = true
     this.#failure = failure
-    this.leave()
+    this.leaveConnection()
     this.#options.signal?.removeEventListener('abort', this)
-    this.dispatcher.leave(this)
+    this.dispatcher.remove(this)
     this.wakeReader()
   }
 
@@ -236,9 +236,9 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     return this.next()
   }
 
-  async #finishOpening(opening: Promise<readonly T[]>): Promise<IteratorResult<T, undefined>> {
+  async #awaitDecoding(decoding: Promise<readonly T[]>): Promise<IteratorResult<T, undefined>> {
     try {
-      this.#opened.push(...(await abortable(opening, this.#options.signal)))
+      this.#decoded.push(...(await abortable(decoding, this.#options.signal)))
     } catch (error) {
       throw this.#failNow(error)
     }
@@ -255,7 +255,7 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
   }
 
   #dropItems(): void {
-    this.#opened.length = 0
+    this.#decoded.length = 0
     this.dropBuffer()
   }
 
@@ -264,7 +264,7 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     this.#hasStarted = true
     const { signal } = this.#options
     signal?.throwIfAborted()
-    this.dispatcher.enter(this)
+    this.dispatcher.add(this)
     signal?.addEventListener('abort', this)
     this.#dueTick = this.dispatcher.ticker.after(this.dispatcher.settings.readTimeout)
     this.place()
@@ -279,7 +279,7 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
 
   #onRefused(refused: RefusedMessage): void {
     const connection = this.connection
-    const error = toClientError(refused, this.#options.subject)
+    const error = toClientError(refused, this.#options.names)
     if (error) return this.fail(error)
     connection?.release(this.number)
     this.onLost()
@@ -289,7 +289,7 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     this.place()
   }
 
-  protected leave(): void {
+  protected leaveConnection(): void {
     if (this.connection === undefined) return
     this.connection.release(this.number)
     this.connection.send({ kind: 'cancel', request: this.number })

@@ -62,7 +62,7 @@ const graceTicksMax = 60_000 / tickMilliseconds
  * A frame is sent after this many turns of the microtask queue without a new message. So if code awaits an answer and
  * immediately sends another request, that request still makes it into the frame that is being collected.
  */
-const quietTurns = 4
+const quietTurnsMax = 4
 const requestNumberMax = 0xffff_ffff
 
 /** Explains why a connection did not open. The platform gives no reason, so the message suggests the usual causes. */
@@ -99,7 +99,8 @@ export class NodeConnection {
   #silentTicks = 0
   #lastNumber = 0
   #isFlushing = false
-  #flushedAt = 0
+  /** The frame's length when `#flushWhenQuiet` last looked at it. */
+  #lengthSeen = 0
   #quietTurns = 0
 
   constructor(url: string, { connections, counters, settings }: Dispatcher) {
@@ -147,7 +148,7 @@ export class NodeConnection {
     else if (!this.#isFlushing) {
       this.#isFlushing = true
       this.#quietTurns = 0
-      this.#flushedAt = this.#writer.length
+      this.#lengthSeen = this.#writer.length
       queueMicrotask(this.#flushWhenQuiet)
     }
   }
@@ -222,10 +223,10 @@ export class NodeConnection {
 
   readonly #flushWhenQuiet = (): void => {
     if (!this.#isFlushing) return
-    if (this.#writer.length !== this.#flushedAt) {
-      this.#flushedAt = this.#writer.length
+    if (this.#writer.length !== this.#lengthSeen) {
+      this.#lengthSeen = this.#writer.length
       this.#quietTurns = 0
-    } else if (++this.#quietTurns >= quietTurns) return this.flush()
+    } else if (++this.#quietTurns >= quietTurnsMax) return this.flush()
     queueMicrotask(this.#flushWhenQuiet)
   }
 

@@ -11,7 +11,7 @@ export class PageRequest extends PendingRequest<Page> {
   #limit: number
 
   constructor(parameters: PageParameters, signal: AbortSignal | undefined, counters: ClientCounters) {
-    super({ subject: parameters, signal })
+    super({ names: parameters, signal })
     this.#parameters = parameters
     this.#counters = counters
     this.#limit = parameters.limit

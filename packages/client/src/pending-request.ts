@@ -5,14 +5,14 @@
 import type { ClientMessage } from '@synod/client-protocol'
 import type { ClientError } from './client-error.ts'
 import type { AnswerMessage, ConnectionRequest, NodeConnection } from './node-connection.ts'
-import { toClientError, type RequestSubject } from './refusals.ts'
+import { toClientError, type RequestNames } from './refusals.ts'
 import type { RequestLane } from './request-lane.ts'
 import type { RequestQueue } from './request-queue.ts'
 
 export interface RequestOptions {
   /** The size that counts towards the lane's limits. Defaults to 0. */
   readonly bytes?: number
-  readonly subject?: RequestSubject
+  readonly names?: RequestNames
   readonly signal: AbortSignal | undefined
 }
 
@@ -41,19 +41,19 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   previous: PendingRequest<unknown> | undefined
   next: PendingRequest<unknown> | undefined
 
-  readonly #subject: RequestSubject
+  readonly #names: RequestNames
   /** Accepts a T. Declared with `never` so that every PendingRequest<T> is assignable to PendingRequest<unknown>. */
   #resolve!: (value: never) => void
   #reject!: (error: unknown) => void
   #isSettled = false
 
-  constructor({ bytes = 0, subject = {}, signal }: RequestOptions) {
+  constructor({ bytes = 0, names = {}, signal }: RequestOptions) {
     this.bytes = bytes
     this.promise = new Promise<T>((resolve, reject) => {
       this.#resolve = resolve
       this.#reject = reject
     })
-    this.#subject = subject
+    this.#names = names
     this.signal = signal
     signal?.addEventListener('abort', this)
   }
@@ -82,7 +82,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
     this.isAnswered = true
     const isRefused = answer.kind === 'refused'
     this.wasBusy = isRefused && answer.code === 'busy'
-    const error = isRefused && toClientError(answer, this.#subject)
+    const error = isRefused && toClientError(answer, this.#names)
     if (error) return this.deny(error)
     if (this.accept(answer)) return
     const problem = isRefused ? `${answer.code}: ${answer.message}` : `it answered with a message of kind ${answer.kind}`

@@ -26,8 +26,8 @@ import type { AppendViolation } from './vocabulary.ts'
 
 export type RefusedMessage = Extract<NodeMessage, { readonly kind: 'refused' }>
 
-/** The parts of a request that error messages mention. */
-export interface RequestSubject {
+/** The names in a request that error messages mention. */
+export interface RequestNames {
   readonly stream?: string | undefined
   readonly group?: string | undefined
 }
@@ -58,7 +58,7 @@ const errors = {
  * Converts a refusal to an error. Returns undefined if another attempt, elsewhere or later, may succeed. An unknown
  * code also gives undefined: the client treats it as a fault of the node that sent it, and retries.
  */
-export function toClientError({ code, message, details }: RefusedMessage, { stream, group }: RequestSubject): ClientError | undefined {
+export function toClientError({ code, message, details }: RefusedMessage, { stream, group }: RequestNames): ClientError | undefined {
   if (Object.hasOwn(errors, code)) return new errors[code as keyof typeof errors](message)
   let error: ClientError | undefined
   if (code === 'stream_not_found') error = stream === undefined ? undefined : new StreamNotFoundError(stream)
