@@ -278,14 +278,15 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
   }
 
   #onRefused(refused: RefusedMessage): void {
-    const connection = this.connection
     const error = toClientError(refused, this.#options.names)
     if (error) return this.fail(error)
-    connection?.release(this.number)
+    // Answers arrive only while the request is on a connection.
+    const connection = this.connection!
+    connection.release(this.number)
     this.onLost()
     // After the first refusal, try another node at once. After each further refusal, wait longer.
     if (this.#backoffs++ > 0) this.#backoffUntil = this.dispatcher.ticker.now + backoffTicks(this.#backoffs)
-    if (connection !== undefined) this.dispatcher.connections.suspect(connection, `${refused.code}: ${refused.message}`)
+    this.dispatcher.connections.suspect(connection, `${refused.code}: ${refused.message}`)
     this.place()
   }
 

@@ -177,7 +177,9 @@ export class RequestLane {
    * node is avoided only if it stays busy.
    */
   onRefused(request: PendingRequest<unknown>, problem: string): void {
-    const { connection, wasBusy } = request
+    const { wasBusy } = request
+    // Answers arrive only while the request is on a connection.
+    const connection = request.connection!
     request.isAnswered = false
     if (wasBusy && request.keepsPlace) this.#busy.insertByAge(request)
     else this.#backingOff.push(request)
@@ -190,8 +192,7 @@ export class RequestLane {
     }
     this.#dispatcher.counters.retries++
     this.#leave(request)
-    if (connection !== undefined && (!wasBusy || this.#backoffs > busyBackoffsMax))
-      this.#dispatcher.connections.suspect(connection, problem)
+    if (!wasBusy || this.#backoffs > busyBackoffsMax) this.#dispatcher.connections.suspect(connection, problem)
   }
 
   /** Ends the pause of the oldest refused request. Each request gets this chance only once per pause. */
