@@ -25,9 +25,9 @@ import { copyOf } from './core-parts/plain-data.ts'
 import { Delivery } from './delivery.ts'
 import { EntryExchange } from './entry-exchange.ts'
 import { EntryReferenceCodec } from './entry-reference-codec.ts'
-import { Outbox } from './outbox.ts'
 import { decodeBatch } from './message-batch.ts'
 import type { Effect, Input, Protocol, ProtocolDefinition, Token } from './protocol.ts'
+import { SendQueue } from './send-queue.ts'
 import { VoterCatchUp } from './voter-catch-up.ts'
 
 const stepDownMs = 1000
@@ -42,7 +42,7 @@ const unwrittenBytesMax = 256 * 1024 * 1024
 export class HostedLoglet<M> implements Loglet {
   readonly #options: LogletOptions
   readonly #core: Protocol<M>
-  readonly #outbox: Outbox
+  readonly #sendQueue: SendQueue
   readonly #decided: DurableEntries
   readonly #delivery: Delivery
   readonly #catchUp: VoterCatchUp
@@ -64,7 +64,7 @@ export class HostedLoglet<M> implements Loglet {
   #cancelTick: () => void = () => {}
   /** Wakes the caller that is waiting in `stepDown`. */
   #onNewLeader: () => void = () => {}
-  #outstanding = new Set<Promise<void>>()
+  readonly #outstanding = new Set<Promise<void>>()
   #closed = false
 
   constructor(definition: ProtocolDefinition<M>, options: LogletOptions) {
@@ -85,7 +85,7 @@ export class HostedLoglet<M> implements Loglet {
     })
     this.#entries = new EntryExchange(options.network, options.scheduler)
     this.#codec = new EntryReferenceCodec(this.#core.codec, this.#entries)
-    this.#outbox = new Outbox(options.scheduler, (to, body) => options.network.send(to, messageChannel, body))
+    this.#sendQueue = new SendQueue(options.scheduler, (to, body) => options.network.send(to, messageChannel, body))
     const { decidedThrough } = options.recovered
     this.#decided = new DurableEntries(options.store, options.configuration.epoch, decidedThrough, decidedThrough)
     this.#delivery = new Delivery(this.#decided)
@@ -153,7 +153,7 @@ export class HostedLoglet<M> implements Loglet {
   counters(): Readonly<Record<string, number>> {
     return {
       ...this.#counters,
-      ...this.#outbox.counters(),
+      ...this.#sendQueue.counters(),
       ...this.#catchUp.counters(),
       ...this.#entries.counters(),
       ...Object.fromEntries([...this.#traced].map(([event, count]) => [`core_${event}`, count])),
@@ -165,7 +165,7 @@ export class HostedLoglet<M> implements Loglet {
   async close(): Promise<void> {
     // Send the messages that are being held back for batching. They may carry the last decisions, from which the
     // followers learn that the epoch has ended.
-    if (!this.#closed) this.#outbox.stopLingering()
+    if (!this.#closed) this.#sendQueue.stopLingering()
     this.#stop()
     await Promise.allSettled(this.#outstanding)
   }
@@ -174,7 +174,7 @@ export class HostedLoglet<M> implements Loglet {
     if (this.#closed) return
     this.#closed = true
     this.#cancelTick()
-    this.#outbox.close()
+    this.#sendQueue.close()
     this.#catchUp.close()
     this.#decided.close()
     for (const settle of this.#offers.values()) settle('abandoned')
@@ -237,7 +237,7 @@ export class HostedLoglet<M> implements Loglet {
         this.#delivery.onPersist(effect.token, effect.operations)
         return
       case 'send':
-        this.#outbox.add({
+        this.#sendQueue.add({
           to: effect.to,
           encoded: this.#codec.encode(effect.message, effect.to),
           // @fault send-before-sync
@@ -295,7 +295,7 @@ export class HostedLoglet<M> implements Loglet {
   #endTurn(): void {
     if (this.#closed) return
     // Send first, so that peers write at the same time as this node.
-    this.#outbox.release(this.#durableToken)
+    this.#sendQueue.release(this.#durableToken)
     if (this.#operations.length > 0) this.#write()
     this.#delivery.release(this.#durableToken)
     this.#catchUp.onDurable(this.#durableToken)

@@ -36,12 +36,12 @@ const batchBytesMax = 1024 * 1024
  */
 const lingerMsMax = 2
 
-export class Outbox {
+export class SendQueue {
   readonly #scheduler: Scheduler
   readonly #send: (to: NodeId, body: readonly Bytes[]) => void
   #held: Held[] = []
   /** Cancels the timer. Set only while a message is waiting to share a frame. */
-  #cancelWait: (() => void) | undefined
+  #cancelLinger: (() => void) | undefined
   readonly #counters = { messagesOut: 0, framesOut: 0 }
 
   constructor(scheduler: Scheduler, send: (to: NodeId, body: readonly Bytes[]) => void) {
@@ -59,8 +59,8 @@ export class Outbox {
    */
   release(durable: Token): void {
     if (this.#held.some(({ after, mayWait }) => after <= durable && !mayWait)) this.#sendDue(durable)
-    if (this.#cancelWait === undefined && this.#held.some(({ mayWait }) => mayWait))
-      this.#cancelWait = this.#scheduler.at(this.#scheduler.now() + lingerMsMax, () => this.stopLingering())
+    if (this.#cancelLinger === undefined && this.#held.some(({ mayWait }) => mayWait))
+      this.#cancelLinger = this.#scheduler.at(this.#scheduler.now() + lingerMsMax, () => this.stopLingering())
   }
 
   /** Sends any messages that are being held back only to share a frame, without waiting any longer. */
@@ -71,8 +71,8 @@ export class Outbox {
   }
 
   close(): void {
-    this.#cancelWait?.()
-    this.#cancelWait = undefined
+    this.#cancelLinger?.()
+    this.#cancelLinger = undefined
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -89,14 +89,14 @@ export class Outbox {
     const batches: Batch[] = []
     for (const message of this.#held) {
       if (message.after > durable) continue
-      for (const to of message.to) if (addressed.includes(to)) this.#add(batches, to, message.encoded)
+      for (const to of message.to) if (addressed.includes(to)) this.#addToBatch(batches, to, message.encoded)
       message.to = message.to.filter((to) => !addressed.includes(to))
     }
     this.#held = this.#held.filter(({ to }) => to.length > 0)
     for (const { to, encodedMessages } of batches) this.#flush(to, encodedMessages)
   }
 
-  #add(batches: Batch[], to: NodeId, encoded: EncodedMessage): void {
+  #addToBatch(batches: Batch[], to: NodeId, encoded: EncodedMessage): void {
     const batch = batches.find((one) => one.to === to)
     const { length } = encoded.message
     if (batch === undefined) batches.push({ to, encodedMessages: [encoded], bytes: length })
