@@ -13,7 +13,7 @@ import {
 } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import { fastRound } from './forced-vote.ts'
-import type { FastPaxosMessage } from './messages.ts'
+import type { FastPaxosMessage, MessageOf } from './messages.ts'
 
 const emptySlot: HeldSlot = { promised: noBallot, accepted: noBallot, decided: false, entry: new Uint8Array(0) }
 
@@ -26,7 +26,7 @@ export class Acceptor {
     this.#outbox = outbox
   }
 
-  onPrepare(from: NodeId, { ballot, index }: Extract<FastPaxosMessage, { kind: 'prepare' }>): void {
+  onPrepare(from: NodeId, { ballot, index }: MessageOf<'prepare'>): void {
     if (this.#window.answerDecided(from, index)) return
     const held = this.#window.get(index) ?? emptySlot
     const order = compareBallots(ballot, held.promised)
@@ -36,7 +36,7 @@ export class Acceptor {
   }
 
   /** Specified: FastPaxos.tla, Accept. */
-  onAccept(from: NodeId, { ballot, index, entry }: Extract<FastPaxosMessage, { kind: 'accept' }>): void {
+  onAccept(from: NodeId, { ballot, index, entry }: MessageOf<'accept'>): void {
     if (this.#window.answerDecided(from, index)) return
     const held = this.#window.get(index) ?? emptySlot
     // After its first vote or promise for a slot, a node casts no new vote in that slot's fast round.

@@ -27,3 +27,5 @@ export type FastPaxosMessage =
   // After a collision, one node assigns slots to the others. A `grant` assigns `count` slots, starting at `index`.
   | { readonly kind: 'ask'; readonly boot: number; readonly sequence: number; readonly count: number }
   | { readonly kind: 'grant'; readonly boot: number; readonly sequence: number; readonly count: number; readonly index: Index }
+
+export type MessageOf<K extends FastPaxosMessage['kind']> = Extract<FastPaxosMessage, { readonly kind: K }>

@@ -11,11 +11,11 @@ import { bytesEqual } from '@synod/codec'
 import { largeEntryDelayMs } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core, Offer } from './core.ts'
-import type { FastPaxosMessage } from './messages.ts'
+import type { MessageOf } from './messages.ts'
 import type { Peers } from './peers.ts'
 import type { SlotRounds } from './slot-rounds.ts'
 
-type Grant = Extract<FastPaxosMessage, { kind: 'grant' }>
+type Grant = MessageOf<'grant'>
 
 export interface OffersState {
   /** The offers that have no slot yet. All other offers belong to a round. */
@@ -117,7 +117,7 @@ export class Offers {
     }
   }
 
-  onAsk(from: NodeId, { boot, sequence, count }: Extract<FastPaxosMessage, { kind: 'ask' }>): void {
+  onAsk(from: NodeId, { boot, sequence, count }: MessageOf<'ask'>): void {
     const { granted } = this.#state
     const last = granted.get(from)
     if (last !== undefined && (boot < last.boot || (boot === last.boot && sequence < last.sequence))) return

@@ -9,7 +9,7 @@ import { duelMs, duelMsMin, endBackOff, noBallot, sameBallot, largeEntryDelayMs,
 import type { Index } from '@synod/log'
 import type { Core, Offer } from './core.ts'
 import { fastRound, forcedVote, type Vote } from './forced-vote.ts'
-import type { FastPaxosMessage } from './messages.ts'
+import type { MessageOf } from './messages.ts'
 import type { Peers } from './peers.ts'
 import type { Settings } from './settings.ts'
 
@@ -116,7 +116,7 @@ export class SlotRounds {
     this.#state.highestRound = Math.max(this.#state.highestRound, ballot.round)
   }
 
-  onPromise(from: NodeId, { ballot, index, accepted, entry }: Extract<FastPaxosMessage, { kind: 'promise' }>): void {
+  onPromise(from: NodeId, { ballot, index, accepted, entry }: MessageOf<'promise'>): void {
     const round = this.#current(index, ballot)
     if (round?.phase !== 'Preparing') return
     round.yes.set(from, { ballot: accepted, entry })
@@ -129,7 +129,7 @@ export class SlotRounds {
     this.#propose(index, round, ballot, chosen?.entry ?? options.noop)
   }
 
-  onAccepted(from: NodeId, { ballot, index }: Extract<FastPaxosMessage, { kind: 'accepted' }>): void {
+  onAccepted(from: NodeId, { ballot, index }: MessageOf<'accepted'>): void {
     const round = this.#current(index, ballot)
     if (round === undefined || round.phase === 'Preparing') return
     const { clock, learner, outbox, quorums, settings } = this.#core
@@ -149,7 +149,7 @@ export class SlotRounds {
     }
   }
 
-  onNack(from: NodeId, { ballot, index, promised }: Extract<FastPaxosMessage, { kind: 'nack' }>): void {
+  onNack(from: NodeId, { ballot, index, promised }: MessageOf<'nack'>): void {
     this.noteRound(promised)
     const round = this.#current(index, ballot)
     if (round === undefined) return

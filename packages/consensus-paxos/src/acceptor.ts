@@ -14,10 +14,7 @@ import {
   type SlotWindow,
 } from '@synod/consensus/core-parts'
 import type { Index, StoreOperation } from '@synod/log'
-import type { PaxosMessage, ProposedSlot } from './messages.ts'
-
-type Prepare = Extract<PaxosMessage, { kind: 'prepare' }>
-type Accept = Extract<PaxosMessage, { kind: 'accept' }>
+import type { MessageOf, PaxosMessage, ProposedSlot } from './messages.ts'
 
 export class Acceptor {
   readonly #window: SlotWindow
@@ -31,7 +28,7 @@ export class Acceptor {
   /**
    * Phase 1 for `index` and all later indexes. After the promise, nothing with a lower ballot is accepted at any index.
    */
-  onPrepareSuffix(from: NodeId, { ballot, index }: Prepare): void {
+  onPrepareSuffix(from: NodeId, { ballot, index }: MessageOf<'prepare'>): void {
     const window = this.#window
     if (compareBallots(ballot, window.promised) < 0) return this.#refuse(from, ballot, index, window.promised)
     if (compareBallots(ballot, window.promised) > 0) /* @fault promise-not-persisted-multi */ window.persist([window.raisePromise(ballot)])
@@ -45,7 +42,7 @@ export class Acceptor {
   }
 
   /** Phase 1 for one slot. Specified: Paxos.tla, Promise. */
-  onPrepareSlot(from: NodeId, { ballot, index }: Prepare): void {
+  onPrepareSlot(from: NodeId, { ballot, index }: MessageOf<'prepare'>): void {
     const window = this.#window
     // @fault promise-hides-what-is-decided-basic
     if (window.answerDecided(from, index)) return
@@ -62,7 +59,7 @@ export class Acceptor {
   }
 
   /** Phase 2 under a leader's ballot. Specified: Learning.tla, Accept. */
-  onAcceptSuffix(from: NodeId, { ballot, commit, slots }: Accept): void {
+  onAcceptSuffix(from: NodeId, { ballot, commit, slots }: MessageOf<'accept'>): void {
     const window = this.#window
     // @fault accept-ballot-multi
     if (compareBallots(ballot, window.promised) < 0) return this.#refuse(from, ballot, slots[0]?.index ?? 0, window.promised)
@@ -83,7 +80,7 @@ export class Acceptor {
   }
 
   /** Phase 2 for individual slots. Specified: Paxos.tla, Accept. */
-  onAcceptSlot(from: NodeId, { ballot, slots }: Accept): void {
+  onAcceptSlot(from: NodeId, { ballot, slots }: MessageOf<'accept'>): void {
     const operations: StoreOperation[] = []
     const indexes: Index[] = []
     for (const slot of slots) {

@@ -10,7 +10,7 @@ import { type Bytes, bytesEqual, drawRandom, type NodeId } from '@synod/codec'
 import { type Ballot, ballotText, compareBallots, duelMs, endBackOff, noBallot, type Role, sameBallot } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core, Mode } from './core.ts'
-import type { PaxosMessage } from './messages.ts'
+import type { MessageOf, PaxosMessage } from './messages.ts'
 
 interface Round {
   phase: 'Preparing' | 'Accepting' | 'BackingOff'
@@ -229,7 +229,7 @@ export class BasicPaxos implements Mode {
   }
 
   /** Specified: Paxos.tla, Propose. */
-  #onPromise(from: NodeId, { ballot, index, decidedThrough, slots }: Extract<PaxosMessage, { kind: 'promise' }>): void {
+  #onPromise(from: NodeId, { ballot, index, decidedThrough, slots }: MessageOf<'promise'>): void {
     if (from !== this.#core.options.self) this.#core.learner.catchUpTo(decidedThrough, from)
     const round = this.#state.rounds.get(index)
     if (round?.phase !== 'Preparing' || !sameBallot(round.ballot, ballot)) return
@@ -254,7 +254,7 @@ export class BasicPaxos implements Mode {
     outbox.send(options.members, { kind: 'accept', ballot: round.ballot, commit: 0, slots: [{ index, entry }] })
   }
 
-  #onAccepted(from: NodeId, { ballot, indexes }: Extract<PaxosMessage, { kind: 'accepted' }>): void {
+  #onAccepted(from: NodeId, { ballot, indexes }: MessageOf<'accepted'>): void {
     for (const index of indexes) {
       const round = this.#state.rounds.get(index)
       if (
@@ -275,7 +275,7 @@ export class BasicPaxos implements Mode {
    * Handles a refusal. Even a single refusal schedules the next attempt, after a random pause that grows with each
    * refused attempt. The current attempt continues in the meantime, unless the remaining nodes cannot form a quorum.
    */
-  #onNack(from: NodeId, { ballot, index, promised }: Extract<PaxosMessage, { kind: 'nack' }>): void {
+  #onNack(from: NodeId, { ballot, index, promised }: MessageOf<'nack'>): void {
     this.#noteRound(promised)
     const round = this.#state.rounds.get(index)
     if (round === undefined || round.phase === 'BackingOff' || !sameBallot(round.ballot, ballot)) return
@@ -292,7 +292,7 @@ export class BasicPaxos implements Mode {
     round.retryAt = clock.now + backOff + (mayWin ? settings.heartbeatMs : 0)
   }
 
-  #onChosen(from: NodeId, { ballot, index }: Extract<PaxosMessage, { kind: 'chosen' }>): void {
+  #onChosen(from: NodeId, { ballot, index }: MessageOf<'chosen'>): void {
     const { learner, window } = this.#core
     const held = window.get(index)
     if (held !== undefined && /* @fault accepted-taken-for-learned-basic */ sameBallot(held.accepted, ballot))
@@ -376,13 +376,13 @@ export class BasicPaxos implements Mode {
     outbox.send(outbox.others, { kind: 'status', boot: options.boot, sequence, decidedThrough: window.decidedThrough })
   }
 
-  #onStatus(from: NodeId, { boot, sequence, decidedThrough }: Extract<PaxosMessage, { kind: 'status' }>): void {
+  #onStatus(from: NodeId, { boot, sequence, decidedThrough }: MessageOf<'status'>): void {
     const { outbox, window, learner } = this.#core
     learner.catchUpTo(decidedThrough, from)
     outbox.send([from], { kind: 'statusAck', boot, sequence, decidedThrough: window.decidedThrough, high: window.acceptedHigh })
   }
 
-  #onStatusAck(from: NodeId, { boot, sequence, decidedThrough, high }: Extract<PaxosMessage, { kind: 'statusAck' }>): void {
+  #onStatusAck(from: NodeId, { boot, sequence, decidedThrough, high }: MessageOf<'statusAck'>): void {
     const { options, clock, learner, reads } = this.#core
     learner.catchUpTo(decidedThrough, from)
     if (boot !== options.boot) return

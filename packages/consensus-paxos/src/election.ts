@@ -8,7 +8,7 @@ import { drawRandom, type NodeId } from '@synod/codec'
 import { type Ballot, ballotText, compareBallots, sameBallot, type ReportedSlot } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core } from './core.ts'
-import type { PaxosMessage } from './messages.ts'
+import type { MessageOf } from './messages.ts'
 
 export interface ElectionState {
   phase: 'None' | 'PreVoting' | 'Preparing'
@@ -108,14 +108,14 @@ export class Election {
    * Answers a pre-vote request. Refuses it if this node is still in contact with a leader, because an election would
    * disrupt that leader. Also refuses it if the candidate is too far behind, or if this node's disk is stuck.
    */
-  onPreVote(from: NodeId, { boot, attempt, decidedThrough }: Extract<PaxosMessage, { kind: 'preVote' }>, hearsLeader: boolean): void {
+  onPreVote(from: NodeId, { boot, attempt, decidedThrough }: MessageOf<'preVote'>, hearsLeader: boolean): void {
     const { outbox, settings, window } = this.#core
     const isFit = window.decidedThrough - decidedThrough <= settings.farBehindMax
     const granted = isFit && /* @fault pre-vote-against-a-leader */ !hearsLeader && !outbox.isStalled(settings.electionTimeoutMs)
     outbox.send([from], { kind: 'preVoteReply', boot, attempt, granted, promised: window.promised, decidedThrough: window.decidedThrough })
   }
 
-  onPreVoteReply(from: NodeId, reply: Extract<PaxosMessage, { kind: 'preVoteReply' }>): void {
+  onPreVoteReply(from: NodeId, reply: MessageOf<'preVoteReply'>): void {
     const { options, learner } = this.#core
     const state = this.#state
     this.noteRound(reply.promised)
@@ -143,7 +143,7 @@ export class Election {
     this.#sendPrepare(state.candidacy, options.members)
   }
 
-  onPromise(from: NodeId, { ballot, decidedThrough, slots }: Extract<PaxosMessage, { kind: 'promise' }>): void {
+  onPromise(from: NodeId, { ballot, decidedThrough, slots }: MessageOf<'promise'>): void {
     const { candidacy } = this.#state
     if (candidacy === undefined || !sameBallot(candidacy.ballot, ballot) || candidacy.promised.has(from)) return
     candidacy.promised.set(from, decidedThrough)
@@ -160,7 +160,7 @@ export class Election {
     this.#onWon(candidacy)
   }
 
-  onNack({ ballot, promised }: Extract<PaxosMessage, { kind: 'nack' }>): void {
+  onNack({ ballot, promised }: MessageOf<'nack'>): void {
     this.noteRound(promised)
     const { candidacy } = this.#state
     if (candidacy !== undefined && sameBallot(candidacy.ballot, ballot)) this.resetTimer()

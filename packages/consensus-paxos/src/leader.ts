@@ -23,7 +23,7 @@ import {
 } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core } from './core.ts'
-import type { PaxosMessage, ProposedSlot } from './messages.ts'
+import type { MessageOf, PaxosMessage, ProposedSlot } from './messages.ts'
 
 interface Proposal {
   readonly entry: Bytes
@@ -145,7 +145,7 @@ export class Leader {
     return leading !== undefined && this.#leadership.read(leading, origin)
   }
 
-  onAccepted(from: NodeId, { ballot, indexes }: Extract<PaxosMessage, { kind: 'accepted' }>): void {
+  onAccepted(from: NodeId, { ballot, indexes }: MessageOf<'accepted'>): void {
     for (const index of indexes) {
       const leading = this.#held.leading
       if (leading === undefined || /* @fault votes-counted-by-index-only-multi */ !sameBallot(leading.ballot, ballot)) return
@@ -159,7 +159,7 @@ export class Leader {
     }
   }
 
-  onHeartbeatAck(from: NodeId, ack: Extract<PaxosMessage, { kind: 'heartbeatAck' }>): void {
+  onHeartbeatAck(from: NodeId, ack: MessageOf<'heartbeatAck'>): void {
     const leading = this.#held.leading
     if (leading === undefined || !sameBallot(leading.ballot, ack.ballot)) return
     leading.followers.set(from, Math.max(leading.followers.get(from) ?? 0, ack.decidedThrough))

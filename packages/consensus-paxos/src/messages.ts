@@ -59,3 +59,5 @@ export type PaxosMessage =
   // accepted or decided entry.
   | { readonly kind: 'status'; readonly boot: number; readonly sequence: number; readonly decidedThrough: Index }
   | { readonly kind: 'statusAck'; readonly boot: number; readonly sequence: number; readonly decidedThrough: Index; readonly high: Index }
+
+export type MessageOf<K extends PaxosMessage['kind']> = Extract<PaxosMessage, { readonly kind: K }>

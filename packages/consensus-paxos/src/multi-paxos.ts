@@ -8,7 +8,7 @@ import type { Index } from '@synod/log'
 import type { Core, Mode } from './core.ts'
 import { Election, startElection, type ElectionState } from './election.ts'
 import { Leader, type LeaderState } from './leader.ts'
-import type { PaxosMessage } from './messages.ts'
+import type { MessageOf, PaxosMessage } from './messages.ts'
 
 export interface MultiState {
   election: ElectionState
@@ -158,7 +158,7 @@ export class MultiPaxos implements Mode {
     return leading !== undefined || (leaderBallot.round > 0 && this.#core.clock.now - heardAt < withinMs)
   }
 
-  #onPrepare(from: NodeId, message: Extract<PaxosMessage, { kind: 'prepare' }>): void {
+  #onPrepare(from: NodeId, message: MessageOf<'prepare'>): void {
     if (message.scope !== 'suffix' || from !== message.ballot.node) return
     if (compareBallots(message.ballot, this.#core.window.promised) > 0 && from !== this.#core.options.self) {
       this.#yieldTo(message.ballot)
@@ -168,7 +168,7 @@ export class MultiPaxos implements Mode {
     this.#core.acceptor.onPrepareSuffix(from, message)
   }
 
-  #onAccept(from: NodeId, message: Extract<PaxosMessage, { kind: 'accept' }>): void {
+  #onAccept(from: NodeId, message: MessageOf<'accept'>): void {
     if (from === this.#core.options.self) {
       this.#core.acceptor.onAcceptSuffix(from, message)
     } else if (this.#follow(from, message.ballot, { index: message.slots.at(-1)?.index ?? 0 })) {
@@ -177,35 +177,35 @@ export class MultiPaxos implements Mode {
     }
   }
 
-  #onHeartbeat(from: NodeId, { ballot, sequence, commit }: Extract<PaxosMessage, { kind: 'heartbeat' }>): void {
+  #onHeartbeat(from: NodeId, { ballot, sequence, commit }: MessageOf<'heartbeat'>): void {
     if (!this.#follow(from, ballot, { sequence })) return
     this.#core.learner.onCommit(ballot, commit, from)
     this.#core.outbox.send([from], { kind: 'heartbeatAck', ballot, sequence, decidedThrough: this.#core.window.decidedThrough })
   }
 
-  #onNack(message: Extract<PaxosMessage, { kind: 'nack' }>): void {
+  #onNack(message: MessageOf<'nack'>): void {
     this.#election.onNack(message)
     const { leading } = this.#state
     if (leading !== undefined && sameBallot(leading.ballot, message.ballot)) this.#stopLeading('a higher ballot was promised')
   }
 
-  #onForwardedOffer(from: NodeId, { boot, id, entry }: Extract<PaxosMessage, { kind: 'offer' }>): void {
+  #onForwardedOffer(from: NodeId, { boot, id, entry }: MessageOf<'offer'>): void {
     if (this.#leader.offer(entry, { node: from, boot, id })) return
     this.#core.outbox.send([from], { kind: 'offerReply', boot, id, offered: false, ballot: noBallot, commit: 0 })
   }
 
-  #onOfferReply(from: NodeId, { boot, id, offered, ballot, commit }: Extract<PaxosMessage, { kind: 'offerReply' }>): void {
+  #onOfferReply(from: NodeId, { boot, id, offered, ballot, commit }: MessageOf<'offerReply'>): void {
     const isAwaited = this.#requests.onAnswer(boot, id, offered ? commit : undefined)
     if (isAwaited && commit > 0 && ballot.node === from) this.#core.learner.onCommit(ballot, commit, from)
   }
 
-  #onForwardedRead(from: NodeId, { boot, id }: Extract<PaxosMessage, { kind: 'read' }>): void {
+  #onForwardedRead(from: NodeId, { boot, id }: MessageOf<'read'>): void {
     const origin = { node: from, boot, id }
     if (!this.#leader.read(origin)) this.#leader.answerRead(origin, undefined)
   }
 
   /** Called when the leader steps down and asks this node to take over. */
-  #onTakeOver(from: NodeId, { ballot }: Extract<PaxosMessage, { kind: 'takeOver' }>): void {
+  #onTakeOver(from: NodeId, { ballot }: MessageOf<'takeOver'>): void {
     const { outbox, settings } = this.#core
     if (from !== ballot.node || !sameBallot(ballot, this.#state.leaderBallot) || this.#state.leading !== undefined) return
     if (outbox.isStalled(settings.electionTimeoutMs)) return
