@@ -7,6 +7,7 @@
  */
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
+import type { CoreSettings } from './core-settings.ts'
 import type { CoreParts } from './outbox.ts'
 import type { Origin, ReadRounds } from './read-rounds.ts'
 
@@ -46,14 +47,7 @@ export interface LeadershipState {
   handOverAt: number | undefined
 }
 
-/** Times in milliseconds, explained in core-settings.ts. */
-interface LeadershipTimes {
-  readonly heartbeatMs: number
-  readonly electionTimeoutMs: number
-  readonly readTimeoutMs: number
-}
-
-type Parts<M> = CoreParts<M, LeadershipTimes> & { readonly reads: ReadRounds }
+type Parts<M> = CoreParts<M, Pick<CoreSettings, 'heartbeatMs' | 'electionTimeoutMs' | 'readTimeoutMs'>> & { readonly reads: ReadRounds }
 
 /** The parts that differ between protocols. `L` is the state that the protocol keeps while it leads. */
 interface LeadershipPort<M, L> {

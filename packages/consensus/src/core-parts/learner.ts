@@ -8,6 +8,7 @@
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Index } from '@synod/log'
 import { compareBallots, noBallot, sameBallot, type Ballot } from './ballot.ts'
+import type { CoreSettings } from './core-settings.ts'
 import { invariant } from './invariant.ts'
 import type { Clock, Outbox } from './outbox.ts'
 import type { SlotWindow } from './slot-window.ts'
@@ -16,10 +17,7 @@ import type { SlotWindow } from './slot-window.ts'
  * The learner's timeouts. It waits `heartbeatMs` before it fetches missing slots. A fetch counts as failed after
  * `electionTimeoutMs`.
  */
-export interface LearnerTimes {
-  readonly heartbeatMs: number
-  readonly electionTimeoutMs: number
-}
+type LearnerTimes = Pick<CoreSettings, 'heartbeatMs' | 'electionTimeoutMs'>
 
 export interface LearnerState {
   /**

@@ -1,14 +1,10 @@
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
+import type { CoreSettings } from './core-settings.ts'
 import type { CoreParts } from './outbox.ts'
 import { largeEntryDelayMs } from './large-entry-delay.ts'
 
-/** The timeouts for forwarded offers and barriers, and how many such requests may wait for an answer at once. */
-interface RequestBounds {
-  readonly offerTimeoutMs: number
-  readonly readTimeoutMs: number
-  readonly waitingMax: number
-}
+type RequestBounds = Pick<CoreSettings, 'offerTimeoutMs' | 'readTimeoutMs' | 'waitingMax'>
 
 export type RequestState = Map<number, { readonly isRead: boolean; readonly until: number }>
 

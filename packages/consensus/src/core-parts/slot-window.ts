@@ -8,6 +8,7 @@ import { ByteReader, type Bytes, bytesEqual, ByteWriter, type NodeId } from '@sy
 import type { Index, StoreOperation } from '@synod/log'
 import type { ProtocolOptions } from '../protocol.ts'
 import { ballotText, compareBallots, noBallot, readBallot, writeBallot, type Ballot } from './ballot.ts'
+import type { SlotSettings } from './core-settings.ts'
 import { invariant } from './invariant.ts'
 import type { Outbox } from './outbox.ts'
 import { decodeSlotHeader, encodeSlotHeader, type SlotHeader } from './slot-header.ts'
@@ -25,11 +26,7 @@ export interface ReportedSlot {
   readonly entry: Bytes
 }
 
-/** The limits of the window, in slots and in bytes of entries. */
-export interface WindowBounds {
-  readonly heldMax: number
-  readonly heldBytesMax: number
-}
+type WindowBounds = Pick<SlotSettings, 'heldMax' | 'heldBytesMax'>
 
 export interface WindowState {
   /**
