@@ -180,14 +180,15 @@ export class SlotRounds {
     const { clock, options, outbox, quorums, settings } = this.#core
     const silent = options.members.filter((node) => !round.yes.has(node) && !round.no.has(node))
     const longestMs = waitMsMax(settings, round.entry)
-    if (round.phase !== 'Fast') round.sentAt = clock.now
-    // End the fast round only once a classic quorum has answered, because a classic round would need that many answers
-    // too. After `longestMs`, end it regardless. This timeout is for the explorer, which may drop all refusals. Without
-    // the timeout, the classic round would then never start.
-    else if (quorums.phase1(new Set([...round.yes.keys(), ...round.no])) || clock.now - round.sentAt >= longestMs) {
-      if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
-      return this.#prepare(index, round)
-    }
+    if (round.phase === 'Fast') {
+      // End the fast round only once a classic quorum has answered, because a classic round would need that many
+      // answers too. After `longestMs`, end it regardless. This timeout is for the explorer, which may drop all
+      // refusals. Without the timeout, the classic round would then never start.
+      if (quorums.phase1(new Set([...round.yes.keys(), ...round.no])) || clock.now - round.sentAt >= longestMs) {
+        if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
+        return this.#prepare(index, round)
+      }
+    } else round.sentAt = clock.now
     round.waitMs = Math.min(round.waitMs * 2, longestMs)
     const { ballot, entry } = round
     outbox.send(silent, round.phase === 'Preparing' ? { kind: 'prepare', ballot, index } : { kind: 'accept', ballot, index, entry })

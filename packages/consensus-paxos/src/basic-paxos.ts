@@ -87,16 +87,15 @@ export class BasicPaxos implements Mode {
   }
 
   onFirstTick(): void {
-    this.#state.statusAt = this.#core.clock.now
-    this.#sendStatus()
+    this.#sendHeartbeat()
   }
 
   onTick(): void {
     const { clock, reads, settings, outbox } = this.#core
     for (const { id } of reads.expire(clock.now)) outbox.settleRead(id)
-    if (clock.now - this.#state.statusAt >= settings.heartbeatMs) this.#sendStatus()
+    if (clock.now - this.#state.statusAt >= settings.heartbeatMs) this.#sendHeartbeat()
     this.#expireOffers()
-    for (const [index, round] of this.#state.rounds) this.#drive(index, round)
+    for (const [index, round] of this.#state.rounds) this.#retry(index, round)
     this.#repair()
   }
 
@@ -302,7 +301,7 @@ export class BasicPaxos implements Mode {
   }
 
   /** Resends messages that have gone unanswered for too long, and restarts a refused round after a pause. */
-  #drive(index: Index, round: Round): void {
+  #retry(index: Index, round: Round): void {
     const { clock, learner, settings, outbox, window, options } = this.#core
     const { now } = clock
     // Nothing to do if the decision is already on its way from a peer.
@@ -370,7 +369,13 @@ export class BasicPaxos implements Mode {
     if (offer !== undefined) this.#state.offerBytes -= offer.entry.length
   }
 
-  #sendStatus(sequence = this.#core.reads.begin(this.#core.options.self, this.#core.window.acceptedHigh) ?? this.#core.reads.next()): void {
+  /** Sends the periodic status message. If reads are waiting for a round, the message also starts that round. */
+  #sendHeartbeat(): void {
+    const { options, reads, window } = this.#core
+    this.#sendStatus(reads.begin(options.self, window.acceptedHigh) ?? reads.next())
+  }
+
+  #sendStatus(sequence: number): void {
     const { clock, options, outbox, window } = this.#core
     this.#state.statusAt = clock.now
     outbox.send(outbox.others, { kind: 'status', boot: options.boot, sequence, decidedThrough: window.decidedThrough })

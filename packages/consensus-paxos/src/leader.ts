@@ -172,8 +172,8 @@ export class Leader {
    */
   onLearned(index: Index, entry: Bytes): void {
     const leading = this.#held.leading
-    const proposal = leading?.proposals.get(index)
     if (leading === undefined) return
+    const proposal = leading.proposals.get(index)
     if (proposal === undefined) {
       if (index >= leading.nextIndex) this.#stepDown('an index beyond the last proposal was decided')
       return
@@ -230,11 +230,8 @@ export class Leader {
 
   #answerOffer(leading: LeaderState, { node, boot, id }: Origin, offered: boolean): void {
     const { outbox, options, window } = this.#core
-    const answer = offered
-      ? { offered, ballot: leading.ballot, commit: window.decidedThrough }
-      : { offered, ballot: leading.ballot, commit: 0 }
-    if (node !== options.self) outbox.send([node], { kind: 'offerReply', boot, id, ...answer })
-    else outbox.settle(id, offered ? 'offered' : 'abandoned')
+    if (node === options.self) return outbox.settle(id, offered ? 'offered' : 'abandoned')
+    outbox.send([node], { kind: 'offerReply', boot, id, offered, ballot: leading.ballot, commit: offered ? window.decidedThrough : 0 })
   }
 
   #propose(leading: LeaderState, entry: Bytes, origin: Origin | undefined): void {
