@@ -6,8 +6,7 @@
  * proposed anything for a while. Asking for a slot costs two more message delays, but avoids collisions. Safety does
  * not depend on how slots are assigned, because a classic round resolves every collision.
  */
-import type { Bytes, NodeId } from '@synod/codec'
-import { bytesEqual } from '@synod/codec'
+import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import { largeEntryDelayMs } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core, Offer } from './core.ts'
@@ -24,7 +23,7 @@ export interface OffersState {
   count: number
   bytes: number
   /** The highest index that is in use, as far as this node knows. */
-  named: Index
+  highestUsed: Index
   contendedUntil: number
   sequence: number
   asked: { node: NodeId; at: number; waitMs: number } | undefined
@@ -35,8 +34,8 @@ export interface OffersState {
   granted: Map<NodeId, Grant>
 }
 
-export function startOffers(named: Index): OffersState {
-  return { queue: [], count: 0, bytes: 0, named, contendedUntil: 0, sequence: 0, asked: undefined, granted: new Map() }
+export function startOffers(highestUsed: Index): OffersState {
+  return { queue: [], count: 0, bytes: 0, highestUsed, contendedUntil: 0, sequence: 0, asked: undefined, granted: new Map() }
 }
 
 const grantMax = 64
@@ -79,7 +78,7 @@ export class Offers {
   onUsed(from: NodeId, index: Index): void {
     const { clock, options, settings } = this.#core
     const state = this.#state
-    state.named = Math.max(state.named, index)
+    state.highestUsed = Math.max(state.highestUsed, index)
     if (from !== options.self && clock.now < state.contendedUntil) state.contendedUntil = clock.now + settings.electionTimeoutMs
   }
 
@@ -88,7 +87,7 @@ export class Offers {
     const state = this.#state
     // If every slot in the window has been assigned, take back the trailing slots that do not seem to be in use. The
     // node to which they were assigned may never fill them.
-    if (state.named >= this.#lastWithRoom) state.named = Math.max(learner.knownThrough, window.acceptedHigh)
+    if (state.highestUsed >= this.#lastWithRoom) state.highestUsed = Math.max(learner.knownThrough, window.acceptedHigh)
     const late = state.queue.filter(({ until }) => until <= clock.now)
     state.queue = state.queue.filter(({ until }) => until > clock.now)
     // An offer is settled as `refused` if it can never be decided: either it was never sent in an accept message, or
@@ -105,10 +104,10 @@ export class Offers {
     const { clock, options, settings } = this.#core
     const state = this.#state
     if (state.queue.length === 0 || state.asked !== undefined) return
-    const [namer = options.self] = this.#peers.responsive
-    if (clock.now < state.contendedUntil && namer !== options.self) {
+    const [assigner = options.self] = this.#peers.responsive
+    if (clock.now < state.contendedUntil && assigner !== options.self) {
       state.sequence++
-      return this.#ask(namer, settings.fastTimeoutMs)
+      return this.#ask(assigner, settings.fastTimeoutMs)
     }
     while (state.queue.length > 0) {
       const index = this.#nextFree()
@@ -125,7 +124,7 @@ export class Offers {
       const index = this.#nextFree()
       if (index === undefined) return
       const grant: Grant = { kind: 'grant', boot, sequence, count: Math.min(count, grantMax, this.#lastWithRoom - index + 1), index }
-      this.#state.named = index + grant.count - 1
+      this.#state.highestUsed = index + grant.count - 1
       granted.set(from, grant)
     }
     this.#core.outbox.send([from], granted.get(from)!)
@@ -136,7 +135,7 @@ export class Offers {
     if (state.asked === undefined || boot !== this.#core.options.boot || sequence !== state.sequence) return
     state.asked = undefined
     for (let slot = index; slot < index + Math.min(count, grantMax); slot++) {
-      state.named = Math.max(state.named, slot)
+      state.highestUsed = Math.max(state.highestUsed, slot)
       // If no offer is left, fill the slot with a no-op, because an empty slot would hold up all later slots.
       if (!this.#core.window.isDecided(slot) && !this.#rounds.has(slot)) this.#rounds.start(slot, state.queue.shift())
     }
@@ -149,10 +148,10 @@ export class Offers {
    */
   #nextFree(): Index | undefined {
     const { learner, window } = this.#core
-    let index = Math.max(this.#state.named, learner.knownThrough) + 1
+    let index = Math.max(this.#state.highestUsed, learner.knownThrough) + 1
     while (window.isDecided(index) || this.#rounds.has(index)) index++
     if (index > this.#lastWithRoom) return undefined
-    this.#state.named = index
+    this.#state.highestUsed = index
     return index
   }
 

@@ -32,19 +32,19 @@ interface Round {
 const retryMs = 100
 const roundMsMax = 1500
 /** Each boot has its own range of round numbers, so that a late answer meant for an earlier boot is ignored. */
-const roundsOfBoot = 2 ** 32
-const bootStride = 2 ** 21
+const roundsPerBoot = 2 ** 32
+const bootRanges = 2 ** 21
 
 export class BarrierRounds {
   readonly #options: BarrierRoundsOptions
   readonly #rounds = new Map<number, Round>()
-  #asked: number
+  #lastRound: number
   /** The promise that is shared by all barriers requested in this turn of the event loop. */
   #joined: Promise<Index> | undefined
 
   constructor(options: BarrierRoundsOptions) {
     this.#options = options
-    this.#asked = (options.boot % bootStride) * roundsOfBoot
+    this.#lastRound = (options.boot % bootRanges) * roundsPerBoot
   }
 
   get size(): number {
@@ -58,7 +58,7 @@ export class BarrierRounds {
   barrier(): Promise<Index> {
     this.#joined ??= new Promise((resolve, reject) => {
       const { scheduler } = this.#options
-      const id = ++this.#asked
+      const id = ++this.#lastRound
       const round: Round = { answers: new Map(), resolve, reject, cancel: () => {} }
       this.#rounds.set(id, round)
       scheduler.defer(() => {

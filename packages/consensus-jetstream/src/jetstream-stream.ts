@@ -47,7 +47,7 @@ const requiredSettings = {
 } as const satisfies Partial<StreamConfig>
 
 /** The settings of an ephemeral consumer, which is removed when its server or its reader goes away. */
-const readOnly = {
+const consumerSettings = {
   deliver_policy: DeliverPolicy.StartSequence,
   ack_policy: AckPolicy.None,
   max_deliver: 1,
@@ -89,7 +89,7 @@ export class JetstreamStream {
     } catch (error) {
       if (!isMissing(error)) throw asSequencerError(error, `the leader of the stream ${this.name} does not answer`)
     }
-    if (known === 0) return this.#make(manager).then(() => 0)
+    if (known === 0) return this.#create(manager).then(() => 0)
     if (await this.#isListed(manager)) throw new NoLeaderError(`the NATS server that answers for the stream ${this.name} cannot open it`)
     throw new SequencerError('missing', `there is no stream ${this.name}`)
   }
@@ -128,7 +128,7 @@ export class JetstreamStream {
     const manager = await this.#manager
     await manager.consumers
       .add(this.name, {
-        ...readOnly,
+        ...consumerSettings,
         opt_start_seq: from,
         deliver_subject: subject,
         idle_heartbeat: heartbeatMs * nanosecondsPerMs,
@@ -156,7 +156,7 @@ export class JetstreamStream {
    * Creates the stream. Several nodes may do this at the same time: they request the same settings, so only one stream
    * is created.
    */
-  async #make(manager: JetStreamManager): Promise<void> {
+  async #create(manager: JetStreamManager): Promise<void> {
     const config = { ...requiredSettings, name: this.name, subjects: [this.name], num_replicas: this.#replicas }
     await manager.streams.add(config).catch((error: unknown) => {
       const servers =

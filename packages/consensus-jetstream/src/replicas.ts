@@ -34,7 +34,8 @@ interface Peer {
   heardAt: number
   /** The peer's reports for indexes that this node has not reached yet, in ascending order. */
   readonly ahead: Report[]
-  looksUp: boolean
+  /** Whether this node is reading a header from its store, to compare it with one of the peer's reports. */
+  isLookingUp: boolean
 }
 
 const silenceMsMax = 2500
@@ -73,7 +74,7 @@ export class Replicas {
     this.#peers = new Map(
       options.peers.map((peer) => [
         peer,
-        { agreed: 0, reported: 0, disagrees: false, broken: false, heardAt: -Infinity, ahead: [], looksUp: false },
+        { agreed: 0, reported: 0, disagrees: false, broken: false, heardAt: -Infinity, ahead: [], isLookingUp: false },
       ]),
     )
   }
@@ -205,10 +206,10 @@ export class Replicas {
     if (index === entries.durable) return this.#onChain(from, peer, report, this.#chain)
     const recent = entries.recentHeader(index)
     if (recent !== undefined) return this.#onChain(from, peer, report, decodeHeader(recent).chain)
-    if (!report.asks || peer.looksUp) return
-    peer.looksUp = true
+    if (!report.asks || peer.isLookingUp) return
+    peer.isLookingUp = true
     void entries.storedHeader(index).then((header) => {
-      peer.looksUp = false
+      peer.isLookingUp = false
       if (header !== undefined) this.#onChain(from, peer, report, decodeHeader(header).chain)
     })
   }

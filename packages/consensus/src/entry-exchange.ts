@@ -115,10 +115,10 @@ const replyMs = 1000
 const giveUpMs = 10_000
 /**
  * `broadcast` stops waiting if no peer has requested a part for this long. Once a majority has the entry, the shorter
- * `idleMsOfFew` applies instead.
+ * `idleAfterMajorityMs` applies instead.
  */
 const idleMs = 1000
-const idleMsOfFew = 200
+const idleAfterMajorityMs = 200
 /** The maximum total size of the entries kept for peers. The same limit applies to the entries being received. */
 const keptBytesMax = 64 * 1024 * 1024
 const waitingMax = 256
@@ -225,8 +225,8 @@ export class EntryExchange {
   onTick(): void {
     const now = this.#scheduler.now()
     for (const [key, { activeAt, without }] of this.#broadcasts) {
-      const isWithFew = without.size < (this.#network.peers.length + 1) / 2
-      if (now - activeAt > (isWithFew ? idleMsOfFew : idleMs)) this.#endBroadcast(key)
+      const majorityHasIt = without.size < (this.#network.peers.length + 1) / 2
+      if (now - activeAt > (majorityHasIt ? idleAfterMajorityMs : idleMs)) this.#endBroadcast(key)
     }
     let quietest: Wanted | undefined
     for (const [key, wanted] of this.#wanted) {
@@ -272,8 +272,8 @@ export class EntryExchange {
     const now = this.#scheduler.now()
     const partBytes = Math.min(partBytesMax, this.#network.bodyBytesMax)
     const missing = Array.from({ length: Math.ceil(name.length / partBytes) }, (_, at) => at * partBytes)
-    const common = { partBytes, missing, asked: new Map(), probes: 0, progressAt: now, silentSince: now }
-    const wanted = { name, source, entry: new Uint8Array(name.length), ...common }
+    const entry = new Uint8Array(name.length)
+    const wanted = { name, source, entry, partBytes, missing, asked: new Map(), probes: 0, progressAt: now, silentSince: now }
     this.#wanted.set(key, wanted)
     this.#wantedBytes += name.length
     this.#ask(wanted)
@@ -324,10 +324,12 @@ export class EntryExchange {
       reader.end()
       return read
     })
-    const entry = want && this.#kept.get(bytesToHex(want.hash))
-    if (entry === undefined || want === undefined || want.from >= want.to || want.to > entry.length) return
+    if (want === undefined) return
+    const key = bytesToHex(want.hash)
+    const entry = this.#kept.get(key)
+    if (entry === undefined || want.from >= want.to || want.to > entry.length) return
     if (want.to - want.from > 1) this.#counters.entryPartsSent++
-    const broadcast = this.#broadcasts.get(bytesToHex(want.hash))
+    const broadcast = this.#broadcasts.get(key)
     if (broadcast !== undefined) broadcast.activeAt = this.#scheduler.now()
     const head = new ByteWriter(hashBytes + 4).raw(want.hash).u32(want.from).finish()
     this.#network.send(peer, partChannel, [head, entry.subarray(want.from, want.to)])

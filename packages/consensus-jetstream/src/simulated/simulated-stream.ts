@@ -120,7 +120,7 @@ export class SimulatedStream {
   }
 
   /** Returns a number that identifies the node's current connection, or undefined if the node is not connected. */
-  life(node: NodeId): number | undefined {
+  connectionOf(node: NodeId): number | undefined {
     return this.#isUp && !this.#cut.has(node) ? this.#connectionGeneration : undefined
   }
 
@@ -174,31 +174,31 @@ class SimulatedSequencer implements Sequencer {
 
   publish(messages: readonly Bytes[], onRefused: (why: string) => void): boolean {
     const { scheduler } = this.#stream
-    const life = this.#life()
-    if (life === undefined) return false
+    const connection = this.#connection()
+    if (connection === undefined) return false
     const accepted = messages.filter(({ length }) => length <= this.#stream.roomBytes)
     if (accepted.length < messages.length) this.#scheduler.defer(() => onRefused('there is no room'))
     for (const message of accepted) {
       this.#arrival = Math.max(this.#arrival, scheduler.now() + this.#stream.delay())
       scheduler.at(this.#arrival, () => {
-        if (this.#stream.life(this.#self) === life) this.#stream.add(message)
+        if (this.#stream.connectionOf(this.#self) === connection) this.#stream.add(message)
       })
     }
     return true
   }
 
   async newest(): Promise<number> {
-    if (this.#life() === undefined) throw unavailable()
+    if (this.#connection() === undefined) throw unavailable()
     return this.#stream.newest
   }
 
   async *read(from: number, signal: AbortSignal): AsyncIterable<readonly SequencedMessage[]> {
-    const life = this.#life()
+    const connection = this.#connection()
     let next = from
     signal.addEventListener('abort', () => this.#stream.wake(), { once: true })
-    const damage = life === undefined ? undefined : this.#stream.damagedCopies.shift()
-    if (life !== undefined) yield []
-    while (life !== undefined && this.#life() === life && !signal.aborted) {
+    const damage = connection === undefined ? undefined : this.#stream.damagedCopies.shift()
+    if (connection !== undefined) yield []
+    while (connection !== undefined && this.#connection() === connection && !signal.aborted) {
       const batch = this.#stream.from(next)
       next = (batch.at(-1)?.sequence ?? next - 1) + 1
       if (batch.length > 0) yield damage?.(batch) ?? batch
@@ -220,8 +220,8 @@ class SimulatedSequencer implements Sequencer {
     this.#stream.wake()
   }
 
-  #life(): number | undefined {
-    return this.#closed ? undefined : this.#stream.life(this.#self)
+  #connection(): number | undefined {
+    return this.#closed ? undefined : this.#stream.connectionOf(this.#self)
   }
 }
 
