@@ -1,6 +1,7 @@
 import { drawRandom, hexToBytes, type NodeId, type RandomState } from '@synod/codec'
 import type { ProtocolDefinition } from '../protocol.ts'
 import type { Quorums } from '../quorums.ts'
+import type { LabNode } from './lab-node.ts'
 import type { Oracle } from './oracle.ts'
 import { calm, World } from './world.ts'
 
@@ -63,22 +64,17 @@ function randomRun<M>(seed: number, { definition, tiny, oracle }: RandomRunsOpti
     isolate: draw() < 0.6 ? 0 : 0.1,
   }
   let isolated: NodeId | undefined
-  let count = 0
-  const offered = new Set<string>()
+  /** Each offer, with the outcomes of the boot in which it was made. */
+  const offers: { readonly name: string; readonly id: number; readonly outcomes: LabNode<M>['offers'] }[] = []
   const offer = (): void => {
     const { up } = world
     const node = up[Math.floor(world.random() * up.length)]
     if (node === undefined) return
     if (world.random() < 0.3) node.barrier()
     if (world.random() < 0.5) for (const each of up) if (each.role?.role === 'leader') each.barrier()
-    const name = `v${++count}`
-    const id = node.offer(encoder.encode(name))
-    const { offers } = node
-    watched.push(() => {
-      if (offers.get(id) === 'offered') offered.add(name)
-    })
+    const name = `v${offers.length + 1}`
+    offers.push({ name, id: node.offer(encoder.encode(name)), outcomes: node.offers })
   }
-  const watched: (() => void)[] = []
   world.run(1_200)
   for (let round = 0; round < 30; round++) {
     isolated = isolate(world, rates, isolated)
@@ -98,9 +94,9 @@ function randomRun<M>(seed: number, { definition, tiny, oracle }: RandomRunsOpti
     world.start(away)
   }
   checkProgress(world, seed)
-  for (const look of watched) look()
   const values = [...world.oracle.decided.values()].map((hex) => decoder.decode(hexToBytes(hex)))
-  for (const name of offered) if (!values.includes(name)) throw new Error(`seed ${seed}: ${name} was offered and is not decided`)
+  for (const { name, id, outcomes } of offers)
+    if (outcomes.get(id) === 'offered' && !values.includes(name)) throw new Error(`seed ${seed}: ${name} was offered and is not decided`)
   const reads = [...world.nodes.values()].reduce(
     (sum, node) => sum + [...node.reads.values()].filter(({ index }) => index !== undefined).length,
     0,

@@ -217,10 +217,7 @@ export class World<M> {
       const event = this.#events.next!
       this.#events.pop()
       this.#now = event.time
-      if (event.kind === 'flight') this.#onFlight(event.flight)
-      else if (this.node(event.node).core !== undefined && this.node(event.node).boot === event.boot)
-        if (event.kind === 'tick') this.#tick(this.node(event.node))
-        else if (!this.stalled.has(event.node)) this.#sync(this.node(event.node), event.token)
+      this.#onEvent(event)
     }
     this.#now = Math.max(this.#now, time)
     return until()
@@ -289,6 +286,14 @@ export class World<M> {
     this.#events.push({ ...event, order: this.#count++ })
   }
 
+  #onEvent(event: Event<M>): void {
+    if (event.kind === 'flight') return this.#onFlight(event.flight)
+    const node = this.node(event.node)
+    if (node.core === undefined || node.boot !== event.boot) return
+    if (event.kind === 'tick') this.#tick(node)
+    else if (!this.stalled.has(node.id)) node.sync(node.writes.filter(({ token }) => token <= event.token).length)
+  }
+
   #tick(node: LabNode<M>): void {
     this.#push({ time: this.#now + this.#draw(tickMs), kind: 'tick', node: node.id, boot: node.boot })
     node.step({ kind: 'tick', now: this.#now + this.#skew.get(node.id)! })
@@ -298,10 +303,6 @@ export class World<M> {
     const last = writes.at(-1)
     if (last !== undefined)
       this.#push({ time: this.#now + this.#draw(this.conditions.writeMs), kind: 'sync', node: id, boot, token: last.token })
-  }
-
-  #sync(node: LabNode<M>, through: number): void {
-    node.sync(node.writes.filter(({ token }) => token <= through).length)
   }
 
   #onPacket(packet: Packet<M>): void {
