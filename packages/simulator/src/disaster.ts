@@ -42,7 +42,7 @@ export async function loseMajority(run: Run): Promise<void> {
   }
   // `without` lists all voters except the survivors, including voters that had already lost their disks.
   const without = run.latest.configuration.voters.map(({ node }) => node).filter((node) => survivors.every(({ id }) => id !== node))
-  trace.add(world.now, 'world', 'lose', without.join(' '))
+  trace.add('world', 'lose', without.join(' '))
   tally.add('majorities lost')
   for (const node of lost) {
     node.isKeptUp = false

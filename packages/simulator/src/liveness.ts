@@ -31,7 +31,7 @@ export async function heal(run: Run): Promise<number | undefined> {
   // nodes that still have their votes.
   const quorum = run.plan.changeRate > 0 ? healthy.filter(({ hasLostVote }) => !hasLostVote) : firstQuorum(run, healthy)
   const returning = healthy.filter(({ hasLostVote }) => hasLostVote)
-  trace.add(world.now, 'world', 'heal', quorum.map(({ id }) => id).join(' '))
+  trace.add('world', 'heal', quorum.map(({ id }) => id).join(' '))
   for (const node of nodes) if (!quorum.includes(node)) node.pause()
   run.asked.nodes = quorum
   healNodes(run, quorum)

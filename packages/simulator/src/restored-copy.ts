@@ -24,7 +24,7 @@ export async function restoreCopy(run: Run): Promise<void> {
   // While the node is down, the other nodes decide the entries that it voted for before the crash.
   asked.nodes = others
   if (!(await requireServing(run, others, `without ${node.id}`))) return
-  trace.add(world.now, 'world', 'restore', node.id)
+  trace.add('world', 'restore', node.id)
   tally.add('copies restored')
   node.setBack(disk)
   // Do not always restore the read side. It may be in another database, which the restore did not affect.

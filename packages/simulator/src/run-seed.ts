@@ -164,14 +164,14 @@ function begin(options: SeedOptions): Run {
   const random = new Random(`${options.mode} ${options.seed}`)
   const plan = planOf(options, random)
   const world = new World()
-  const trace = new Trace(options.isTraced ?? false)
+  const trace = new Trace(world, options.isTraced ?? false)
   const tally = new Tally()
   const members = Array.from({ length: plan.nodes }, (_, at) => `n${at + 1}`)
   const network = new Network(world, random.named('network'), members, plan.network, trace, tally)
   const configuration = configurationOf(members, plan)
   const violations: Violation[] = []
   const onViolation = (violation: Violation): void => {
-    trace.add(world.now, 'world', 'violation', violation.kind)
+    trace.add('world', 'violation', violation.kind)
     if (violations.length < violationsMax) violations.push(violation)
   }
   const recorder = options.recorder ?? new TraceRecorder()

@@ -69,7 +69,7 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
     }
     const asked = { ...demands, principal: name, ...(known.hasKey ? { idempotencyKey: `key ${this.#count}` } : {}) }
     const call = world.stamp()
-    trace.add(world.now, name, 'append', `${identity} ${writes.map(({ stream }) => stream).join(' ')}`)
+    trace.add(name, 'append', `${identity} ${writes.map(({ stream }) => stream).join(' ')}`)
     let tries = 0
     let reply: Reply<Appended> = { kind: 'none' }
     let outcome: BoundaryAppend['outcome'] = { kind: 'unknown' }
@@ -83,7 +83,7 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
       else outcome = this.#outcomeOf(reply, identity)
     }
     tally.add(`boundary appends ${outcome.kind}`)
-    trace.add(world.now, name, outcome.kind, identity)
+    trace.add(name, outcome.kind, identity)
     const returned = outcome.kind === 'unknown' ? Infinity : world.stamp()
     if (outcome.kind === 'refused' && reply.kind === 'error')
       history.refusals.push({
@@ -154,7 +154,7 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
     const { events, considered, isEnd } = reply.value
     if (events.length > 0) this.#read = events.map(({ stream, revision, position }) => ({ stream, revision, position }))
     const { filter, consistency, limit, atLeast } = asked
-    trace.add(world.now, name, 'query', `${JSON.stringify(filter)} ${events.length} ${considered}`)
+    trace.add(name, 'query', `${JSON.stringify(filter)} ${events.length} ${considered}`)
     history.queries.push({
       client: name,
       call,

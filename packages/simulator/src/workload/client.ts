@@ -136,7 +136,7 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
     const { identity, request: asked, isRetried, remembersRefusals } = append
     const { stream, expected, events } = asked.write
     const call = world.stamp()
-    trace.add(world.now, name, 'append', `${identity} ${stream} ${expected} ${events.length}`)
+    trace.add(name, 'append', `${identity} ${stream} ${expected} ${events.length}`)
     let tries = 0
     let reply: Reply<Appended> = { kind: 'none' }
     let outcome: AppendOperation['outcome'] = { kind: 'unknown' }
@@ -185,11 +185,11 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
   }
 
   #onAppended(asked: StreamAppend, outcome: AppendOperation['outcome'], tries: number, text: string): void {
-    const { world, tally, trace, name } = this.options
+    const { tally, trace, name } = this.options
     tally.add('appends')
     tally.add('retries', tries - 1)
     tally.add(`appends ${outcome.kind}`)
-    trace.add(world.now, name, outcome.kind, text)
+    trace.add(name, outcome.kind, text)
     if (outcome.kind === 'appended') {
       this.#acknowledged = asked
       this.#revisions.set(asked.write.stream, outcome.revision)
@@ -263,7 +263,7 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
       return false
     }
     const returned = world.stamp()
-    trace.add(world.now, name, 'read', `${read.text} ${call} to ${returned}`)
+    trace.add(name, 'read', `${read.text} ${call} to ${returned}`)
     history.push({ ...operation, client: name, call, returned, session: reply.session })
     return true
   }

@@ -69,7 +69,7 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
     const reply = await this.sendToAnyNode(work)
     tally.add('changes of retention')
     const answer = this.#answerOf(reply, { what: `${of.op} of ${of.stream}`, call, streams: [{ stream: of.stream, expected }] })
-    trace.add(world.now, name, 'retain', `${of.op} ${of.stream} ${JSON.stringify(metadata)} ${answer?.version ?? ''}`)
+    trace.add(name, 'retain', `${of.op} ${of.stream} ${JSON.stringify(metadata)} ${answer?.version ?? ''}`)
     if (answer === undefined) return
     tally.add('changes of retention answered')
     history.changes.push({ ...of, client: name, call, returned: world.stamp(), metadata, version: answer.version, state: answer.state })
@@ -94,16 +94,11 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
     const events = [simEvent(identity, 0, random.integer(0, 100), undefined, drawLabels(random))]
     const asked = { writes: [toWrite({ stream, expected, events })], principal: name }
     const call = world.stamp()
-    trace.add(world.now, name, 'append', `${identity} ${stream} ${expected}`)
+    trace.add(name, 'append', `${identity} ${stream} ${expected}`)
     const reply = await this.sendToAnyNode((store, signal) => store.append(asked, { signal }))
     const answer = this.#answerOf(reply, { what: `append ${identity}`, call, streams: [{ stream, expected }] })
     const isRefused = reply.kind === 'error' && !isTemporary(reply.error)
-    trace.add(
-      world.now,
-      name,
-      isRefused ? 'refused' : answer === undefined ? 'unknown' : 'appended',
-      `${identity} ${answer?.position ?? ''}`,
-    )
+    trace.add(name, isRefused ? 'refused' : answer === undefined ? 'unknown' : 'appended', `${identity} ${answer?.position ?? ''}`)
     // Do not add a refused append to the operations. If the append turns up in the log anyway, the checks report that
     // no client requested it.
     if (isRefused) return
@@ -137,12 +132,7 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
     const events = found.map(seen)
     const last = isForward ? events.at(-1) : events[0]
     if (last !== undefined) this.#revisions.set(stream, last.revision)
-    trace.add(
-      world.now,
-      name,
-      'look',
-      `${stream} ${page.consistency} ${page.direction} ${events.map(({ revision }) => revision).join(' ')}`,
-    )
+    trace.add(name, 'look', `${stream} ${page.consistency} ${page.direction} ${events.map(({ revision }) => revision).join(' ')}`)
     const { consistency } = page
     const answer = { stream, consistency, page, events, client: name, call, returned: world.stamp(), session: reply.session }
     history.operations.push({ kind: 'readStream', revision: { atLeast: -1 }, ...answer })

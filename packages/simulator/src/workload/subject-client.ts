@@ -43,13 +43,13 @@ export class SubjectClient extends WorkloadClient<HistoryOperation[]> {
     const events = [personalEvent(identity, subject)]
     const asked = { writes: [toWrite({ stream, expected: 'any', events })], principal: name }
     const call = world.stamp()
-    trace.add(world.now, name, 'append', `${identity} ${subject}`)
+    trace.add(name, 'append', `${identity} ${subject}`)
     const reply = await this.#call((store, signal) => store.append(asked, { signal }))
     const isAnswered = reply.kind === 'answer'
     const outcome: AppendOperation['outcome'] = isAnswered
       ? { kind: 'appended', position: reply.value.position, revision: reply.value.revision }
       : { kind: 'unknown' }
-    trace.add(world.now, name, outcome.kind, identity)
+    trace.add(name, outcome.kind, identity)
     if (isAnswered) {
       tally.add('appends of personal data')
       this.#position = reply.value.position
@@ -60,12 +60,12 @@ export class SubjectClient extends WorkloadClient<HistoryOperation[]> {
   }
 
   async #forget(subject: string): Promise<void> {
-    const { world, tally, trace, name } = this.options
-    trace.add(world.now, name, 'forget', subject)
+    const { tally, trace, name } = this.options
+    trace.add(name, 'forget', subject)
     const reply = await this.#call((store, signal) => store.subjects.forget(subject, { signal }))
     if (reply.kind !== 'answer') return void this.#maybeForgotten.add(subject)
     tally.add('people forgotten')
-    trace.add(world.now, name, 'forgotten', `${subject} ${reply.value.position}`)
+    trace.add(name, 'forgotten', `${subject} ${reply.value.position}`)
     // The data of all appends acknowledged so far must be forgotten, even if the node reports a lower position.
     this.#forgotten.set(subject, Math.max(reply.value.position, this.#position))
   }

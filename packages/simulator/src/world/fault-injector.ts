@@ -316,7 +316,6 @@ export class FaultInjector {
   }
 
   #trace(event: string, detail: string): void {
-    const { trace, world } = this.#options
-    trace.add(world.now, 'world', event, detail)
+    this.#options.trace.add('world', event, detail)
   }
 }

@@ -25,7 +25,7 @@ export function startForeignCluster(environment: NodeEnvironment, random: Random
   const members = ours.voters.map(({ node }) => node)
   const voters = ours.voters.map(({ node, incarnation }) => ({ node, incarnation: `ee${incarnation.slice(2)}` }))
   const configuration: Configuration = { ...ours, voters }
-  const [trace, tally] = [new Trace(false), new Tally()]
+  const [trace, tally] = [new Trace(world, false), new Tally()]
   const theirs = new Network(world, random.named('network'), members, plan.network, trace, tally)
   network.crossWith(theirs)
   const nodes: SimNode[] = []

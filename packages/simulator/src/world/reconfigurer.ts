@@ -92,14 +92,14 @@ export class Reconfigurer {
     this.#requests.set(timeout, change)
     world.after(forMs, () => timeout.abort())
     const text = changeText(change)
-    trace.add(world.now, 'world', 'change', `${text}, asked at ${id}`)
+    trace.add('world', 'change', `${text}, asked at ${id}`)
     tally.add(isMistyped(change) ? 'mistypedAddresses' : `change: ${change.kind}`)
     if (change.kind === 'remove') this.removalsRequested.add(change.node)
     try {
       const died = new Promise<undefined>((resolve) => void serving.simProcess.onDeath(() => resolve(undefined)))
       const configuration = await Promise.race([died, serving.log.reconfigure(change, { signal: timeout.signal })])
       if (configuration === undefined) return false
-      trace.add(world.now, 'world', 'changed', `${text}: epoch ${configuration.epoch}`)
+      trace.add('world', 'changed', `${text}: epoch ${configuration.epoch}`)
       tally.add(`changed: ${change.kind}`)
       return true
     } catch (error) {

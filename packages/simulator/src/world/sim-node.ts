@@ -285,7 +285,7 @@ export class SimNode {
         if (shown === undefined) return
         agreement.onApplied(this.id, slot, shown, world.stamped, world.now)
         recorder.onApplied(this.id, slot)
-        trace.add(world.now, this.id, 'apply', `${slot} ${shown.slice(0, 12)}`)
+        trace.add(this.id, 'apply', `${slot} ${shown.slice(0, 12)}`)
         const violation = agreement.violations[0]
         if (violation !== undefined) this.#environment.onViolation(violation)
       },
@@ -334,8 +334,7 @@ export class SimNode {
   }
 
   #trace(event: string, detail: string): void {
-    const { trace, world } = this.#environment
-    trace.add(world.now, this.id, event, detail)
+    this.#environment.trace.add(this.id, event, detail)
   }
 }
 

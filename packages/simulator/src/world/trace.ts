@@ -1,3 +1,5 @@
+import type { World } from './world.ts'
+
 /**
  * A line of the trace. The trace lists everything that happened in a run, in order, and docs/simulation.md explains its
  * columns.
@@ -17,13 +19,15 @@ export interface TraceLine {
  */
 export class Trace {
   readonly lines: TraceLine[] = []
+  readonly #world: World
   readonly #isKept: boolean
   readonly #float = new Float64Array(1)
   readonly #words = new Uint32Array(this.#float.buffer)
   #high = 0x9e37_79b9
   #low = 0x85eb_ca6b
 
-  constructor(isKept: boolean) {
+  constructor(world: World, isKept: boolean) {
+    this.#world = world
     this.#isKept = isKept
   }
 
@@ -31,7 +35,9 @@ export class Trace {
     return (this.#high >>> 0).toString(16).padStart(8, '0') + (this.#low >>> 0).toString(16).padStart(8, '0')
   }
 
-  add(time: number, who: string, event: string, detail: string): void {
+  /** Adds a line at the current virtual time. */
+  add(who: string, event: string, detail: string): void {
+    const time = this.#world.now
     this.number(time)
     this.#text(who)
     this.#text(event)
