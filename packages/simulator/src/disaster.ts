@@ -32,7 +32,7 @@ export async function loseMajority(run: Run): Promise<void> {
   const count = Math.floor(voters.length / 2)
   const [survivors, lost] = [voters.slice(0, count), voters.slice(count)]
   if (count === 0) return
-  const load = append(run, voters)
+  const load = startLoad(run, voters)
   const isGood = (isUndecided: boolean) => (): boolean => survivorsHoldAll(run, survivors, lost, isUndecided)
   const isFound = (await world.runUntil(isGood(true), undecidedMsMax)) || (await world.runUntil(isGood(false), anyMsMax))
   load.end()
@@ -62,13 +62,14 @@ export async function loseMajority(run: Run): Promise<void> {
 }
 
 /** Makes each client append at randomly chosen nodes until `end()` is called. */
-function append({ clients, random }: Run, nodes: readonly SimNode[]): { readonly isOver: boolean; end(): void } {
-  const [load, own] = [{ isOver: false, end: () => void (isEnding = true) }, random.named('load')]
+function startLoad({ clients, random }: Run, nodes: readonly SimNode[]): { readonly isOver: boolean; end(): void } {
+  const own = random.named('load')
   let isEnding = false
-  const go = async (client: Run['clients'][number]): Promise<void> => {
+  const load = { isOver: false, end: () => void (isEnding = true) }
+  const keepAppending = async (client: Run['clients'][number]): Promise<void> => {
     while (!isEnding) await client.probe(own.pick(nodes), probeMs)
   }
-  void Promise.all(clients.map(go)).then(() => (load.isOver = true))
+  void Promise.all(clients.map(keepAppending)).then(() => (load.isOver = true))
   return load
 }
 

@@ -90,13 +90,9 @@ const violationsMax = 10
 
 export async function runSeed(options: SeedOptions): Promise<SeedResult> {
   // @fault seed-without-end
-  const run = begin(options)
+  const run = createRun(options)
   const { world, violations, plan } = run
-  const onRejection = (error: unknown): void =>
-    run.onViolation({
-      kind: 'node',
-      message: `unhandled rejection: ${String(error)}\n${error instanceof Error ? error.stack : ''}`,
-    })
+  const onRejection = (error: unknown): void => run.onViolation({ kind: 'node', message: `unhandled rejection: ${textWithStack(error)}` })
   process.on('unhandledRejection', onRejection)
   let convergedMs: number | undefined
   try {
@@ -108,20 +104,22 @@ export async function runSeed(options: SeedOptions): Promise<SeedResult> {
     run.injector.end()
     run.reconfigurer.end()
     if (!isFailed()) convergedMs = await heal(run)
-    if (convergedMs !== undefined) await finishUpgrade(run)
-    if (convergedMs !== undefined) await operate(run)
-    if (convergedMs !== undefined) await restoreCopy(run)
-    if (convergedMs !== undefined) await loseMajority(run)
-    if (convergedMs !== undefined && !isFailed()) await settle(run)
-    if (convergedMs !== undefined && !isFailed()) await checkRun(run)
+    if (convergedMs !== undefined) {
+      await finishUpgrade(run)
+      await operate(run)
+      await restoreCopy(run)
+      await loseMajority(run)
+      if (!isFailed()) await settle(run)
+      if (!isFailed()) await checkRun(run)
+    }
   } catch (error) {
-    run.onViolation({ kind: 'node', message: `${String(error)}\n${error instanceof Error ? error.stack : ''}` })
+    run.onViolation({ kind: 'node', message: textWithStack(error) })
   } finally {
     for (const node of [...run.nodes, ...run.foreignNodes]) node.simProcess?.die()
     await world.end()
     process.off('unhandledRejection', onRejection)
   }
-  const replayed = compare(run)
+  const replayed = replayRun(run)
   return {
     mode: options.mode,
     seed: options.seed,
@@ -139,6 +137,10 @@ export async function runSeed(options: SeedOptions): Promise<SeedResult> {
   }
 }
 
+function textWithStack(error: unknown): string {
+  return `${String(error)}\n${error instanceof Error ? error.stack : ''}`
+}
+
 /**
  * Replays the steps of the cores through the specification. A step that is not allowed is a violation. Three kinds of
  * runs are not replayed:
@@ -147,7 +149,7 @@ export async function runSeed(options: SeedOptions): Promise<SeedResult> {
  * - runs that may have several epochs, because the specification has only one epoch
  * - runs of a core without `isReplayed`, such as Raft
  */
-function compare({ recorder, nodes, plan, quorums, onViolation, tally }: Run): Replayed | undefined {
+function replayRun({ recorder, nodes, plan, quorums, onViolation, tally }: Run): Replayed | undefined {
   if (nodes.length === 1 || plan.changeRate > 0 || !coreOf(plan.mode).isReplayed) return undefined
   try {
     const replayed = replay(recorder.trace, quorums)
@@ -160,7 +162,7 @@ function compare({ recorder, nodes, plan, quorums, onViolation, tally }: Run): R
   }
 }
 
-function begin(options: SeedOptions): Run {
+function createRun(options: SeedOptions): Run {
   const random = new Random(`${options.mode} ${options.seed}`)
   const plan = planOf(options, random)
   const world = new World()
@@ -206,10 +208,10 @@ function begin(options: SeedOptions): Run {
   const asked = { nodes }
   const retention: RetentionHistory = { changes: [], operations: [], refusals: [] }
   const histories = { history, boundaries, retention }
-  const who = createWorkload(environment, random, histories, () => asked.nodes)
+  const workload = createWorkload(environment, random, histories, () => asked.nodes)
   const readEarly = earlyReader(environment, random.named('early reader'), history)
   const quorums = quorumsOf(configuration, environment)
-  return { ...environment, quorums, random, nodes, injector, reconfigurer, ...histories, violations, asked, foreignNodes, ...who }
+  return { ...environment, quorums, random, nodes, injector, reconfigurer, ...histories, violations, asked, foreignNodes, ...workload }
 }
 
 function planOf({ mode, isShort = false }: SeedOptions, random: Random): SeedPlan {

@@ -217,7 +217,8 @@ export class SimNode {
       }),
     })
     const log: { opened?: OrderedLog<Verdict> } = {}
-    const isUpgraded = (this.#runsNextVersion = this.#isUpgraded)
+    const isUpgraded = this.#isUpgraded
+    this.#runsNextVersion = isUpgraded
     const observed = this.#observed(machine, simProcess, () => log.opened)
     const nonce = this.#random.integer(0, 2 ** 48 - 1)
     log.opened = await openVirtualLog({
@@ -250,20 +251,25 @@ export class SimNode {
       now: () => wallStartMs + world.now,
       drawId: () => drawnId(this.#members.indexOf(this.id), this.#lives, ++drawn),
     })
+    this.#watchStatus(opened, simProcess)
+    const options = { self: this.id, nonce, simProcess, log: opened, machine, wall: this.#wall }
+    this.#serving = { simProcess, log: opened, events, machine, ...startRetentionJobs(this.#environment, options) }
+    this.#environment.onOpened(this)
+  }
+
+  /** Keeps `latest` up to date, and adds changes of the node's role to the trace. */
+  #watchStatus(log: OrderedLog<Verdict>, simProcess: SimProcess): void {
     const { latest } = this.#environment
     let role = ''
-    opened.onStatus(() => {
-      const configuration = opened.configuration()
+    log.onStatus(() => {
+      const configuration = log.configuration()
       if (configuration !== undefined && configuration.epoch > latest.configuration.epoch)
         Object.assign(latest, { configuration, former: latest.configuration })
-      const { role: now, leader, state } = opened.status()
+      const { role: now, leader, state } = log.status()
       const text = `${now}${leader === undefined ? '' : ` of ${leader}`} ${state}`
       if (text !== role && simProcess.isAlive) this.#trace('role', text)
       role = text
     })
-    const options = { self: this.id, nonce, simProcess, log: opened, machine, wall: this.#wall }
-    this.#serving = { simProcess, log: opened, events, machine, ...startRetentionJobs(this.#environment, options) }
-    this.#environment.onOpened(this)
   }
 
   /** Wraps the state machine, to compare its answers with those of the other nodes. */
