@@ -23,20 +23,18 @@ const violationsMax = 20
 /**
  * How the sweep checks an operation. Below, "the bound" is the highest coordinate of all operations that have returned.
  *
- * - 0: not checked.
- * - 1: must not be below the bound when it is called, and raises the bound when it returns.
- * - 2: has no answer. It must not be below the bound when it is called, but it never raises the bound.
- * - 3: a local read.
+ * - `answered`: must not be below the bound when it is called, and raises the bound when it returns.
+ * - `unanswered`: must not be below the bound when it is called, but never raises the bound.
+ * - `local`: a local read, which may be below the bound.
  */
-type Part = 0 | 1 | 2 | 3
+type Rule = 'answered' | 'unanswered' | 'local'
 
 interface Placed extends Interval {
-  readonly part: Part
+  readonly rule: Rule
 }
 
 export function checkLinearizability(history: readonly HistoryOperation[], witness: Witness): Violation[] {
-  const sweep = new Sweep(history, witness)
-  return sweep.run()
+  return new Sweep(history, witness).run()
 }
 
 class Sweep {
@@ -45,8 +43,8 @@ class Sweep {
   readonly #violations: Violation[] = []
   readonly #lows: Float64Array
   readonly #highs: Float64Array
-  /** The `Part` of each operation. */
-  readonly #parts: Uint8Array
+  /** The rule for each operation. Undefined if the operation is not checked. */
+  readonly #rules: (Rule | undefined)[] = []
   /** Element p is the latest call time among the appends 0 to p, where appends are numbered in log order. */
   readonly #calledBy: Float64Array
 
@@ -55,7 +53,6 @@ class Sweep {
     this.#witness = witness
     this.#lows = new Float64Array(history.length)
     this.#highs = new Float64Array(history.length)
-    this.#parts = new Uint8Array(history.length)
     this.#calledBy = new Float64Array(witness.appends.length).fill(-Infinity)
   }
 
@@ -67,10 +64,10 @@ class Sweep {
       const at = moment >> 1
       if ((moment & 1) === 0) this.#onCall(at, bound, boundBy)
       else {
-        const part = this.#parts[at]
-        if (part === 1 || part === 3) this.#onReturn(at)
+        const rule = this.#rules[at]
+        if (rule === 'answered' || rule === 'local') this.#onReturn(at)
         const low = this.#lows[at] ?? 0
-        if (part === 1 && low > bound) [bound, boundBy] = [low, at]
+        if (rule === 'answered' && low > bound) [bound, boundBy] = [low, at]
       }
       if (this.#violations.length >= violationsMax) break
     }
@@ -80,10 +77,10 @@ class Sweep {
   #place(): void {
     this.#history.forEach((operation, at) => {
       const placed = this.#placed(operation)
+      this.#rules.push(placed?.rule)
       if (placed === undefined) return
       this.#lows[at] = placed.low
       this.#highs[at] = placed.high
-      this.#parts[at] = placed.part
     })
     let latest = -Infinity
     this.#calledBy.forEach((called, place) => {
@@ -94,7 +91,7 @@ class Sweep {
 
   #placed(operation: HistoryOperation): Placed | undefined {
     if (operation.kind !== 'append') {
-      return { ...intervalOf(operation, this.#witness), part: operation.consistency === 'local' ? 3 : 1 }
+      return { ...intervalOf(operation, this.#witness), rule: operation.consistency === 'local' ? 'local' : 'answered' }
     }
     const place = this.#witness.placeOf(operation.identity)
     if (place >= 0) this.#calledBy[place] = operation.call
@@ -102,12 +99,16 @@ class Sweep {
     if (outcome.kind === 'rejected') {
       // A refused append is normally checked like a read. But if the append is in the log, another of its attempts took
       // effect, so treat it as an append that got no answer.
-      if (place >= 0) return { low: coordinateOfAppend(place), high: coordinateOfAppend(place) + 1, part: 2 }
-      return { ...whileRevisionIs(operation.stream, outcome.actual, this.#witness), part: 1 }
+      if (place >= 0) return { low: coordinateOfAppend(place), high: coordinateOfAppend(place) + 1, rule: 'unanswered' }
+      return { ...whileRevisionIs(operation.stream, outcome.actual, this.#witness), rule: 'answered' }
     }
     // Skip an append that is not in the log. If it was lost, `exactly-once.ts` reports that.
     if (place < 0) return undefined
-    return { low: coordinateOfAppend(place), high: coordinateOfAppend(place) + 1, part: outcome.kind === 'unknown' ? 2 : 1 }
+    return {
+      low: coordinateOfAppend(place),
+      high: coordinateOfAppend(place) + 1,
+      rule: outcome.kind === 'unknown' ? 'unanswered' : 'answered',
+    }
   }
 
   /**
@@ -129,11 +130,11 @@ class Sweep {
   }
 
   #onCall(at: number, bound: number, boundBy: number): void {
-    const part = this.#parts[at]
-    if (part === 0) return
+    const rule = this.#rules[at]
+    if (rule === undefined) return
     const operation = this.#history[at]
     const [low = 0, high = 0] = [this.#lows[at], this.#highs[at]]
-    if (part === 3) {
+    if (rule === 'local') {
       if (low >= high) this.#addViolation(at, 'matches no moment of the log')
       return
     }
