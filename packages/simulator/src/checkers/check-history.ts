@@ -30,7 +30,7 @@ export function checkHistory(history: ClientHistory, events: WitnessEvents): Vio
   const operations = [...revealed.operations, ...boundary.flatMap(singleAppends)]
   const acknowledged = operations.flatMap((operation) =>
     operation.kind === 'append' && operation.outcome.kind === 'appended'
-      ? [{ returned: operation.returned, position: operation.outcome.position }]
+      ? [{ call: operation.call, returned: operation.returned, position: operation.outcome.position }]
       : [],
   )
   return [
@@ -40,7 +40,7 @@ export function checkHistory(history: ClientHistory, events: WitnessEvents): Vio
     ...checkQueries(queries, acknowledged, witness),
     ...checkExactlyOnce(operations, witness),
     ...checkVerdicts(operations, witness),
-    ...checkRefusals(refusals, operations, witness),
+    ...checkRefusals(refusals, acknowledged, witness),
     ...checkLinearizability(operations, witness),
     ...checkSessions(operations, witness),
     ...operations.flatMap((operation) =>

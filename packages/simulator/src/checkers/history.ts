@@ -107,6 +107,11 @@ export interface StreamRead extends Operation {
 
 export type HistoryOperation = AppendOperation | AllRead | StreamRead
 
+/** An append that was acknowledged. `position` is the position of its last event. */
+export interface Acknowledged extends Pick<Operation, 'call' | 'returned'> {
+  readonly position: number
+}
+
 /** An event of the final log. */
 export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
   /**

@@ -7,7 +7,7 @@
 import type { Consistency, Direction, EventFilter } from '@synod/event-record'
 import { checkSeen } from './exactly-once.ts'
 import { matchesFilter } from './matching.ts'
-import type { SeenEvent, WitnessEvent } from './history.ts'
+import type { Acknowledged, SeenEvent, WitnessEvent } from './history.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
 
@@ -27,26 +27,19 @@ export interface QueryOperation {
   readonly isEnd: boolean
 }
 
-/**
- * Checks the page that each query returned. `acknowledged` lists the acknowledged appends, each with its position and
- * the time when it was answered.
- */
-export function checkQueries(
-  queries: readonly QueryOperation[],
-  acknowledged: readonly { readonly returned: number; readonly position: number }[],
-  witness: Witness,
-): Violation[] {
-  const passing = witness.events.map((event, at) => ({ ...event, position: at + 1 }))
+/** Checks the page that each query returned. */
+export function checkQueries(queries: readonly QueryOperation[], acknowledged: readonly Acknowledged[], witness: Witness): Violation[] {
+  const all = witness.events.map((event, at) => ({ ...event, position: at + 1 }))
   return queries.flatMap((query) => {
-    const why = wrong(query, passing, acknowledged, witness)
+    const why = problemOf(query, all, acknowledged, witness)
     return why === undefined ? [] : [{ kind: 'query', message: `query of ${query.client} at ${query.call}: ${why}` }]
   })
 }
 
-function wrong(
+function problemOf(
   query: QueryOperation,
   all: readonly (WitnessEvent & { readonly position: number })[],
-  acknowledged: readonly { readonly returned: number; readonly position: number }[],
+  acknowledged: readonly Acknowledged[],
   witness: Witness,
 ): string | undefined {
   const { call, returned = Infinity, consistency, direction, filter, from, atLeast = 0, limit, events, considered, isEnd } = query

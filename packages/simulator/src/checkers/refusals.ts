@@ -5,7 +5,7 @@
  */
 import type { StreamCheck } from '@synod/event-record'
 import type { AppendRequest } from '@synod/events'
-import { isAsExpected, type HistoryOperation, type WitnessEvents } from './history.ts'
+import { isAsExpected, type Acknowledged, type WitnessEvents } from './history.ts'
 import { matchesItem } from './matching.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
@@ -22,14 +22,10 @@ export interface Refusal extends Pick<AppendRequest, 'condition' | 'visible'> {
   readonly from?: number | undefined
 }
 
-export function checkRefusals(refusals: readonly Refusal[], operations: readonly HistoryOperation[], witness: Witness): Violation[] {
-  const appends = operations.flatMap((operation) => {
-    if (operation.kind !== 'append' || operation.outcome.kind !== 'appended') return []
-    return { call: operation.call, returned: operation.returned, position: operation.outcome.position }
-  })
+export function checkRefusals(refusals: readonly Refusal[], acknowledged: readonly Acknowledged[], witness: Witness): Violation[] {
   return refusals.flatMap((refusal) => {
     let [low, high] = [0, witness.events.length]
-    for (const { call, returned, position } of appends) {
+    for (const { call, returned, position } of acknowledged) {
       if (returned < refusal.call) low = Math.max(low, position)
       if (call > refusal.returned) high = Math.min(high, position - 1)
     }
