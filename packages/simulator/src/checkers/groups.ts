@@ -51,57 +51,31 @@ export interface GroupEnd {
 }
 
 export function checkGroup(group: string, history: GroupHistory, end: GroupEnd): Violation[] {
-  const violations: Violation[] = []
-  const addViolation = (message: string): void => void violations.push({ kind: 'group', message: `group ${group}: ${message}` })
   const keys = new Map(end.wanted.map(({ position, key }) => [position, key]))
-  const delivered = new Set(history.deliveries.map(({ event }) => event.position))
-  const parked = new Set(end.parked.map(({ position }) => position))
-  for (const position of delivered) if (!keys.has(position)) addViolation(`position ${position} was delivered, but is not for the group`)
+  return [
+    ...checkCoverage(history, end, keys),
+    ...checkOrder(history.deliveries, keys),
+    ...checkRedeliveries(history),
+    ...checkParked(history, end, keys),
+  ].map((message) => ({ kind: 'group', message: `group ${group}: ${message}` }))
+}
+
+/** The key of each event that the group has to deliver, by position. */
+type Keys = ReadonlyMap<number, string>
+
+/** Checks that the group delivered only its own events, and moved past none that it still had to deliver. */
+function* checkCoverage(history: GroupHistory, end: GroupEnd, keys: Keys): Generator<string> {
+  for (const position of positionsOf(history.deliveries.map(({ event }) => event)))
+    if (!keys.has(position)) yield `position ${position} was delivered, but is not for the group`
   const skips = history.rejections.filter(({ rejection }) => rejection === 'skip')
-  const handled = new Set([...history.acknowledgements, ...skips].map(({ position }) => position))
+  const handled = positionsOf([...history.acknowledgements, ...skips, ...end.parked])
   for (const { position, key, isHidden = false } of end.wanted)
-    if (!isHidden && position <= end.settled && !handled.has(position) && !parked.has(position))
-      addViolation(`position ${position} of ${key} is settled, but no consumer has acknowledged or skipped it`)
-  checkOrder(history.deliveries, keys, addViolation)
-  const settledAt = new Map<number, { readonly at: number; readonly generation: number }>()
-  for (const { position, at, generation } of history.settled) if (!settledAt.has(position)) settledAt.set(position, { at, generation })
-  const acknowledged = new Set(history.acknowledgements.map(({ position }) => position))
-  const rejected = new Set(history.rejections.map(({ position }) => position))
-  for (const { event, at, consumer, generation } of history.deliveries) {
-    const before = settledAt.get(event.position)
-    // Skip deliveries from an old generation. A node that was cut off still makes such deliveries, but its consumers'
-    // acknowledgements have no effect.
-    if (before !== undefined && generation < before.generation) continue
-    if (before !== undefined && before.at < at)
-      addViolation(`position ${event.position} was settled, but was delivered again to ${consumer}`)
-  }
-  // Find the first parked event of each key. When a parked event is hidden, it leaves the list of parked events, but
-  // the later events with its key stay parked. So also count each hidden event on which a handler started, because it
-  // may have been parked.
-  const firstParked = new Map<string | undefined, number>()
-  for (const { position, key, isHidden = false } of end.wanted.toReversed())
-    if (parked.has(position) || (isHidden && history.begun.has(position))) firstParked.set(key, position)
-  for (const { position, reason } of end.parked) {
-    if (reason !== 'follows' && !history.begun.has(position))
-      addViolation(`position ${position} was parked (${reason}), but no handler had received it`)
-    if (reason === 'follows' && firstParked.get(keys.get(position)) === position)
-      addViolation(`position ${position} was parked as a follower, but no earlier event with its key is parked`)
-  }
-  const [before, after] = end.parkedCounts
-  if (parked.size > before || parked.size < after)
-    addViolation(`it lists ${parked.size} parked events, but counted ${before} before and ${after} after`)
-  for (const position of parked)
-    if (settledAt.has(position) && acknowledged.has(position) && !rejected.has(position) && !history.unanswered.has(position))
-      addViolation(`position ${position} was acknowledged, but is parked`)
-  return violations
+    if (!isHidden && position <= end.settled && !handled.has(position))
+      yield `position ${position} of ${key} is settled, but no consumer has acknowledged or skipped it`
 }
 
 /** Checks that, within a generation, events with the same key are delivered in order. Ignores redeliveries. */
-function checkOrder(
-  deliveries: readonly GroupDelivery[],
-  keys: ReadonlyMap<number, string>,
-  addViolation: (message: string) => void,
-): void {
+function* checkOrder(deliveries: readonly GroupDelivery[], keys: Keys): Generator<string> {
   const last = new Map<string, number>()
   const seen = new Set<string>()
   for (const { event, generation } of deliveries) {
@@ -110,7 +84,50 @@ function checkOrder(
     if (seen.has(`${generation} ${position}`)) continue
     seen.add(`${generation} ${position}`)
     const before = last.get(key) ?? 0
-    if (position < before) addViolation(`position ${position} came after ${before} in generation ${key}`)
+    if (position < before) yield `position ${position} came after ${before} in generation ${key}`
     last.set(key, position)
   }
+}
+
+/** Checks that no event was delivered again after it had been settled. */
+function* checkRedeliveries({ deliveries, settled }: GroupHistory): Generator<string> {
+  const firstSettled = new Map<number, GroupHistory['settled'][number]>()
+  for (const one of settled) if (!firstSettled.has(one.position)) firstSettled.set(one.position, one)
+  for (const { event, at, consumer, generation } of deliveries) {
+    const before = firstSettled.get(event.position)
+    // Skip deliveries from an old generation. A node that was cut off still makes such deliveries, but its consumers'
+    // acknowledgements have no effect.
+    if (before === undefined || generation < before.generation) continue
+    if (before.at < at) yield `position ${event.position} was settled, but was delivered again to ${consumer}`
+  }
+}
+
+/** Checks that each parked event had a reason to be parked, and that the group counts these events correctly. */
+function* checkParked(history: GroupHistory, end: GroupEnd, keys: Keys): Generator<string> {
+  const parked = positionsOf(end.parked)
+  // Find the first parked event of each key. When a parked event is hidden, it leaves the list of parked events, but
+  // the later events with its key stay parked. So also count each hidden event on which a handler started, because it
+  // may have been parked.
+  const firstParked = new Map<string | undefined, number>()
+  for (const { position, key, isHidden = false } of end.wanted.toReversed())
+    if (parked.has(position) || (isHidden && history.begun.has(position))) firstParked.set(key, position)
+  for (const { position, reason } of end.parked) {
+    if (reason !== 'follows' && !history.begun.has(position))
+      yield `position ${position} was parked (${reason}), but no handler had received it`
+    if (reason === 'follows' && firstParked.get(keys.get(position)) === position)
+      yield `position ${position} was parked as a follower, but no earlier event with its key is parked`
+  }
+  const [before, after] = end.parkedCounts
+  if (parked.size > before || parked.size < after)
+    yield `it lists ${parked.size} parked events, but counted ${before} before and ${after} after`
+  const settled = positionsOf(history.settled)
+  const acknowledged = positionsOf(history.acknowledgements)
+  const rejected = positionsOf(history.rejections)
+  for (const position of parked)
+    if (settled.has(position) && acknowledged.has(position) && !rejected.has(position) && !history.unanswered.has(position))
+      yield `position ${position} was acknowledged, but is parked`
+}
+
+function positionsOf(items: readonly { readonly position: number }[]): Set<number> {
+  return new Set(items.map(({ position }) => position))
 }
