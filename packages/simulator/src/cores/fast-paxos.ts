@@ -1,5 +1,6 @@
 import type { FastPaxosMessage } from '@synod/consensus-fast-paxos'
-import { neverMs, roundText, withoutTimes, type ExploredCore } from '../explorer/explored-core.ts'
+import { neverMs, withoutTimes, type ExploredCore } from '../explorer/explored-core.ts'
+import { ballotText } from '../specification/ballot.ts'
 import type { Random } from '../world/random.ts'
 import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
@@ -25,7 +26,7 @@ const explored: ExploredCore<FastPaxosMessage> = {
     const isOfRound = message.kind === 'prepare' || message.kind === 'promise' || message.kind === 'accept' || message.kind === 'accepted'
     return isOfRound && message.index <= slots ? 'sent' : 'lost'
   },
-  roundOf: (message) => (message.kind === 'prepare' ? roundText(message.ballot) : undefined),
+  roundOf: (message) => (message.kind === 'prepare' ? ballotText(message.ballot) : undefined),
   // Ignore the fields that only affect how long a node waits: `missing` (when to close the slots that other nodes left
   // open), `waitMs` (how long a round waits) and `lost` (how many attempts the node lost to other nodes).
   normalizeDigest: (digest) => withoutTimes(digest).replaceAll(/\bmissing:Map\{[^{}]*\}|\b(?:lost|waitMs):\d+/g, ''),

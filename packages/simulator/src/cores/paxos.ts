@@ -1,6 +1,7 @@
 /** Basic Paxos and Multi-Paxos. */
 import type { PaxosMessage } from '@synod/consensus-paxos'
-import { neverMs, roundText, withoutTimes, type ExploredCore, type SpecifiedSteps } from '../explorer/explored-core.ts'
+import { neverMs, withoutTimes, type ExploredCore, type SpecifiedSteps } from '../explorer/explored-core.ts'
+import { ballotText, sameBallot } from '../specification/ballot.ts'
 import type { Random } from '../world/random.ts'
 import { drawElectionOptions, type Core, type CoreOptions } from './core.ts'
 
@@ -10,7 +11,7 @@ const noTimeouts = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeout
  * The parts of a digest that are ignored when node states are compared. Fetches are ignored because the explorer lets
  * any node learn any decision at any time. Pre-votes are ignored because the explorer always grants them.
  */
-const fetchesAndPreVotes = /\b(?:fetchedTo|fruitless|target|seenThrough|attempt):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
+const fetchesAndPreVotes = /\b(?:fetchedTo|target|seenThrough|attempt):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
 
 /**
  * Loads `paxos-steps.ts` lazily. That module imports the core's package, which must not be loaded before faults are
@@ -65,7 +66,7 @@ function classify(message: PaxosMessage, slots: number): 'sent' | 'refusal' | 'l
     case 'promise': {
       // Drop a promise for ballot b if it reports a vote in ballot b. That vote shows that phase 1 of b has already
       // finished, so the proposer would ignore the promise.
-      const isLate = message.slots.some(({ ballot }) => roundText(ballot) === roundText(message.ballot))
+      const isLate = message.slots.some(({ ballot }) => sameBallot(ballot, message.ballot))
       return message.index <= slots && !isLate ? 'sent' : 'lost'
     }
     case 'nack':
@@ -80,7 +81,7 @@ function classify(message: PaxosMessage, slots: number): 'sent' | 'refusal' | 'l
 }
 
 function roundOf(message: PaxosMessage): string | undefined {
-  return message.kind === 'prepare' ? roundText(message.ballot) : undefined
+  return message.kind === 'prepare' ? ballotText(message.ballot) : undefined
 }
 
 export const basic = paxos('basic')

@@ -84,10 +84,6 @@ export interface Disk {
 export const neverMs = Infinity
 export const waitMs = 400_000
 
-export function roundText({ round, node, boot }: { readonly round: number; readonly node: NodeId; readonly boot: number }): string {
-  return `${round}.${node}.${boot}`
-}
-
 const times = /\b(?:(?:\w+At|at|now|until|timeoutMs|stuckSince|quietSince|state):-?(?:\d[\d.e+-]*|Infinity)|\w+At:Map\{[^{}]*\})/g
 
 /**

@@ -5,14 +5,8 @@
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { decodeSlotHeader, type Ballot, type PaxosMessage } from '@synod/consensus-paxos'
 import type { StoreOperation } from '@synod/log'
-import {
-  ballotText,
-  compareBallots,
-  eventsOfMessage,
-  eventsOfWrite,
-  sameBallot,
-  type SpecificationEvent,
-} from '../specification/specification-event.ts'
+import { ballotText, compareBallots, sameBallot } from '../specification/ballot.ts'
+import { eventsOfMessage, eventsOfWrite, type SpecificationEvent } from '../specification/specification-event.ts'
 import type { SpecifiedNode, SpecifiedSteps } from './explored-core.ts'
 
 export const paxosSteps = (hasNoops: boolean): SpecifiedSteps<PaxosMessage> => ({

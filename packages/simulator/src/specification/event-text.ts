@@ -1,4 +1,5 @@
-import { ballotText, type Report, type SpecificationEvent } from './specification-event.ts'
+import { ballotText } from './ballot.ts'
+import type { Report, SpecificationEvent } from './specification-event.ts'
 
 const shownMax = 24
 

@@ -13,7 +13,8 @@ import { eventText } from './event-text.ts'
 import { LogReplay } from './log-replay.ts'
 import { PaxosModel } from './paxos-model.ts'
 import { SlotReplay } from './slot-replay.ts'
-import { ballotText, compareBallots, sameBallot, type SpecificationEvent } from './specification-event.ts'
+import { ballotText, compareBallots, sameBallot } from './ballot.ts'
+import type { SpecificationEvent } from './specification-event.ts'
 
 type Event<K extends SpecificationEvent['kind']> = Extract<SpecificationEvent, { kind: K }>
 

@@ -5,7 +5,8 @@
 import type { Ballot } from '@synod/consensus-paxos'
 import type { Index } from '@synod/log'
 import type { ModelAction, ModelState, PaxosModel } from './paxos-model.ts'
-import { ballotText, type HeldSlot, type Report } from './specification-event.ts'
+import { ballotText } from './ballot.ts'
+import type { HeldSlot, Report } from './specification-event.ts'
 
 export class SlotReplay {
   readonly index: Index

@@ -10,6 +10,7 @@ import type { Effect } from '@synod/consensus'
 import { decodeSlotHeader, type Ballot, type PaxosMessage } from '@synod/consensus-paxos'
 import type { Index, RecoveredEpoch, StoreOperation } from '@synod/log'
 import { hash } from 'node:crypto'
+import { sameBallot } from './ballot.ts'
 
 /** A vote that an acceptor reports in phase 1b. `value` is the entry as text (see the function `valueOf` below). */
 interface ReportedVote {
@@ -153,23 +154,6 @@ export function eventOfRestart(node: NodeId, recovered: RecoveredEpoch, members:
       return { index, promised: some(promised), accepted: some(accepted), isDecided: decided, value: valueOf(entry) }
     })
   return { kind: 'restarts', node, promised: promises[0], decidedThrough: recovered.decidedThrough, slots }
-}
-
-// The specification does not use the cores' ballot functions, because it could not detect a bug in shared code.
-
-export function sameBallot(left: Ballot, right: Ballot): boolean {
-  return left.round === right.round && left.node === right.node && left.boot === right.boot
-}
-
-/** Orders ballots by round, then node, then boot. */
-export function compareBallots(left: Ballot, right: Ballot): number {
-  if (left.round !== right.round) return left.round - right.round
-  if (left.node !== right.node) return left.node < right.node ? -1 : 1
-  return left.boot - right.boot
-}
-
-export function ballotText({ round, node, boot }: Ballot): string {
-  return `${round}.${node}.${boot}`
 }
 
 /** Reads the promise that covers every slot, as Multi-Paxos stores it: round u53, member u16, boot u53. */
