@@ -7,7 +7,7 @@ import { bytesToHex } from '@synod/codec'
 import type { Quorums } from '@synod/consensus'
 import { eventText } from '../specification/event-text.ts'
 import { modelStates, type ModelStates } from '../specification/model-states.ts'
-import { PaxosModel, type ModelAction, type ModelState } from '../specification/paxos-model.ts'
+import { modelOf, type ModelAction, type ModelState, type PaxosModel } from '../specification/paxos-model.ts'
 import { ballotText, compareBallots, sameBallot } from '../specification/ballot.ts'
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { Bounds } from './bounds.ts'
@@ -62,14 +62,7 @@ export class Refinement {
     this.#members = quorums.members
     const entries = Array.from({ length: bounds.values }, (_, at) => entryOf(at + 1))
     for (const entry of hasNoops ? [...entries, noop] : entries) this.#values.set(bytesToHex(entry), this.#values.size + 1)
-    const nodesOf = (set: number): Set<string> => new Set(quorums.members.filter((_, bit) => (set & (1 << bit)) !== 0))
-    this.#model = new PaxosModel({
-      acceptors: bounds.nodes,
-      ballots: bounds.ballots,
-      values: this.#values.size,
-      isPhase1Quorum: (set) => quorums.phase1(nodesOf(set)),
-      isPhase2Quorum: (set) => quorums.phase2(nodesOf(set)),
-    })
+    this.#model = modelOf(quorums, bounds.ballots, this.#values.size)
     const isSmall = bounds.slots === 1 && bounds.nodes <= 3 && bounds.ballots <= enumeratedBallotsMax && this.#values.size <= 2
     if (isSmall && !bounds.hasSmallQuorum) this.#reachable = modelStates(this.#model)
     this.#project(empty, { states: Array.from({ length: bounds.slots }, () => this.#model.initial()), starts: [] })

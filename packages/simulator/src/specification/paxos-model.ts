@@ -14,6 +14,7 @@
  * Ballots are 1…B, values 1…V, and acceptors 0…N-1. 0 stands for no ballot or no value. With N = 3, B = 3 and V = 2,
  * the model has 185,369 states.
  */
+import type { Quorums } from '@synod/consensus'
 
 /** A set of acceptors. Each acceptor is one bit. */
 type AcceptorSet = number
@@ -49,6 +50,21 @@ export interface Vote {
   /** 0 if there is no vote. */
   readonly ballot: number
   readonly value: number
+}
+
+/** Returns a model whose acceptors are the members of `quorums`, in the same order. */
+export function modelOf(quorums: Quorums, ballots: number, values: number): PaxosModel {
+  const { members } = quorums
+  const sets = Array.from({ length: 1 << members.length }, (_, set) => new Set(members.filter((_node, bit) => (set & (1 << bit)) !== 0)))
+  const phase1 = sets.map((nodes) => quorums.phase1(nodes))
+  const phase2 = sets.map((nodes) => quorums.phase2(nodes))
+  return new PaxosModel({
+    acceptors: members.length,
+    ballots,
+    values,
+    isPhase1Quorum: (set) => phase1[set]!,
+    isPhase2Quorum: (set) => phase2[set]!,
+  })
 }
 
 export class PaxosModel {

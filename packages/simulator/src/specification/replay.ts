@@ -11,7 +11,7 @@ import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 import { eventText } from './event-text.ts'
 import { LogReplay } from './log-replay.ts'
-import { PaxosModel } from './paxos-model.ts'
+import { modelOf, type PaxosModel } from './paxos-model.ts'
 import { SlotReplay } from './slot-replay.ts'
 import { ballotText, compareBallots, sameBallot } from './ballot.ts'
 import type { SpecificationEvent } from './specification-event.ts'
@@ -62,7 +62,7 @@ export function replay(trace: readonly SpecificationEvent[], quorums: Quorums): 
 }
 
 class Replay {
-  readonly #quorums: Quorums
+  readonly #members: readonly NodeId[]
   readonly #slots = new Map<Index, SlotReplay>()
   /** For each ballot, the range of slots that its 1a (prepare) message covers. */
   readonly #covered = new Map<string, { readonly from: Index; readonly through: Index }>()
@@ -77,7 +77,7 @@ class Replay {
   #restarts = 0
 
   constructor(trace: readonly SpecificationEvent[], quorums: Quorums) {
-    this.#quorums = quorums
+    this.#members = quorums.members
     const starts = [
       ...new Map(trace.flatMap((event) => (event.kind === '1a' ? [[ballotText(event.ballot), event] as const] : []))).values(),
     ]
@@ -99,7 +99,7 @@ class Replay {
     for (const index of [...values.keys()].toSorted((left, right) => left - right)) {
       const ballots = [...suffixes.filter((start) => start.index <= index), ...(singles.get(index) ?? [])].map(({ ballot }) => ballot)
       const size = `${ballots.length} ${values.get(index)!.size}`
-      const model = models.get(size) ?? this.#modelOf(ballots.length, values.get(index)!.size)
+      const model = models.get(size) ?? modelOf(quorums, ballots.length, values.get(index)!.size)
       models.set(size, model)
       this.#slots.set(index, new SlotReplay(index, model, ballots.toSorted(compareBallots), values.get(index)!))
     }
@@ -122,6 +122,7 @@ class Replay {
   }
 
   #handle(event: SpecificationEvent): string | undefined {
+    if ('node' in event && !this.#members.includes(event.node)) return `${event.node} is not an acceptor`
     switch (event.kind) {
       case '1a':
         return this.#onStart(event)
@@ -163,8 +164,7 @@ class Replay {
   }
 
   #onPromise({ node, ballot, index, report }: Event<'1b'>): string | undefined {
-    const acceptor = this.#acceptor(node)
-    if (typeof acceptor === 'string') return acceptor
+    const acceptor = this.#members.indexOf(node)
     const covers = this.#covered.get(ballotText(ballot))
     if (covers === undefined) return 'there was no 1a of this ballot'
     if (index !== undefined && (index < covers.from || index > covers.through)) return `its 1a was for slot ${covers.from}`
@@ -182,14 +182,12 @@ class Replay {
   }
 
   #onAccept({ node, ballot, index, value }: Event<'2b'>): string | undefined {
-    const acceptor = this.#acceptor(node)
-    if (typeof acceptor === 'string') return acceptor
+    const acceptor = this.#members.indexOf(node)
     return this.#belowFloor(node, ballot) ?? this.#counted(this.#slots.get(index)!, (slot) => slot.accept(acceptor, ballot, value))
   }
 
   #onPromiseSent({ node, ballot, report }: Event<'says1b'>): string | undefined {
-    const acceptor = this.#acceptor(node)
-    if (typeof acceptor === 'string') return acceptor
+    const acceptor = this.#members.indexOf(node)
     const covers = this.#covered.get(ballotText(ballot))
     if (covers === undefined) return 'there was no 1a of this ballot'
     const unknown = report.votes.find(({ index }) => !this.#slots.has(index))
@@ -205,8 +203,7 @@ class Replay {
   }
 
   #onVoteSent({ node, ballot, index }: Event<'says2b'>): string | undefined {
-    const acceptor = this.#acceptor(node)
-    if (typeof acceptor === 'string') return acceptor
+    const acceptor = this.#members.indexOf(node)
     const isKnown = this.#log.knows(node, index)
     return this.#belowFloor(node, ballot) ?? this.#counted(this.#slots.get(index)!, (slot) => slot.compareVote(acceptor, ballot, isKnown))
   }
@@ -217,8 +214,7 @@ class Replay {
    */
   #onRestart({ node, promised, decidedThrough, slots }: Event<'restarts'>): string | undefined {
     this.#restarts++
-    const acceptor = this.#acceptor(node)
-    if (typeof acceptor === 'string') return acceptor
+    const acceptor = this.#members.indexOf(node)
     const floor = this.#floors.get(node)
     const isSame = floor === undefined || promised === undefined ? floor === promised : sameBallot(floor, promised)
     if (!isSame) return `it has promised ${floor === undefined ? 'nothing' : ballotText(floor)} for every slot, but its disk says otherwise`
@@ -246,11 +242,6 @@ class Replay {
     return floor === undefined ? 'it has promised nothing' : `it has promised ${ballotText(floor)} for every slot`
   }
 
-  #acceptor(node: NodeId): number | string {
-    const acceptor = this.#quorums.members.indexOf(node)
-    return acceptor === -1 ? `${node} is not an acceptor` : acceptor
-  }
-
   #counted<T>(slot: SlotReplay, run: (slot: SlotReplay) => T): T {
     const before = slot.steps
     const result = run(slot)
@@ -262,16 +253,5 @@ class Replay {
     if (from !== through) return [...this.#slots.values()].filter(({ index }) => index >= from && index <= through)
     const slot = this.#slots.get(from)
     return slot === undefined ? [] : [slot]
-  }
-
-  #modelOf(ballots: number, values: number): PaxosModel {
-    const quorums = this.#quorums
-    const { members } = quorums
-    const sets = Array.from({ length: 1 << members.length }, (_, set) => new Set(members.filter((_node, bit) => (set & (1 << bit)) !== 0)))
-    const first = sets.map((nodes) => quorums.phase1(nodes))
-    const second = sets.map((nodes) => quorums.phase2(nodes))
-    const isPhase1Quorum = (set: number): boolean => first[set] === true
-    const isPhase2Quorum = (set: number): boolean => second[set] === true
-    return new PaxosModel({ acceptors: members.length, ballots, values, isPhase1Quorum, isPhase2Quorum })
   }
 }
