@@ -33,13 +33,14 @@ export function explorationText(bounds: Bounds, result: Exploration): string {
           '  specification: every step of the core corresponds to steps of the specification, or changes nothing in it',
         ]),
     '',
-    ...(isCut ? [`NOT COMPLETE: stopped at ${count(bounds.statesMax)} states; raise --states-max or use smaller bounds`] : []),
-    ...(violation === undefined
-      ? isCut
-        ? []
-        : ['no violation']
-      : [`VIOLATED: ${violation.what}`, '', ...violation.trace.map((step, at) => `${String(at + 1).padStart(3)}  ${step}`)]),
+    ...verdictLines(bounds, result),
   ].join('\n')
+}
+
+function verdictLines({ statesMax }: Bounds, { violation, isCut }: Exploration): string[] {
+  if (violation !== undefined)
+    return [`VIOLATED: ${violation.what}`, '', ...violation.trace.map((step, at) => `${String(at + 1).padStart(3)}  ${step}`)]
+  return [isCut ? `NOT COMPLETE: stopped at ${count(statesMax)} states; raise --states-max or use smaller bounds` : 'no violation']
 }
 
 function stepsText(counts: readonly number[]): string {

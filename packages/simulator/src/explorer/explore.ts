@@ -11,9 +11,9 @@ import { coreOf } from '../cores/index.ts'
 import { valueText } from '../specification/event-text.ts'
 import type { Bounds } from './bounds.ts'
 import { entryOf, ExploredNode, noop, type NodeInput, type NodeSetting } from './node.ts'
-import { NodeTable, type Exchange } from './node-table.ts'
+import { NodeTable, type Permutation } from './node-table.ts'
 import { observableSteps, singleSteps, type NodeStep } from './observable-steps.ts'
-import { ordersOf, Refinement, type Compared } from './refinement.ts'
+import { permutationsOf, Refinement, type Compared } from './refinement.ts'
 import { numbersOf, SentMessages, type SentSet } from './sent-messages.ts'
 import { StateTable } from './state-table.ts'
 
@@ -109,7 +109,7 @@ class Search {
   readonly #members: readonly NodeId[]
   readonly #sent: SentMessages
   readonly #nodes: NodeTable
-  readonly #exchanges: readonly Exchange[]
+  readonly #permutations: readonly Permutation[]
   readonly #isReduced: boolean
   readonly #table: StateTable
   readonly #valid: ReadonlySet<string>
@@ -133,9 +133,9 @@ class Search {
     this.#onProgress = onProgress
     this.#members = members
     this.#isReduced = isReduced
-    this.#exchanges = isReduced && crashes === 0 ? exchangesOf(nodes, proposers) : []
+    this.#permutations = isReduced && crashes === 0 ? symmetriesOf(nodes, proposers) : []
     this.#sent = new SentMessages(members)
-    this.#nodes = new NodeTable(setting, this.#sent, this.#exchanges, checksMerged)
+    this.#nodes = new NodeTable(setting, this.#sent, this.#permutations, checksMerged)
     this.#table = new StateTable(nodes + 1)
     const entries = Array.from({ length: values }, (_, at) => entryOf(at + 1))
     this.#valid = new Set([noop, ...entries].map(bytesToHex))
@@ -195,12 +195,13 @@ class Search {
         if (crashes > 0 && this.#restarts(next) > crashes) continue
         this.#transitions++
         const what = step.broken ?? this.#check(sent) ?? this.#refinement?.compare(before, sent, step.events)
-        if (what === undefined && this.#isKnown(next, sent)) continue
-        const added = what === undefined ? this.#table.add(next, number) : -1
+        if (what !== undefined) {
+          this.#violation = { what, state: number, action: this.#action(node, step) }
+          return
+        }
+        if (this.#isKnown(next, sent)) continue
+        const added = this.#table.add(next, number)
         if (added >= 0) this.#table.setAction(added, this.#action(node, step))
-        if (what === undefined) continue
-        this.#violation = { what, state: number, action: this.#action(node, step) }
-        return
       }
     }
   }
@@ -252,11 +253,11 @@ class Search {
 
   /** True if the search has already seen this state with the nodes permuted. */
   #isKnown(state: Int32Array, sent: SentSet): boolean {
-    return this.#exchanges.some((order, exchange) => {
+    return this.#permutations.some((order, permutation) => {
       const image = new Int32Array(state.length)
-      order.forEach((to, from) => (image[to] = this.#nodes.image(state[from]!, exchange)))
-      sent.images[exchange] ??= this.#sent.mapped(sent, (number) => this.#nodes.itemImage(number, exchange)).id
-      image[order.length] = sent.images[exchange]
+      order.forEach((to, from) => (image[to] = this.#nodes.image(state[from]!, permutation)))
+      sent.images[permutation] ??= this.#sent.mapped(sent, (number) => this.#nodes.itemImage(number, permutation)).id
+      image[order.length] = sent.images[permutation]
       return this.#table.has(image)
     })
   }
@@ -303,10 +304,10 @@ class Search {
  * Returns all permutations of the nodes from index `first` onwards. The earlier nodes stay in place. The identity
  * permutation is not included.
  */
-function exchangesOf(nodes: number, first: number): Exchange[] {
+function symmetriesOf(nodes: number, first: number): Permutation[] {
   const fixed = Array.from({ length: Math.min(first, nodes) }, (_, at) => at)
   const rest = Array.from({ length: nodes - fixed.length }, (_, at) => fixed.length + at)
-  return ordersOf(rest)
+  return permutationsOf(rest)
     .map((order) => [...fixed, ...order])
     .filter((order) => order.some((to, from) => to !== from))
 }

@@ -22,7 +22,7 @@ export interface Transition {
 }
 
 /** A permutation of the members' names. If the element at index i is j, member i gets the name of member j. */
-export type Exchange = readonly number[]
+export type Permutation = readonly number[]
 
 /**
  * Equivalent node states share one number in the table. `checkMerged` compares at most this many of the states that
@@ -33,7 +33,7 @@ const mergedMax = 4
 export class NodeTable {
   readonly #setting: NodeSetting
   readonly #sent: SentMessages
-  readonly #exchanges: readonly Exchange[]
+  readonly #permutations: readonly Permutation[]
   readonly #numbers = new Map<string, number>()
   /**
    * The node states, indexed by number. An element is undefined if the search has not reached that state itself, but
@@ -51,10 +51,10 @@ export class NodeTable {
    */
   readonly #merged: Map<string, ExploredNode>[] | undefined
 
-  constructor(setting: NodeSetting, sent: SentMessages, exchanges: readonly Exchange[], checksMerged: boolean) {
+  constructor(setting: NodeSetting, sent: SentMessages, permutations: readonly Permutation[], checksMerged: boolean) {
     this.#setting = setting
     this.#sent = sent
-    this.#exchanges = exchanges
+    this.#permutations = permutations
     this.#merged = checksMerged ? [] : undefined
   }
 
@@ -123,17 +123,17 @@ export class NodeTable {
     return (transitions[input] ??= this.#compute(this.at(number), this.inputAt(input)))
   }
 
-  /** Returns the number of the node state that results from applying the permutation `exchange` to the given state. */
-  image(number: number, exchange: number): number {
+  /** Applies a permutation, given by its index, to a node state. Returns the number of the resulting state. */
+  image(number: number, permutation: number): number {
     const images = (this.#images[number] ??= [])
-    return (images[exchange] ??= this.#numberOf(
-      this.at(number).text(this.#renaming(exchange), (message) => this.#renamed(message, exchange)),
+    return (images[permutation] ??= this.#numberOf(
+      this.at(number).text(this.#renaming(permutation), (message) => this.#renamed(message, permutation)),
     ))
   }
 
-  itemImage(number: number, exchange: number): number {
+  itemImage(number: number, permutation: number): number {
     const images = (this.#itemImages[number] ??= [])
-    return (images[exchange] ??= this.#itemOf(this.#exchanged(this.#sent.item(number), exchange)))
+    return (images[permutation] ??= this.#itemOf(this.#permuted(this.#sent.item(number), permutation)))
   }
 
   /** Returns the item numbers of everything that a node sent and decided when it started or took a step. */
@@ -184,18 +184,18 @@ export class NodeTable {
     return `${item.from}>${item.to} ${this.#nodes.find((node) => node !== undefined)!.encode(item.message)}`
   }
 
-  #exchanged(item: Item, exchange: number): Item {
+  #permuted(item: Item, permutation: number): Item {
     if (item.kind === 'decided') return item
-    const rename = this.#renaming(exchange)
+    const rename = this.#renaming(permutation)
     const from = rename(item.from)
-    if (item.kind === 'event') return { ...item, from, event: this.#renamed(item.event, exchange) as SpecificationEvent }
-    const message = this.#renamed(item.message, exchange)
+    if (item.kind === 'event') return { ...item, from, event: this.#renamed(item.event, permutation) as SpecificationEvent }
+    const message = this.#renamed(item.message, permutation)
     return { ...item, from, to: rename(item.to), message, round: this.#setting.explored.roundOf(message, from) }
   }
 
-  #renaming(exchange: number): (id: NodeId) => NodeId {
+  #renaming(permutation: number): (id: NodeId) => NodeId {
     const { members } = this.#setting
-    const order = this.#exchanges[exchange]!
+    const order = this.#permutations[permutation]!
     return (id) => members[order[members.indexOf(id)]!] ?? id
   }
 
@@ -203,8 +203,8 @@ export class NodeTable {
    * Applies the permutation to the members' names in a message or an event. Messages and events are plain data, and any
    * string that equals a member's name is taken to refer to that member.
    */
-  #renamed(message: unknown, exchange: number): unknown {
-    const rename = this.#renaming(exchange)
+  #renamed(message: unknown, permutation: number): unknown {
+    const rename = this.#renaming(permutation)
     const renamed = (value: unknown): unknown => {
       if (typeof value === 'string') return rename(value)
       if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value

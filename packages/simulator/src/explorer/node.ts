@@ -125,7 +125,7 @@ export class ExploredNode {
       ...(header && { decidedHeader: header }),
     }
     const core = definition.open({ self: id, epoch: 1, boot, members, quorums: definition.quorums(members), recovered, seed, noop })
-    const stepping = new NodeStepper(setting, {
+    const stepper = new NodeStepper(setting, {
       id,
       boot,
       core,
@@ -136,15 +136,15 @@ export class ExploredNode {
       offers: 0,
       known: new Set(),
     })
-    stepping.step({ kind: 'tick', now: clockMs })
+    stepper.step({ kind: 'tick', now: clockMs })
     for (const from of members)
-      if (from !== id) for (const message of explored.greetings(boot)) stepping.step({ kind: 'message', from, message })
-    return ExploredNode.#outcome(setting, stepping)
+      if (from !== id) for (const message of explored.greetings(boot)) stepper.step({ kind: 'message', from, message })
+    return ExploredNode.#outcome(setting, stepper)
   }
 
-  static #outcome(setting: NodeSetting, stepping: NodeStepper): NodeOutcome {
-    if (!setting.splitsSyncAndSend) stepping.syncAll()
-    const { data, sent, decided, events, isOutOfBounds, broken } = stepping
+  static #outcome(setting: NodeSetting, stepper: NodeStepper): NodeOutcome {
+    if (!setting.splitsSyncAndSend) stepper.syncAll()
+    const { data, sent, decided, events, isOutOfBounds, broken } = stepper
     return { after: new ExploredNode(setting, data), sent, decided, events, isOutOfBounds, broken }
   }
 
@@ -184,14 +184,14 @@ export class ExploredNode {
     const disk = { ...this.#data.disk, meta: new Map(this.#data.disk.meta), slots: new Map(this.#data.disk.slots) }
     if (input.kind === 'restart') return ExploredNode.start(this.#setting, id, boot + 1, disk)
     const writes = this.#data.writes.map((write) => ({ ...write, waiting: [...write.waiting] }))
-    const stepping = new NodeStepper(this.#setting, { ...this.#data, disk, writes, core: this.#data.core.fork() })
-    if (input.kind === 'wait') stepping.wait()
-    else if (input.kind === 'offer') stepping.offer(input.value)
-    else if (input.kind === 'sync') stepping.sync()
+    const stepper = new NodeStepper(this.#setting, { ...this.#data, disk, writes, core: this.#data.core.fork() })
+    if (input.kind === 'wait') stepper.wait()
+    else if (input.kind === 'offer') stepper.offer(input.value)
+    else if (input.kind === 'sync') stepper.sync()
     else if (input.kind === 'learn')
-      stepping.step({ kind: 'learn', index: input.index, header: input.header, entry: hexToBytes(input.value) })
-    else stepping.step(input)
-    return ExploredNode.#outcome(this.#setting, stepping)
+      stepper.step({ kind: 'learn', index: input.index, header: input.header, entry: hexToBytes(input.value) })
+    else stepper.step(input)
+    return ExploredNode.#outcome(this.#setting, stepper)
   }
 
   /**

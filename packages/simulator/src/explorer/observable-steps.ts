@@ -46,9 +46,9 @@ export function singleSteps(nodes: NodeTable, number: number, view: string, inpu
 }
 
 export function observableSteps(nodes: NodeTable, first: number, view: string, inputsOf: InputsOf): NodeStep[] {
-  const quiet = new Map<number, SilentState>([[first, { number: first, depth: 0, before: [] }]])
+  const silent = new Map<number, SilentState>([[first, { number: first, depth: 0, before: [] }]])
   const steps = new Map<string, NodeStep>()
-  for (const state of quiet.values()) {
+  for (const state of silent.values()) {
     for (const input of inputsOf(state.number, view)) {
       const { to, items, events, isOutOfBounds, broken } = nodes.transition(state.number, input)
       if (isOutOfBounds) continue
@@ -56,8 +56,8 @@ export function observableSteps(nodes: NodeTable, first: number, view: string, i
       const fresh = freshOf(items, view)
       if (fresh === '') {
         if (isIdle(nodes, input, to)) continue
-        const known = quiet.get(to)
-        if (known === undefined) quiet.set(to, { number: to, depth: state.depth + 1, before: [{ from: state, input }] })
+        const known = silent.get(to)
+        if (known === undefined) silent.set(to, { number: to, depth: state.depth + 1, before: [{ from: state, input }] })
         else if (known.depth === state.depth + 1) known.before.push({ from: state, input })
         continue
       }

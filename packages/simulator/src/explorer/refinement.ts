@@ -103,7 +103,7 @@ export class Refinement {
     const covered = new Set<string>()
     const swaps: ((value: number) => number)[] = [(value) => value]
     if (this.#values.size === 2) swaps.push((value) => 3 - value)
-    const orders = ordersOf(this.#members.map((_, at) => at))
+    const orders = permutationsOf(this.#members.map((_, at) => at))
     for (const { states, starts } of this.#distinct.values()) {
       for (const places of subsets(this.#bounds.ballots, starts.length)) {
         for (const swap of swaps) {
@@ -198,9 +198,9 @@ export class Refinement {
 }
 
 /** Returns all permutations of the items. */
-export function ordersOf(items: readonly number[]): number[][] {
+export function permutationsOf(items: readonly number[]): number[][] {
   if (items.length === 0) return [[]]
-  return items.flatMap((first) => ordersOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]))
+  return items.flatMap((first) => permutationsOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]))
 }
 
 /** Returns all subsets of size `chosen` of the numbers 1 to `count`. Each subset is in ascending order. */
