@@ -79,38 +79,34 @@ const faults = {
 } as const
 
 export function figuresText(figures: Figures): string {
-  const lines: string[] = []
-  for (const [mode, of] of Object.entries(figures)) {
-    const converged = of.convergedMs.toSorted((left, right) => left - right)
-    const at = (share: number): string => ((converged[Math.floor((converged.length - 1) * share)] ?? 0) / 1000).toFixed(1)
-    lines.push(
-      `${mode}: ${of.seeds} seeds (${of.twice} of them run twice), ${(of.simulatedMs / 3_600_000).toFixed(2)} simulated hours, ${ratio(of).toFixed(0)} times real time per core`,
-    )
-    lines.push(
-      `  operations ${of.operations} (answered appends ${(of.counts['appends appended'] ?? 0) + (of.counts['appends rejected'] ?? 0)}, appends without an answer ${of.counts['appends unknown'] ?? 0}, retries ${of.counts['retries'] ?? 0}; reads ${of.counts['reads answered'] ?? 0}), slots ${of.slots}, subscription messages ${of.counts['subscription messages'] ?? 0}`,
-    )
-    const { counts } = of
-    lines.push(
-      `  appends to several streams: accepted ${counts['boundary appends appended'] ?? 0}, refused ${counts['boundary appends refused'] ?? 0}, without an answer ${counts['boundary appends unknown'] ?? 0}; queries ${counts['queries answered'] ?? 0}; deliveries to consumer groups ${counts['group deliveries'] ?? 0}`,
-      `  retention: changes ${counts['changes of retention answered'] ?? 0}; reads ${counts['looks at what is kept'] ?? 0}; hidden events ${counts['hidden events'] ?? 0}; reclaimed pieces ${counts['pieces given back'] ?? 0}, reclaimed slots ${counts['slots given back'] ?? 0}`,
-    )
-    lines.push(
-      `  successful cluster changes: ${(['switch', 'replace', 'add', 'remove'] as const)
-        .map((kind) => `${kind} ${counts[`changed: ${kind}`] ?? 0} of ${counts[`change: ${kind}`] ?? 0}`)
-        .join(', ')}; changes after the quorum was healed ${counts['changes after the healing'] ?? 0}, all of which had to succeed`,
-      `  upgrades finished ${counts['upgrades finished'] ?? 0}; commands in the format of the next version ${counts['commands of the next version'] ?? 0}`,
-      `  seeds whose checks were cut short: too many disks lost ${counts['clusters without a quorum of disks'] ?? 0}, all keys lost ${counts['clusters without keys'] ?? 0}`,
-    )
-    if (counts['specification events'] !== undefined)
-      lines.push(
-        `  replayed through the specification: ${counts['specification events']} events, ${counts['specification steps']} steps of the model`,
-      )
-    lines.push(`  a healed quorum was serving again after ${at(0.5)} s (median), ${at(0.99)} s (p99), ${at(1)} s (maximum)`)
-    lines.push(
-      `  ${Object.entries(faults)
-        .map(([name, text]) => `${text} ${of.counts[name] ?? 0}`)
-        .join(' · ')}`,
-    )
-  }
-  return lines.join('\n')
+  return Object.entries(figures)
+    .flatMap(([mode, ofMode]) => modeLines(mode, ofMode))
+    .join('\n')
+}
+
+function modeLines(mode: string, figures: ModeFigures): string[] {
+  const { seeds, twice, simulatedMs, operations, slots, convergedMs, counts } = figures
+  const count = (name: string): number => counts[name] ?? 0
+  const converged = convergedMs.toSorted((left, right) => left - right)
+  const at = (share: number): string => ((converged[Math.floor((converged.length - 1) * share)] ?? 0) / 1000).toFixed(1)
+  const changes = ['switch', 'replace', 'add', 'remove'].map(
+    (kind) => `${kind} ${count(`changed: ${kind}`)} of ${count(`change: ${kind}`)}`,
+  )
+  const injected = Object.entries(faults).map(([name, text]) => `${text} ${count(name)}`)
+  return [
+    `${mode}: ${seeds} seeds (${twice} of them run twice), ${(simulatedMs / 3_600_000).toFixed(2)} simulated hours, ${ratio(figures).toFixed(0)} times real time per core`,
+    `  operations ${operations} (answered appends ${count('appends appended') + count('appends rejected')}, appends without an answer ${count('appends unknown')}, retries ${count('retries')}; reads ${count('reads answered')}), slots ${slots}, subscription messages ${count('subscription messages')}`,
+    `  appends to several streams: accepted ${count('boundary appends appended')}, refused ${count('boundary appends refused')}, without an answer ${count('boundary appends unknown')}; queries ${count('queries answered')}; deliveries to consumer groups ${count('group deliveries')}`,
+    `  retention: changes ${count('changes of retention answered')}; reads ${count('looks at what is kept')}; hidden events ${count('hidden events')}; reclaimed pieces ${count('pieces given back')}, reclaimed slots ${count('slots given back')}`,
+    `  successful cluster changes: ${changes.join(', ')}; changes after the quorum was healed ${count('changes after the healing')}, all of which had to succeed`,
+    `  upgrades finished ${count('upgrades finished')}; commands in the format of the next version ${count('commands of the next version')}`,
+    `  seeds whose checks were cut short: too many disks lost ${count('clusters without a quorum of disks')}, all keys lost ${count('clusters without keys')}`,
+    ...('specification events' in counts
+      ? [
+          `  replayed through the specification: ${count('specification events')} events, ${count('specification steps')} steps of the model`,
+        ]
+      : []),
+    `  a healed quorum was serving again after ${at(0.5)} s (median), ${at(0.99)} s (p99), ${at(1)} s (maximum)`,
+    `  ${injected.join(' · ')}`,
+  ]
 }

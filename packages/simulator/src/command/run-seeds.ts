@@ -2,7 +2,7 @@
 import type { Mode } from '../cores/index.ts'
 import { add, figuresText, type Figures } from './figures.ts'
 import { runPool } from './seed-pool.ts'
-import type { SeedReport, SeedTask } from './seed-task.ts'
+import { runTwiceEvery, type SeedReport, type SeedTask } from './seed-task.ts'
 
 export interface RunSeedsOptions {
   readonly modes: readonly Mode[]
@@ -12,7 +12,6 @@ export interface RunSeedsOptions {
   readonly threads: number
 }
 
-const runTwiceEvery = 100
 /**
  * One out of this many seeds gets a short run. In the same amount of time, short runs exercise more startups and
  * recoveries than long ones.

@@ -12,6 +12,9 @@ export interface SeedTask {
   readonly isShort?: boolean
 }
 
+/** In a run of many seeds, one out of this many is run twice. */
+export const runTwiceEvery = 100
+
 export interface SeedReport extends Omit<SeedResult, 'turns' | 'replayed' | 'trace' | 'plan'> {
   readonly isShort: boolean
   /** The processor time of the thread. It does not depend on the load of the machine. */

@@ -7,7 +7,7 @@ import type { Mode } from '../cores/index.ts'
 import { traceText } from '../world/trace.ts'
 import { add, figuresText } from './figures.ts'
 import { runPool } from './seed-pool.ts'
-import { differences, type SeedReport, type SeedTask } from './seed-task.ts'
+import { differences, runTwiceEvery, type SeedReport, type SeedTask } from './seed-task.ts'
 import { codeVersion, readState, writeState, type SeedFailure, type SimulateState } from './state-file.ts'
 
 export interface SimulateOptions {
@@ -25,8 +25,6 @@ export interface SimulateOptions {
 }
 
 const seedsDefault = 200
-/** One out of this many seeds is run twice. */
-const runTwiceEvery = 100
 const progressMs = 1000
 
 /** Runs the simulation. Returns the exit code, which is 1 if a violation was found. */
