@@ -12,7 +12,7 @@ import { drawCondition, drawExpected, drawFilter, drawLabels, drawWrites } from 
 import { codeOf, isTemporary, type Reply } from './request.ts'
 import { retainedStreams } from './retention-client.ts'
 import { contentOf, idOf, seen, simEvent, toWrite, type SimWrite } from './sim-event.ts'
-import { mayTryAgain } from './workload-plan.ts'
+import { drawIdentifiers, mayTryAgain, remembersKey } from './workload-plan.ts'
 import { WorkloadClient } from './workload-client.ts'
 
 export interface BoundaryHistory {
@@ -51,13 +51,12 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
     const writes =
       plan.retentionClients === 0 ? drawn.writes : drawn.writes.map((write, at) => (at === 0 ? this.#toRetained(write) : write))
     const condition = drawCondition(random, this.#head)
-    const way = random.pick(['ids', 'key', 'both', 'neither'])
-    const known = { hasIds: way === 'ids' || way === 'both', hasKey: way === 'key' || way === 'both' }
-    const isRetried = mayTryAgain(plan, known)
+    const identifiers = drawIdentifiers(random)
+    const isRetried = mayTryAgain(plan, identifiers)
     let event = 0
     const drawnWrites = writes.map(({ stream, expected, count }, write): SimWrite => {
       const events = Array.from({ length: count }, (_, at) => {
-        const id = known.hasIds ? idOf(0xb000_0000 + number, this.#count, event++) : undefined
+        const id = identifiers.hasIds ? idOf(0xb000_0000 + number, this.#count, event++) : undefined
         return simEvent(`${identity}/${write}`, at, random.integer(0, plan.paddingBytesMax), id, drawLabels(random))
       })
       return { stream, expected, events }
@@ -67,7 +66,7 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
       ...(condition === undefined ? {} : { condition }),
       visible: this.#retained.chance(0.5) ? this.#retained.shuffled(this.#read).slice(0, 2) : [],
     }
-    const asked = { ...demands, principal: name, ...(known.hasKey ? { idempotencyKey: `key ${this.#count}` } : {}) }
+    const asked = { ...demands, principal: name, ...(identifiers.hasKey ? { idempotencyKey: `key ${this.#count}` } : {}) }
     const call = world.stamp()
     trace.add(name, 'append', `${identity} ${writes.map(({ stream }) => stream).join(' ')}`)
     let tries = 0
@@ -103,7 +102,7 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
       writes: writes.map((write, at) => ({ ...write, contents: drawnWrites[at]?.events.map(contentOf) })),
       ...demands,
       outcome,
-      mayFollowRefusal: tries > 1 && !(known.hasKey && plan.forgets !== 'keys'),
+      mayFollowRefusal: tries > 1 && !remembersKey(plan, identifiers),
     })
     if (outcome.kind !== 'appended') return
     this.#head = Math.max(this.#head, outcome.position)
@@ -131,14 +130,14 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
   }
 
   async #query(): Promise<void> {
-    const { world, random, plan, name, tally, trace, history } = this.options
+    const { world, random, name, tally, trace, history } = this.options
     const direction = random.chance(0.7) ? 'forward' : 'backward'
     const from = direction === 'forward' || random.chance(0.5) ? random.integer(1, Math.max(1, this.#head)) : undefined
     const asked: QueryOptions = {
       filter: drawFilter(random),
       direction,
       limit: random.integer(1, 20),
-      consistency: random.chance(plan.localShare) ? 'local' : 'linearizable',
+      consistency: this.drawConsistency(),
       ...(from === undefined ? {} : { from }),
       ...(random.chance(0.3) ? { atLeast: this.#head } : {}),
     }

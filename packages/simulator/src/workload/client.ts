@@ -9,7 +9,7 @@ import type { SimNode } from '../world/sim-node.ts'
 import { drawRead, type DrawnRead } from './reads.ts'
 import { codeOf, isTemporary, temporaryCodes, type Reply } from './request.ts'
 import { contentOf, idOf, simEvent, toWrite, type SimWrite } from './sim-event.ts'
-import { mayTryAgain } from './workload-plan.ts'
+import { drawIdentifiers, mayTryAgain, remembersKey, type Identifiers } from './workload-plan.ts'
 import { WorkloadClient } from './workload-client.ts'
 
 /** An append to one stream. */
@@ -73,20 +73,15 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
   async #operateAppend(): Promise<void> {
     const { random, plan } = this.options
     if (this.#acknowledged !== undefined && random.chance(plan.forgets === 'nothing' ? 0.02 : 0.2)) return this.#misuse(this.#acknowledged)
-    const way = random.pick(['ids', 'key', 'both', 'neither'])
+    const identifiers = drawIdentifiers(random)
     const stream = `s${random.integer(1, plan.streams)}`
-    const append = this.#drawAppend({
-      stream,
-      expected: this.#drawExpected(stream),
-      hasKey: way === 'key' || way === 'both',
-      hasIds: way === 'ids' || way === 'both',
-    })
+    const append = this.#drawAppend({ stream, expected: this.#drawExpected(stream), ...identifiers })
     await this.#append(append, { triesMax: plan.triesMax })
   }
 
   async #operateRead(): Promise<void> {
-    const { random, plan } = this.options
-    await this.#read(this.#drawRead(random.chance(plan.localShare) ? 'local' : 'linearizable'), this.#choose(), plan.callMsMax)
+    const { plan } = this.options
+    await this.#read(this.#drawRead(this.drawConsistency()), this.#choose(), plan.callMsMax)
   }
 
   #drawRead(kind: Parameters<typeof drawRead>[1]): DrawnRead {
@@ -112,7 +107,7 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
     }
   }
 
-  #drawAppend(of: { stream: string; expected: Expected; hasKey: boolean; hasIds: boolean }): Append {
+  #drawAppend(of: { stream: string; expected: Expected } & Identifiers): Append {
     const { random, plan, name, number } = this.options
     const identity = `${name}.${++this.#count}`
     const { stream, expected, hasKey, hasIds } = of
@@ -126,7 +121,7 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
       ),
     )
     const request = { write: { stream, events, expected }, principal: name, ...(hasKey ? { idempotencyKey: `key ${this.#count}` } : {}) }
-    return { identity, request, isRetried: mayTryAgain(plan, of), remembersRefusals: hasKey && plan.forgets !== 'keys' }
+    return { identity, request, isRetried: mayTryAgain(plan, of), remembersRefusals: remembersKey(plan, of) }
   }
 
   /** Returns true if the operation was answered. */

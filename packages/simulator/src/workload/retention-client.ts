@@ -76,8 +76,8 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
   }
 
   async #metadata(stream: string): Promise<void> {
-    const { world, random, plan, history, name } = this.options
-    const consistency = random.chance(plan.localShare) ? 'local' : 'linearizable'
+    const { world, history, name } = this.options
+    const consistency = this.drawConsistency()
     const call = world.stamp()
     const reply = await this.sendToAnyNode((store, signal) => store.retention.metadata(stream, { consistency, signal }))
     const answer = this.#answerOf(reply, { what: `the metadata of ${stream}`, call, streams: [] })
@@ -113,10 +113,10 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
   }
 
   async #look(stream: string): Promise<void> {
-    const { world, random, plan, history, tally, trace, name } = this.options
+    const { world, random, history, tally, trace, name } = this.options
     const isForward = random.chance(0.7)
     const page: PageArguments = {
-      consistency: random.chance(plan.localShare) ? 'local' : 'linearizable',
+      consistency: this.drawConsistency(),
       direction: isForward ? 'forward' : 'backward',
       limit: random.integer(1, 30),
       ...(random.chance(0.3) ? { from: random.integer(0, 20) } : {}),

@@ -1,3 +1,4 @@
+import type { Consistency } from '@synod/event-record'
 import type { Violation } from '../checkers/violation.ts'
 import type { Random } from '../world/random.ts'
 import type { NodeEnvironment } from '../world/node-environment.ts'
@@ -53,6 +54,10 @@ export abstract class WorkloadClient<History> {
 
   protected drawNode(): SimNode {
     return this.options.random.pick(this.options.nodes())
+  }
+
+  protected drawConsistency(): Consistency {
+    return this.options.random.chance(this.options.plan.localShare) ? 'local' : 'linearizable'
   }
 
   protected addViolation(kind: Violation['kind'], message: string): void {

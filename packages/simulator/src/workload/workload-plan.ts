@@ -59,15 +59,28 @@ export interface WorkloadPlan {
   readonly forgets: Forgotten
 }
 
+/** What an append carries so that the nodes can recognise a retry: event ids, an idempotency key, both, or neither. */
+export interface Identifiers {
+  readonly hasIds: boolean
+  readonly hasKey: boolean
+}
+
+export function drawIdentifiers(random: Random): Identifiers {
+  const way = random.pick(['ids', 'key', 'both', 'neither'])
+  return { hasIds: way === 'ids' || way === 'both', hasKey: way === 'key' || way === 'both' }
+}
+
 /**
  * True if an append can be retried safely. The append must have event ids or an idempotency key that the nodes of this
  * seed do not forget early.
  */
-export function mayTryAgain(
-  { forgets }: WorkloadPlan,
-  { hasIds, hasKey }: { readonly hasIds: boolean; readonly hasKey: boolean },
-): boolean {
-  return (hasIds && forgets !== 'ids') || (hasKey && forgets !== 'keys')
+export function mayTryAgain(plan: WorkloadPlan, identifiers: Identifiers): boolean {
+  return (identifiers.hasIds && plan.forgets !== 'ids') || remembersKey(plan, identifiers)
+}
+
+/** True if the append has an idempotency key that the nodes remember. The nodes then also remember a refusal. */
+export function remembersKey({ forgets }: WorkloadPlan, { hasKey }: Identifiers): boolean {
+  return hasKey && forgets !== 'keys'
 }
 
 export const noBoundaries = { boundaryClients: 0, filteredSubscribers: 0, consumers: 0, retentionClients: 0, subjectClients: 0 } as const
