@@ -104,7 +104,7 @@ export class LogModel {
     }
     if (entry.kind !== 'commands' || !this.#isNew(entry.id)) return answers
     this.#retention.begin(slot)
-    entry.commands.forEach((command, at) => answers.set(at, this.#judge(command)))
+    entry.commands.forEach((command, at) => answers.set(at, this.#execute(command)))
     return answers
   }
 
@@ -124,23 +124,23 @@ export class LogModel {
   #isInTime(node: string, boot: number, number: number): boolean {
     const known = this.#executed.get(node)
     if (known !== undefined && boot < known.boot) return false
-    const of = known?.boot === boot ? known : { boot, highest: 0, overtaken: [] }
-    this.#executed.set(node, of)
-    if (number <= of.highest) {
-      const isWaited = of.overtaken.includes(number)
-      of.overtaken = of.overtaken.filter((other) => other !== number)
-      return isWaited
+    const executed = known?.boot === boot ? known : { boot, highest: 0, overtaken: [] }
+    this.#executed.set(node, executed)
+    if (number <= executed.highest) {
+      const isAwaited = executed.overtaken.includes(number)
+      executed.overtaken = executed.overtaken.filter((other) => other !== number)
+      return isAwaited
     }
-    const between = Array.from({ length: number - of.highest - 1 }, (_, at) => of.highest + 1 + at)
-    of.overtaken = [...of.overtaken, ...between].slice(-overtakenMax)
-    of.highest = number
+    const between = Array.from({ length: number - executed.highest - 1 }, (_, at) => executed.highest + 1 + at)
+    executed.overtaken = [...executed.overtaken, ...between].slice(-overtakenMax)
+    executed.highest = number
     return true
   }
 
-  #judge(command: Envelope): ModelAnswer | undefined {
+  #execute(command: Envelope): ModelAnswer | undefined {
     switch (commandKind(toVersion1(command))) {
       case 'append':
-        return this.#judgeAppend(command)
+        return this.#executeAppend(command)
       case 'retention':
         return this.#retention.change(readRetentionCommand(kindReader(command)), this.#head)
       case 'tick':
@@ -154,7 +154,7 @@ export class LogModel {
     }
   }
 
-  #judgeAppend(command: Envelope): ModelAnswer {
+  #executeAppend(command: Envelope): ModelAnswer {
     const asked = readAppendCommand(kindReader(command), command.blobs.length)
     const { key } = asked
     const events = command.blobs.map((blob) => {

@@ -70,14 +70,14 @@ async function runMany(options: SimulateOptions): Promise<number> {
     faultsPlanted,
     isOver: () => isInterrupted() || performance.now() >= until,
     onReport: (report) => {
-      note(state, modes, report)
+      recordSeed(state, modes, report)
       const { mode, seed, violations } = report
       const [first] = violations
       if (first !== undefined) {
         failed.push({ mode, seed, violations })
         progress.print(`${mode} ${seed} ${first.kind}: ${first.message.split('\n')[0]}`)
       }
-      if (progress.on(state) || first !== undefined) writeState(file, state)
+      if (progress.onSeed(state) || first !== undefined) writeState(file, state)
     },
   })
   progress.end()
@@ -122,7 +122,7 @@ function* tasks(state: SimulateState, { modes, isShort }: SimulateOptions, count
   return undefined
 }
 
-function note(state: SimulateState, modes: readonly Mode[], report: SeedReport): void {
+function recordSeed(state: SimulateState, modes: readonly Mode[], report: SeedReport): void {
   add(state.figures, report)
   state.done.push(`${report.mode}/${report.seed}`)
   while (modes.every((mode) => state.done.includes(`${mode}/${state.next}`))) {
@@ -162,7 +162,7 @@ class Progress {
    * Counts a finished seed, and shows the progress from time to time. Returns true if it showed the progress, which
    * tells the caller to save the state as well.
    */
-  on(state: SimulateState): boolean {
+  onSeed(state: SimulateState): boolean {
     this.#done++
     const now = performance.now()
     if (now - this.#printedAt < (this.#isLive ? progressMs : progressMs * 15)) return false

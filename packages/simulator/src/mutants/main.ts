@@ -21,8 +21,8 @@ const given = new Command('mutants')
   .opts<{ only?: string[]; lanes?: number; json: boolean }>()
 
 const isLive = process.stderr.isTTY
-const onTried = (tried: KillerResult, done: number, of: number): void => {
-  const text = `${String(done).padStart(3)} of ${of}  ${triedText(tried)}`
+const onTried = (tried: KillerResult, done: number, total: number): void => {
+  const text = `${String(done).padStart(3)} of ${total}  ${triedText(tried)}`
   process.stderr.write(isLive ? `\r\u001b[K${text.slice(0, (process.stderr.columns ?? 80) - 1)}` : `${text}\n`)
 }
 const names = given.only ?? faults.map(({ name }) => name)

@@ -5,7 +5,7 @@
  * the same time.
  */
 import type { SeedTask } from '../command/seed-task.ts'
-import { boundsText, type Bounds } from '../explorer/bounds.ts'
+import { boundsText } from '../explorer/bounds.ts'
 import { canaries, faultNamed } from './all-faults.ts'
 import type { Killer, PlantedFault } from './planted-fault.ts'
 import { TrialError, type Trial } from './trial.ts'
@@ -18,7 +18,7 @@ export interface RunMutantsOptions {
   readonly names: readonly string[]
   /** How many killers (checks that must detect a fault) run at the same time. */
   readonly lanes: number
-  readonly onTried?: (tried: KillerResult, done: number, of: number) => void
+  readonly onTried?: (tried: KillerResult, done: number, total: number) => void
 }
 
 /** A killer that was tried on a fault or, if `fault` is undefined, on the unchanged product. */
@@ -59,14 +59,14 @@ export async function runMutants({ names, lanes, onTried = () => {} }: RunMutant
   const began = performance.now()
   const faults = [...canaries, ...names.map(faultNamed)]
   let done = 0
-  const killers = faults.flatMap(({ killers: of }) => of)
-  const first = faults.flatMap((fault) => fault.killers.map((killer) => jobOf(fault, killer)))
+  const killers = faults.flatMap((fault) => fault.killers)
+  const planted = faults.flatMap((fault) => fault.killers.map((killer) => jobOf(fault, killer)))
   const fixed = [...unchangedTests(killers), ...unchangedBounds(killers)]
-  let of = first.length + fixed.length
-  const report = (tried: KillerResult): void => onTried(tried, ++done, of)
-  const tried = await runConcurrently(first, lanes, report)
+  let total = planted.length + fixed.length
+  const report = (tried: KillerResult): void => onTried(tried, ++done, total)
+  const tried = await runConcurrently(planted, lanes, report)
   const seeds = unchangedSeeds(tried)
-  of += seeds.length
+  total += seeds.length
   const unchanged = await runConcurrently([...fixed, ...seeds], lanes, report)
   return { tried, unchanged, seconds: (performance.now() - began) / 1000 }
 }
@@ -107,12 +107,11 @@ function unchangedSeeds(tried: readonly KillerResult[]): Job[] {
 }
 
 function unchangedBounds(killers: readonly Killer[]): Job[] {
-  const bounds = new Map<string, { readonly text: string; readonly bounds: Bounds }>()
-  for (const killer of killers)
-    if (killer.by === 'explorer') bounds.set(JSON.stringify(killer.bounds), { text: killerText(killer), bounds: killer.bounds })
-  return [...bounds.values()].map(({ text, bounds: of }) => ({
-    killer: text,
-    run: () => tryExplorer({ ...of, statesMax: unchangedStatesMax }, []),
+  const explorers = killers.filter((killer) => killer.by === 'explorer')
+  const distinct = new Map(explorers.map((killer) => [JSON.stringify(killer.bounds), killer]))
+  return [...distinct.values()].map((killer) => ({
+    killer: killerText(killer),
+    run: () => tryExplorer({ ...killer.bounds, statesMax: unchangedStatesMax }, []),
   }))
 }
 
@@ -143,13 +142,13 @@ async function runConcurrently(jobs: readonly Job[], lanes: number, onTried: (tr
 
 async function timed({ fault, killer, run }: Job): Promise<KillerResult> {
   const began = performance.now()
-  const of = fault === undefined ? { killer } : { fault, killer }
+  const job = fault === undefined ? { killer } : { fault, killer }
   const seconds = (): number => (performance.now() - began) / 1000
   try {
     const trial = await run()
-    return { ...of, trial, seconds: seconds() }
+    return { ...job, trial, seconds: seconds() }
   } catch (error) {
     if (!(error instanceof TrialError)) throw error
-    return { ...of, error: error.message, seconds: seconds() }
+    return { ...job, error: error.message, seconds: seconds() }
   }
 }

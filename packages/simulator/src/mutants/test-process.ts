@@ -26,7 +26,7 @@ export interface TestReport {
    * The reasons why the result is not valid: the test file cannot be loaded, or it never imports a module that a fault
    * changes.
    */
-  readonly faults: readonly string[]
+  readonly problems: readonly string[]
 }
 
 const repositoryFolder = fileURLToPath(new URL('../../../../', import.meta.url))
@@ -47,7 +47,7 @@ process.once('message', (task: TestTask) => {
 
 async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<TestReport> {
   const planter = new FaultPlanter(faultsPlanted)
-  const faults: string[] = []
+  const problems: string[] = []
   const plugin = {
     name: 'synod:planted-faults',
     enforce: 'pre' as const,
@@ -75,17 +75,17 @@ async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<T
   )
   const { testModules, unhandledErrors } = await vitest.start([join(root, 'test', file)])
   const tests = testModules.flatMap((module) => [...module.children.allTests()])
-  for (const module of testModules) faults.push(...module.errors().map(({ message }) => firstLine(message)))
+  for (const module of testModules) problems.push(...module.errors().map(({ message }) => firstLine(message)))
   for (const suite of testModules.flatMap((module) => [...module.children.allSuites()]))
-    faults.push(...suite.errors().map(({ message }) => firstLine(message)))
+    problems.push(...suite.errors().map(({ message }) => firstLine(message)))
   const failed = tests
     .filter((test) => test.result().state === 'failed')
     .map((test) => ({ title: test.fullName, message: messageIn(test.result().errors?.[0] ?? '') }))
   const missing = planter.missingSwitches.join(', ')
-  if (faults.length === 0 && missing !== '') faults.push(`it loads no module with the switch ${missing}`)
+  if (problems.length === 0 && missing !== '') problems.push(`it loads no module with the switch ${missing}`)
   const passed = tests.filter((test) => test.result().state === 'passed').map((test) => test.fullName)
   await vitest.close()
-  return { passed, failed, outside: unhandledErrors.map(messageIn), faults }
+  return { passed, failed, outside: unhandledErrors.map(messageIn), problems }
 }
 
 /**

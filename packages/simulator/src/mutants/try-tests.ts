@@ -10,8 +10,8 @@ const testsMsMax = 180_000
  * planted.
  */
 export async function tryTests(folder: string, file: string, titles: readonly string[], faultsPlanted: readonly string[]): Promise<Trial> {
-  const { passed, failed, outside, faults } = await reported({ folder, file, titles, faultsPlanted })
-  if (faults.length > 0) throw new TrialError(`${folder}/test/${file} cannot be run: ${faults.join('; ')}`)
+  const { passed, failed, outside, problems } = await reported({ folder, file, titles, faultsPlanted })
+  if (problems.length > 0) throw new TrialError(`${folder}/test/${file} cannot be run: ${problems.join('; ')}`)
   for (const title of titles)
     if (![...passed, ...failed.map((test) => test.title)].some((name) => hasTitle(name, title)))
       throw new TrialError(

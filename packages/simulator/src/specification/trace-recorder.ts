@@ -27,7 +27,7 @@ interface OutstandingWrite {
 export class TraceRecorder {
   readonly trace: SpecificationEvent[] = []
   readonly #outstanding = new Map<NodeId, OutstandingWrite[]>()
-  readonly #lives = new Map<NodeId, number>()
+  readonly #starts = new Map<NodeId, number>()
   /** The last decided prefix that each node reported. A report is added to the trace only if the prefix has grown. */
   readonly #prefixes = new Map<NodeId, Index>()
 
@@ -41,14 +41,14 @@ export class TraceRecorder {
     const writes = this.#outstanding.get(self) ?? []
     for (const { events } of writes.slice(0, survivors(writes, recovered))) this.trace.push(...events)
     this.#outstanding.set(self, [])
-    const simProcess = (this.#lives.get(self) ?? 0) + 1
-    this.#lives.set(self, simProcess)
+    const start = (this.#starts.get(self) ?? 0) + 1
+    this.#starts.set(self, start)
     this.#prefixes.set(self, 0)
     this.trace.push(eventOfRestart(self, recovered, members))
     const core = definition.open(options)
     return {
       step: (input) => {
-        const isCurrent = this.#lives.get(self) === simProcess
+        const isCurrent = this.#starts.get(self) === start
         if (isCurrent && input.kind === 'durable') this.#onDurable(self, input.token)
         const effects = core.step(input)
         if (isCurrent) for (const effect of effects) this.#onEffect(self, effect, members)

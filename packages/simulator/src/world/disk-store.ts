@@ -32,7 +32,7 @@ interface DiskStoreOptions {
   readonly readBatchBytesMax: number
   /** Starts to sync the writes in `store.syncing`. */
   readonly sync: (store: DiskStore) => void
-  readonly onFounded: (genesis: Genesis) => void
+  readonly onGenesis: (genesis: Genesis) => void
   /** `onChain` and `onIncarnation` are called when a new value of the meta key `chain` or `life` has become durable. */
   readonly onChain: (chain: Bytes) => void
   readonly onIncarnation: (incarnation: Bytes) => void
@@ -48,7 +48,7 @@ export class DiskStore implements LogStore {
   readonly #options: DiskStoreOptions
   #boot = 0
   #checker = new StoreOperationChecker([])
-  #dead: StoreError | undefined
+  #failure: StoreError | undefined
   #closing: PromiseWithResolvers<void> | undefined
   waiting: Write[] = []
   syncing: readonly Write[] = []
@@ -64,17 +64,17 @@ export class DiskStore implements LogStore {
   }
 
   async genesis(): Promise<Genesis | undefined> {
-    await this.#read()
+    await this.#readDelay()
     return this.#options.disk.genesis
   }
 
   async writeGenesis(genesis: Genesis): Promise<void> {
-    await this.#read()
-    this.#options.onFounded(genesis)
+    await this.#readDelay()
+    this.#options.onGenesis(genesis)
   }
 
   async open(self: NodeId, cluster?: string, usedBoot?: number): Promise<Recovered> {
-    await this.#read()
+    await this.#readDelay()
     const recovered = this.#options.disk.takeOver(self, cluster, usedBoot)
     this.#boot = recovered.boot
     this.#checker = new StoreOperationChecker(recovered.epochs)
@@ -84,8 +84,8 @@ export class DiskStore implements LogStore {
   write(operations: readonly StoreOperation[]): Promise<void> {
     const { simProcess, sync } = this.#options
     const { promise, resolve, reject } = Promise.withResolvers<void>()
-    if (!simProcess.calls(true)) return promise
-    if (this.#dead !== undefined) return Promise.reject(this.#dead)
+    if (!simProcess.survivesCall(true)) return promise
+    if (this.#failure !== undefined) return Promise.reject(this.#failure)
     if (this.#boot === 0 || this.#closing !== undefined) return Promise.reject(new StoreError('closed', 'the store is not open'))
     try {
       this.#checker.check(operations)
@@ -102,7 +102,7 @@ export class DiskStore implements LogStore {
 
   async *read(epoch: number, from: number, to: number): AsyncIterable<readonly StoredSlot[]> {
     for (let next = from; next <= to;) {
-      await this.#read()
+      await this.#readDelay()
       const batch = this.#options.disk.slots(epoch, next, to, this.#options.readBatchBytesMax)
       const last = batch.at(-1)
       if (last === undefined) return
@@ -112,7 +112,7 @@ export class DiskStore implements LogStore {
   }
 
   async slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]> {
-    await this.#read()
+    await this.#readDelay()
     return requests.map(({ epoch, index, offset, length }) => {
       const part = this.#options.disk.part(epoch, index, offset, length)
       if (part === null) throw new StoreError('missing', `slot ${index} of epoch ${epoch} is not here`)
@@ -128,9 +128,9 @@ export class DiskStore implements LogStore {
     this.#checker.beginReclaim(epoch, piece)
     const kept: KeptSlot[] = []
     for await (const batch of keep) kept.push(...batch)
-    await this.#read()
+    await this.#readDelay()
     const { disk, simProcess, onReclaim } = this.#options
-    if (!simProcess.calls(true)) return new Promise(() => {})
+    if (!simProcess.survivesCall(true)) return new Promise(() => {})
     // If the piece was reclaimed before, it contains only parts of its slots, and the archive already has the complete
     // slots.
     const whole = piece.keptBytes === undefined ? disk.slots(epoch, piece.from, piece.to, Number.MAX_SAFE_INTEGER) : []
@@ -139,30 +139,30 @@ export class DiskStore implements LogStore {
   }
 
   async meta(epoch: number): Promise<ReadonlyMap<string, Bytes>> {
-    await this.#read()
+    await this.#readDelay()
     return this.#options.disk.meta(epoch)
   }
 
   async *readKept(epoch: number, from: number, to: number): AsyncIterable<readonly KeptEntry[]> {
-    await this.#read()
+    await this.#readDelay()
     const entries = this.#options.disk.kept(epoch, from, to)
     if (entries.length > 0) yield entries
   }
 
   async writeKept(epoch: number, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
     this.#checker.beginKept(epoch, range, entries)
-    await this.#read()
+    await this.#readDelay()
     const { disk, simProcess, onKept } = this.#options
-    if (!simProcess.calls(true)) return new Promise(() => {})
+    if (!simProcess.survivesCall(true)) return new Promise(() => {})
     disk.writeKept(this.#boot, epoch, range, entries)
     onKept(epoch, range)
   }
 
   async repair(epoch: number, slots: readonly StoredSlot[]): Promise<void> {
     this.#checker.checkRepair(epoch, slots, this.pieces(epoch, Number.MAX_SAFE_INTEGER))
-    await this.#read()
+    await this.#readDelay()
     const { disk, simProcess } = this.#options
-    if (!simProcess.calls(true)) return new Promise(() => {})
+    if (!simProcess.survivesCall(true)) return new Promise(() => {})
     disk.apply(
       this.#boot,
       slots.map((slot) => ({ op: 'slot', epoch, ...slot })),
@@ -202,7 +202,7 @@ export class DiskStore implements LogStore {
   }
 
   onFailed(error: StoreError): void {
-    this.#dead = error
+    this.#failure = error
     const failed = [...this.syncing, ...this.waiting]
     this.syncing = []
     this.waiting = []
@@ -219,9 +219,9 @@ export class DiskStore implements LogStore {
   }
 
   /** Simulates the delay of a read. Rejects if the store has failed. Never settles if the process was killed. */
-  async #read(): Promise<void> {
+  async #readDelay(): Promise<void> {
     const { simProcess, readMs } = this.#options
-    if (this.#dead !== undefined) throw this.#dead
+    if (this.#failure !== undefined) throw this.#failure
     const ms = readMs()
     if (ms > 0) await simProcess.sleep(ms)
     if (!simProcess.isAlive) await new Promise(() => {})

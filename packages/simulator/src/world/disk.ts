@@ -34,7 +34,7 @@ const healthySyncMs = 5
 /** The state of a disk at one moment. */
 export interface DiskCopy {
   readonly content: MemoryDiskCopy
-  readonly given: ReadonlySet<string>
+  readonly reclaimed: ReadonlySet<string>
   readonly genesis: Genesis | undefined
   readonly chain: EpochChain | undefined
   readonly incarnation: string | undefined
@@ -57,7 +57,7 @@ export class Disk {
   /** Called with the original contents of the slots that were just reclaimed. */
   onReclaim: (slots: readonly StoredSlot[]) => void = () => {}
   /** The reclaimed slots, by epoch and index. */
-  #given = new Set<string>()
+  #reclaimed = new Set<string>()
   #genesis: Genesis | undefined
   /**
    * If set, overrides the incarnation in the genesis record. If the journal can detect that the disk was set back, the
@@ -117,20 +117,20 @@ export class Disk {
       readMs: () => this.#readMs(),
       readBatchBytesMax: this.#rates.readBatchBytesMax,
       sync: (store) => this.#sync(store),
-      onFounded: (genesis) => this.writeGenesis(genesis),
+      onGenesis: (genesis) => this.writeGenesis(genesis),
       onChain: (chain) => void (this.#chain = EpochChain.decode(chain)),
       onIncarnation: (incarnation) =>
         void (this.#incarnation = incarnation.length === 0 ? undefined : bytesToHex(incarnation.subarray(0, 16))),
-      onReclaim: (epoch, given) => {
+      onReclaim: (epoch, ofEpoch) => {
         const base = this.chain?.of(epoch)?.base ?? 0
-        const slots = given.map((slot) => ({ ...slot, index: base + slot.index }))
+        const slots = ofEpoch.map((slot) => ({ ...slot, index: base + slot.index }))
         this.#tally.add('pieces given back')
         this.#tally.add('slots given back', slots.length)
-        for (const { index } of given) this.#given.add(`${epoch}/${index}`)
+        for (const { index } of ofEpoch) this.#reclaimed.add(`${epoch}/${index}`)
         this.onReclaim(slots)
       },
       onKept: (epoch, { from, to }) => {
-        for (let index = from; index <= to; index++) this.#given.add(`${epoch}/${index}`)
+        for (let index = from; index <= to; index++) this.#reclaimed.add(`${epoch}/${index}`)
       },
     })
     return this.#store
@@ -155,8 +155,8 @@ export class Disk {
   }
 
   copy(): DiskCopy {
-    const [given, keys] = [new Set(this.#given), new Map(this.keys.contents)]
-    return { content: this.#disk.copy(), given, genesis: this.#genesis, chain: this.#chain, incarnation: this.#incarnation, keys }
+    const [reclaimed, keys] = [new Set(this.#reclaimed), new Map(this.keys.contents)]
+    return { content: this.#disk.copy(), reclaimed, genesis: this.#genesis, chain: this.#chain, incarnation: this.#incarnation, keys }
   }
 
   /**
@@ -164,12 +164,12 @@ export class Disk {
    * writes are missing. Pass undefined if the journal is set back together with the rest of the disk, and so cannot
    * notice the loss.
    */
-  setBack({ content, given, genesis, chain, incarnation, keys }: DiskCopy, why: string | undefined): void {
+  setBack({ content, reclaimed, genesis, chain, incarnation, keys }: DiskCopy, why: string | undefined): void {
     this.crash()
     this.wasHarmed = true
     this.keys.setBack(keys)
     this.#disk.setBack(content, why)
-    this.#given = new Set(given)
+    this.#reclaimed = new Set(reclaimed)
     this.#genesis = genesis
     this.#chain = chain
     this.#incarnation = why === undefined ? incarnation : noIncarnation
@@ -199,7 +199,7 @@ export class Disk {
     this.wasHarmed = true
     this.keys.setBack()
     this.#incarnation = undefined
-    this.#given.clear()
+    this.#reclaimed.clear()
     this.#genesis = undefined
     this.#chain = undefined
     this.#disk = this.#emptyDisk()
@@ -208,7 +208,7 @@ export class Disk {
   /** True if the slot was reclaimed, at least in part. */
   wasReclaimed(slot: number): boolean {
     const { epoch, index } = this.chain?.place(slot) ?? { epoch: 1, index: slot }
-    return this.#given.has(`${epoch}/${index}`)
+    return this.#reclaimed.has(`${epoch}/${index}`)
   }
 
   #emptyDisk(): MemoryDisk {

@@ -173,7 +173,7 @@ export class FaultInjector {
     this.#trace(how, `${from.id} ${isBothWays ? 'and' : 'to'} ${to.id}`)
     network[how](from.id, to.id)
     if (isBothWays) network[how](to.id, from.id)
-    this.#later(() => this.#split([from], [to], 'reconnect'))
+    this.#reconnectLater(() => this.#setLinks([from], [to], 'reconnect'))
   }
 
   /**
@@ -208,7 +208,7 @@ export class FaultInjector {
       network.lag(id, victim.id, ms)
       if (isBothWays) network.lag(victim.id, id, ms)
     }
-    this.#later(() => this.#split(others, [victim], 'reconnect'))
+    this.#reconnectLater(() => this.#setLinks(others, [victim], 'reconnect'))
   }
 
   /**
@@ -222,7 +222,7 @@ export class FaultInjector {
     for (const { id } of moved) network.move(id)
     for (const node of moved) node.crash('moved')
     for (const { simProcess } of nodes) if (simProcess !== undefined) this.#withOldConfig.add(simProcess)
-    this.#later(() => this.#reloadConfigs())
+    this.#reconnectLater(() => this.#reloadConfigs())
   }
 
   /** Restarts the nodes whose process began before the last move. */
@@ -242,20 +242,15 @@ export class FaultInjector {
     const isRing = random.chance(0.2)
     const isBothWays = random.chance(0.7)
     const pairs = isRing
-      ? order.map((node, at) => [node, order[(at + 1) % order.length] ?? node] as const)
+      ? order.map((node, at) => [node, order[(at + 1) % order.length]!] as const)
       : order.slice(0, size).flatMap((left) => order.slice(size).map((right) => [left, right] as const))
     this.#trace('partition', pairs.map(([left, right]) => `${left.id}${isBothWays ? '-' : '>'}${right.id}`).join(' '))
     for (const [left, right] of pairs) {
-      if (left === right) continue
       network.cut(left.id, right.id)
       if (isBothWays) network.cut(right.id, left.id)
     }
-    this.#later(() => {
-      for (const [left, right] of pairs) {
-        if (left === right) continue
-        network.reconnect(left.id, right.id)
-        network.reconnect(right.id, left.id)
-      }
+    this.#reconnectLater(() => {
+      for (const [left, right] of pairs) this.#setLinks([left], [right], 'reconnect')
     })
   }
 
@@ -272,7 +267,7 @@ export class FaultInjector {
     const others = nodes.filter((node) => !absent.includes(node))
     const witnesses = others.filter((node) => node !== victim)
     this.#trace('strike', `${victim.id}, first without ${absent.map(({ id }) => id).join(' ')}, then with them`)
-    this.#split(absent, others, 'cut')
+    this.#setLinks(absent, others, 'cut')
     world.after(random.exponential(300), () => {
       victim.simProcess?.dieAfterWrite(random.integer(2, 4), () => {
         if (this.#isOver) return
@@ -280,17 +275,18 @@ export class FaultInjector {
         victim.crash('struck')
         // Wait for the victim's last messages to arrive before changing the links.
         this.#after(plan.network.delayMsMin + 3 * plan.network.delayMsMean, () => {
-          this.#split(absent, others, 'reconnect')
-          this.#split(witnesses, [victim, ...absent], 'cut')
+          this.#setLinks(absent, others, 'reconnect')
+          this.#setLinks(witnesses, [victim, ...absent], 'cut')
           victim.start()
         })
-        this.#after(1_000 + random.exponential(plan.partitionMsMean), () => this.#split(witnesses, [victim, ...absent], 'reconnect'))
+        this.#after(1_000 + random.exponential(plan.partitionMsMean), () => this.#setLinks(witnesses, [victim, ...absent], 'reconnect'))
       })
     })
-    this.#after(600 + random.exponential(plan.partitionMsMean), () => this.#split(absent, others, 'reconnect'))
+    this.#after(600 + random.exponential(plan.partitionMsMean), () => this.#setLinks(absent, others, 'reconnect'))
   }
 
-  #split(left: readonly SimNode[], right: readonly SimNode[], how: 'cut' | 'reconnect'): void {
+  /** Cuts or reconnects all links between two groups of nodes, in both directions. */
+  #setLinks(left: readonly SimNode[], right: readonly SimNode[], how: 'cut' | 'reconnect'): void {
     const { network } = this.#options
     for (const one of left) {
       for (const other of right) {
@@ -300,7 +296,7 @@ export class FaultInjector {
     }
   }
 
-  #later(reconnect: () => void): void {
+  #reconnectLater(reconnect: () => void): void {
     const { random, plan } = this.#options
     this.#after(random.exponential(plan.partitionMsMean), () => {
       this.#trace('reconnect', '')

@@ -68,7 +68,7 @@ export class Network {
   readonly #tally: Tally
   readonly #rates: NetworkRates
   readonly #links = new Map<NodeId, Map<NodeId, Link>>()
-  readonly #places = new Map<NodeId, Endpoint>()
+  readonly #endpoints = new Map<NodeId, Endpoint>()
   readonly #addresses: Map<NodeId, string>
   /** The network of the other cluster, if there is one (`foreign-cluster.ts`). */
   #crossed: Network | undefined
@@ -94,28 +94,28 @@ export class Network {
 
   /** Returns the transport of a process. Its initial peers are the other nodes in its config. */
   open(self: NodeId, simProcess: SimProcess): Transport {
-    const place: Endpoint = {
+    const endpoint: Endpoint = {
       simProcess,
       peers: new Map([...this.#addresses].map(([peer, address]) => [peer, [address]])),
       listener: undefined,
     }
-    place.peers.delete(self)
-    this.#places.set(self, place)
+    endpoint.peers.delete(self)
+    this.#endpoints.set(self, endpoint)
     return {
       frameBytesMax: this.#rates.frameBytesMax,
       connect: (peer, addresses) => {
-        if (peer !== self) place.peers.set(peer, addresses)
+        if (peer !== self) endpoint.peers.set(peer, addresses)
       },
       disconnect: (peer) => {
-        place.peers.delete(peer)
+        endpoint.peers.delete(peer)
       },
-      send: (to, frame) => this.#send(self, to, frame, place),
+      send: (to, frame) => this.#send(self, to, frame, endpoint),
       onFrame: (listener) => {
-        place.listener = listener
+        endpoint.listener = listener
       },
       counters: () => ({}),
       close: () => {
-        if (this.#places.get(self) === place) this.#places.delete(self)
+        if (this.#endpoints.get(self) === endpoint) this.#endpoints.delete(self)
         return Promise.resolve()
       },
     }
@@ -175,7 +175,7 @@ export class Network {
   }
 
   #send(from: NodeId, to: NodeId, frame: Bytes, { simProcess, peers }: Endpoint): void {
-    if (!simProcess.calls()) return
+    if (!simProcess.survivesCall()) return
     if (!peers.has(to)) throw TransportError.unknownPeer(from, to)
     const link = this.#link(from, to)
     if (frame.length > this.#rates.frameBytesMax) throw TransportError.frameTooLarge(to, frame.length, this.#rates.frameBytesMax)
@@ -219,11 +219,11 @@ export class Network {
       if (link.clogged.length < cloggedFramesMax) link.clogged.push(frame)
       return
     }
-    const place = this.#places.get(link.to)
-    if (place === undefined || !place.simProcess.isAlive || !this.#knows(place.peers, link.from)) return
+    const endpoint = this.#endpoints.get(link.to)
+    if (endpoint === undefined || !endpoint.simProcess.isAlive || !this.#knows(endpoint.peers, link.from)) return
     this.#trace.number(this.#world.now)
     this.#trace.number(frame.length)
-    const deliver = (): void => place.listener?.(link.from, frame)
-    this.#world.defer(deliver, place.simProcess)
+    const deliver = (): void => endpoint.listener?.(link.from, frame)
+    this.#world.defer(deliver, endpoint.simProcess)
   }
 }

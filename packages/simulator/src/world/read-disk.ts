@@ -99,7 +99,7 @@ export class ReadDisk {
   /** Makes all flushes so far durable, unless the read side ignores syncs. */
   async sync(simProcess: SimProcess): Promise<void> {
     if (!this.#syncs) return
-    if (!simProcess.calls()) return new Promise(() => {})
+    if (!simProcess.survivesCall()) return new Promise(() => {})
     const flushed = this.#flushes.length
     await simProcess.sleep(this.flushMs())
     this.#synced = Math.max(this.#synced, flushed)
@@ -172,7 +172,7 @@ function slowReadSide(disk: ReadDisk, simProcess: SimProcess): ReadSide {
       return inner.open(settings)
     },
     async flush(batch) {
-      if (!simProcess.calls()) return new Promise(() => {})
+      if (!simProcess.survivesCall()) return new Promise(() => {})
       await simProcess.sleep(disk.flushMs())
       const failure = disk.takeFailure()
       if (failure !== 'before') await disk.apply(inner, batch)
@@ -186,7 +186,7 @@ function slowReadSide(disk: ReadDisk, simProcess: SimProcess): ReadSide {
     async restore(name, header, settings) {
       const restoration = await disk.restore(name, header, settings)
       const add = async (page: Bytes): Promise<void> => {
-        if (!simProcess.calls()) return new Promise(() => {})
+        if (!simProcess.survivesCall()) return new Promise(() => {})
         await simProcess.sleep(disk.flushMs())
         await restoration.add(page)
       }

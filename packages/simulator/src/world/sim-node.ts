@@ -40,7 +40,7 @@ export class SimNode {
   readonly #clock: Clock
   readonly #wall: () => number
   readonly #members: readonly NodeId[]
-  #lives = 0
+  #starts = 0
   #simProcess: SimProcess | undefined
   #serving: Serving | undefined
   #isWiped = false
@@ -100,9 +100,9 @@ export class SimNode {
   start(): void {
     if (this.#simProcess !== undefined) return
     const { world } = this.#environment
-    const simProcess = new SimProcess(world, `${this.id}/${++this.#lives}`, this.#clock)
+    const simProcess = new SimProcess(world, `${this.id}/${++this.#starts}`, this.#clock)
     this.#simProcess = simProcess
-    if (this.#environment.plan.upgrades && this.#random.named(`upgrade ${this.#lives}`).chance(0.2)) this.#isUpgraded = true
+    if (this.#environment.plan.upgrades && this.#random.named(`upgrade ${this.#starts}`).chance(0.2)) this.#isUpgraded = true
     this.#isStopping = false
     this.#isRestarting = false
     this.#trace('start', simProcess.name)
@@ -249,7 +249,7 @@ export class SimNode {
       machine,
       limits: plan.eventLimits,
       now: () => wallStartMs + world.now,
-      drawId: () => drawnId(this.#members.indexOf(this.id), this.#lives, ++drawn),
+      drawId: () => drawnId(this.#members.indexOf(this.id), this.#starts, ++drawn),
     })
     this.#watchStatus(opened, simProcess)
     const options = { self: this.id, nonce, simProcess, log: opened, machine, wall: this.#wall }
@@ -354,11 +354,11 @@ function drawBytes(random: Random): (length: number) => Uint8Array {
 }
 
 /** Returns an id that is unique in the run and that no client uses. */
-function drawnId(node: number, simProcess: number, count: number): Uint8Array {
+function drawnId(node: number, start: number, count: number): Uint8Array {
   const id = new Uint8Array(16)
   const view = new DataView(id.buffer)
   view.setUint32(0, 0xffff_0000 + node)
-  view.setUint32(4, simProcess)
+  view.setUint32(4, start)
   view.setUint32(8, 0x4000_0000)
   view.setUint32(12, count)
   return id

@@ -107,7 +107,7 @@ export class SimProcess implements Scheduler {
    * Counts one call to a port. A port must call this before it sends or writes anything. If the result is false, the
    * process is dead, and the port must do nothing.
    */
-  calls(isWrite = false): boolean {
+  survivesCall(isWrite = false): boolean {
     if (!this.#isAlive) return false
     if (isWrite && this.#callsAfterWrite !== undefined) {
       this.#callsLeft = this.#callsAfterWrite
