@@ -9,7 +9,7 @@ import { EventsPage } from './events/events-page.tsx'
 import { GroupPage } from './groups/group-page.tsx'
 import { GroupsPage } from './groups/groups-page.tsx'
 import { useKeys } from './parts/use-keys.ts'
-import { go, usePlace, type Place } from './place.ts'
+import { go, useRoute, type Route } from './route.ts'
 import { RightsNote } from './rights-note.tsx'
 import { signOut, token } from './session.ts'
 import { SignIn } from './sign-in.tsx'
@@ -19,12 +19,12 @@ import { StreamsPage } from './streams/streams-page.tsx'
 const views = ['events', 'streams', 'groups', 'cluster'] as const
 
 export function App(): JSX.Element {
-  const place = usePlace()
+  const route = useRoute()
   const { answer, problem, isSignInNeeded } = useCluster()
-  const [view = 'events', name] = place.path
+  const [view = 'events', name] = route.path
   // The frame is re-rendered whenever a new cluster status arrives. The view inside the frame must not be re-rendered,
   // because that would undo what the user is typing into its fields.
-  const shown = useMemo(() => <View place={place} view={view} name={name} />, [place, view, name])
+  const shown = useMemo(() => <View route={route} view={view} name={name} />, [route, view, name])
   useEffect(() => {
     document.title = `${name ?? view} · Synod`
   }, [view, name])
@@ -69,14 +69,14 @@ export function App(): JSX.Element {
   )
 }
 
-function View({ place, view, name }: { readonly place: Place; readonly view: string; readonly name: string | undefined }): JSX.Element {
-  if (view === 'events') return <EventsPage place={place} />
-  if (view === 'streams') return name === undefined ? <StreamsPage place={place} /> : <StreamPage key={name} place={place} stream={name} />
+function View({ route, view, name }: { readonly route: Route; readonly view: string; readonly name: string | undefined }): JSX.Element {
+  if (view === 'events') return <EventsPage route={route} />
+  if (view === 'streams') return name === undefined ? <StreamsPage route={route} /> : <StreamPage key={name} route={route} stream={name} />
   if (view === 'groups') return name === undefined ? <GroupsPage /> : <GroupPage key={name} group={name} />
   if (view === 'cluster') return <ClusterPage />
   // The key resets the form when the URL's parameters change. Without it, the fields that the user has edited would
   // keep their text, and only the other fields would get the new values.
-  if (view === 'append') return <AppendPage key={String(place.parameters)} place={place} />
+  if (view === 'append') return <AppendPage key={String(route.parameters)} route={route} />
   return (
     <p class="page nothing-here">
       There is no view “{view}”. <a href="#/events">Show the events</a>

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatList, linkToEvents, parseEventCriteria, parseList } from '../src/events/event-criteria.ts'
-import { parsePlace } from '../src/place.ts'
+import { parseRoute } from '../src/route.ts'
 
 const everything = { types: [], tags: [], prefixes: [], categories: [], text: '' }
 const names = fc.uniqueArray(fc.string({ minLength: 1, unit: 'grapheme' }))
@@ -17,11 +17,11 @@ test('a link preserves the criteria that select the events', () => {
   })
   fc.assert(
     fc.property(anyCriteria, (criteria) => {
-      expect(parseEventCriteria(parsePlace(linkToEvents(criteria)))).toEqual(criteria)
+      expect(parseEventCriteria(parseRoute(linkToEvents(criteria)))).toEqual(criteria)
     }),
   )
   const stream = 'a/b?c#d %41'
-  expect(parseEventCriteria(parsePlace(linkToEvents({ stream })))).toEqual({ ...everything, stream })
+  expect(parseEventCriteria(parseRoute(linkToEvents({ stream })))).toEqual({ ...everything, stream })
 })
 
 test('a list of values can be edited as text', () => {
@@ -36,6 +36,6 @@ test('a list of values can be edited as text', () => {
 })
 
 test('a mistyped address shows all events', () => {
-  expect(parseEventCriteria(parsePlace('#/events?before=soon&position=1'))).toEqual(everything)
-  expect(parsePlace('#/streams/100%')).toMatchObject({ path: ['streams', '100%'] })
+  expect(parseEventCriteria(parseRoute('#/events?before=soon&position=1'))).toEqual(everything)
+  expect(parseRoute('#/streams/100%')).toMatchObject({ path: ['streams', '100%'] })
 })

@@ -48,9 +48,9 @@ export function repositoryLinks(md: MarkdownRenderer, onSource: (path: string) =
  * Returns a file's path relative to the repository root. For a folder, returns the path of its README. Returns
  * undefined if that file does not exist.
  */
-function fileAt(place: string): string | undefined {
-  if (!existsSync(place)) return undefined
-  return statSync(place).isDirectory() ? fileAt(join(place, 'README.md')) : relative(clone, place)
+function fileAt(path: string): string | undefined {
+  if (!existsSync(path)) return undefined
+  return statSync(path).isDirectory() ? fileAt(join(path, 'README.md')) : relative(clone, path)
 }
 
 /** The anchor that GitHub gives to a heading. */

@@ -27,14 +27,18 @@ test('user events are copied with their data, and settings are left out', async 
   for await (const event of kurrentStore(client)(undefined)) events.push(event)
   const recordedAt = created.toISOString()
   expect(events).toEqual([
-    { place: '20/20', stream: 'order-1', event: { id: 'b', type: 'Placed', data: { total: 3 }, metadata: { by: 'ada', recordedAt } } },
-    { place: '30/30', stream: 'photo-1', event: { id: 'c', type: 'Taken', data: Uint8Array.of(1, 2), metadata: { recordedAt } } },
+    {
+      oldPosition: '20/20',
+      stream: 'order-1',
+      event: { id: 'b', type: 'Placed', data: { total: 3 }, metadata: { by: 'ada', recordedAt } },
+    },
+    { oldPosition: '30/30', stream: 'photo-1', event: { id: 'c', type: 'Taken', data: Uint8Array.of(1, 2), metadata: { recordedAt } } },
   ])
 })
 
 test('a copy continues after the last event', async () => {
   const places: string[] = []
-  for await (const { place } of kurrentStore(client)('20/20')) places.push(place)
+  for await (const { oldPosition } of kurrentStore(client)('20/20')) places.push(oldPosition)
   expect(places).toEqual(['30/30'])
 })
 

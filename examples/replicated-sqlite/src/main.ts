@@ -18,8 +18,8 @@ const bodyBytesMax = 1024 * 1024
 
 async function startAll(folder: string): Promise<void> {
   if (!existsSync(join(folder, 'cluster.json'))) {
-    const places = [1, 2, 3].map((at) => [`n${at}`, { address: `127.0.0.1:${7100 + at}`, httpPort: 8100 + at }] as const)
-    await foundNodes(folder, Object.fromEntries(places))
+    const nodes = [1, 2, 3].map((at) => [`n${at}`, { address: `127.0.0.1:${7100 + at}`, httpPort: 8100 + at }] as const)
+    await foundNodes(folder, Object.fromEntries(nodes))
   }
   const start = (node: string): void => {
     fork(import.meta.filename, [folder, node]).on('exit', () => setTimeout(start, restartMs, node))

@@ -20,12 +20,12 @@ export const transport: TransportFactory = {
   name: '@synod/example-transport-tls',
   async open({ self, addresses, options, warn }: TransportOptions): Promise<Transport> {
     const secret = parseSecret(options)
-    const places = new Map([...addresses].map(([node, text]) => [node, parseAddress(node, text)]))
-    const own = places.get(self)
+    const nodeAddresses = new Map([...addresses].map(([node, text]) => [node, parseAddress(node, text)]))
+    const own = nodeAddresses.get(self)
     if (own === undefined) throw new TransportError('invalid_options', `${self} has no address: add it`)
     const opened = new TlsTransport(self, secret, warn)
     await opened.listen(own)
-    for (const [peer, { text }] of places) opened.connect(peer, [text])
+    for (const [peer, { text }] of nodeAddresses) opened.connect(peer, [text])
     return opened
   },
 }

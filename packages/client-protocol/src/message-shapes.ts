@@ -68,13 +68,13 @@ export function storedEvents<M extends object>(more: Shape<M>, moreBytes: number
 export function storedEvents(more?: Shape<object>, moreBytes = 0): Shape<readonly StoredRecord[]> {
   return {
     write(writer, events) {
-      const places = new Map<string, number>()
-      for (const { stream } of events) if (!places.has(stream)) places.set(stream, places.size)
-      writer.u32(places.size)
-      for (const name of places.keys()) writer.string(name)
+      const nameIndexes = new Map<string, number>()
+      for (const { stream } of events) if (!nameIndexes.has(stream)) nameIndexes.set(stream, nameIndexes.size)
+      writer.u32(nameIndexes.size)
+      for (const name of nameIndexes.keys()) writer.string(name)
       writer.u32(events.length)
       for (const event of events) {
-        writer.u32(places.get(event.stream)!).u53(event.revision).u53(event.position).bytes(event.record)
+        writer.u32(nameIndexes.get(event.stream)!).u53(event.revision).u53(event.position).bytes(event.record)
         more?.write(writer, event)
       }
     },
@@ -83,9 +83,10 @@ export function storedEvents(more?: Shape<object>, moreBytes = 0): Shape<readonl
       for (let left = reader.count(4); left > 0; left--) names.push(reader.name())
       const events: StoredRecord[] = []
       for (let left = reader.count(storedRecordHeadBytes + moreBytes); left > 0; left--) {
-        const place = reader.u32()
-        const stream = names[place]
-        if (stream === undefined) throw new MalformedError(`an event refers to stream name ${place}, but there are only ${names.length}`)
+        const nameIndex = reader.u32()
+        const stream = names[nameIndex]
+        if (stream === undefined)
+          throw new MalformedError(`an event refers to stream name ${nameIndex}, but there are only ${names.length}`)
         const stored = { stream, revision: reader.u53(), position: reader.u53(), record: reader.bytes() }
         events.push(more === undefined ? stored : { ...stored, ...more.read(reader) })
       }

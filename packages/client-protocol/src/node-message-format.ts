@@ -6,7 +6,7 @@ import { deliveries, storedEvents } from './message-shapes.ts'
 import type { NodeMessage } from './messages.ts'
 
 const events = storedEvents()
-const place = { position: u53, fingerprint: optional(string) }
+const resumePoint = { position: u53, fingerprint: optional(string) }
 const attempt = record<Pick<GroupRecord, 'partition' | 'attempt'>>({ partition: u32, attempt: u32 })
 
 export const nodeMessages = messageFormat<NodeMessage>('node', {
@@ -25,9 +25,9 @@ export const nodeMessages = messageFormat<NodeMessage>('node', {
   refused: [66, record({ code: string, message: string, details: string })],
   page: [67, record({ events, considered: optional(u53), isEnd: bool })],
   events: [68, record({ events })],
-  caughtUp: [69, record(place)],
-  fellBehind: [70, record({ ...place, lag: u53 })],
-  checkpoint: [71, record(place)],
+  caughtUp: [69, record(resumePoint)],
+  fellBehind: [70, record({ ...resumePoint, lag: u53 })],
+  checkpoint: [71, record(resumePoint)],
   pong: [72, record({})],
   assigned: [73, record({ generation: u53, partitions: list(u32, 4) })],
   groupEvents: [74, record({ generation: u53, events: storedEvents(attempt, 8) })],

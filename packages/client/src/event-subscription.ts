@@ -65,9 +65,11 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
         const reached = { position: answer.position, log: this.#log, fingerprint: answer.fingerprint }
         // A notice may arrive while the subscription is still at its starting position. If the reader had already taken
         // parts of the next event, the notice's checkpoint must count those parts.
-        const place = toResumePoint(reached, this.#partsTakenAfter(answer.position))
+        const resumePoint = toResumePoint(reached, this.#partsTakenAfter(answer.position))
         const notice: Notice =
-          answer.kind === 'fellBehind' ? { kind: answer.kind, ...place, lag: BigInt(answer.lag) } : { kind: answer.kind, ...place }
+          answer.kind === 'fellBehind'
+            ? { kind: answer.kind, ...resumePoint, lag: BigInt(answer.lag) }
+            : { kind: answer.kind, ...resumePoint }
         return this.#onNotice(notice, reached)
       }
       default:
@@ -160,7 +162,9 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
   }
 }
 
-/** Returns the position and the checkpoint of a message. `parts` counts the delivered parts of the next stored event. */
+/**
+ * Returns the position and the checkpoint of a message. `parts` counts the delivered parts of the next stored event.
+ */
 function toResumePoint(reached: Checkpoint, parts: number): Pick<SubscriptionMessage, 'position' | 'checkpoint'> {
   return { position: BigInt(reached.position), checkpoint: checkpointText(reached) + (parts > 0 ? `+${parts}` : '') }
 }

@@ -60,6 +60,6 @@ export function isBytes(value: unknown): value is Uint8Array {
 }
 
 function notJson(what: string, key: string | number | undefined): TypeError {
-  const place = key === undefined ? '' : typeof key === 'number' ? ` at index ${key} of a list` : ` at ${JSON.stringify(key)}`
-  return new TypeError(`${what}${place} is not a JSON value`)
+  const location = key === undefined ? '' : typeof key === 'number' ? ` at index ${key} of a list` : ` at ${JSON.stringify(key)}`
+  return new TypeError(`${what}${location} is not a JSON value`)
 }

@@ -87,7 +87,7 @@ class StreamReader {
     // Use the reply subject to tell stream messages from status messages. A publisher controls every other part of a
     // message, and could make it look like a status message.
     if (!message.reply?.startsWith('$JS.ACK.')) return this.#onStatus(message)
-    const { sequence, delivered } = placeOf(message.reply)
+    const { sequence, delivered } = parseReply(message.reply)
     if (delivered !== ++this.#delivered) return this.end('messages were lost on their way from the server')
     // A lagging replica may start with an older message than requested.
     if (sequence < this.#from) return
@@ -119,7 +119,7 @@ class StreamReader {
  * `$JS.ACK.[<domain>.<account>.]<stream>.<consumer>.<deliveries>` followed by
  * `.<stream sequence>.<consumer sequence>.<time>.<pending>[.<random>]`.
  */
-function placeOf(reply: string): { readonly sequence: number; readonly delivered: number } {
+function parseReply(reply: string): { readonly sequence: number; readonly delivered: number } {
   const words = reply.split('.')
   const at = words.length === 9 ? 5 : 7
   return { sequence: Number(words[at]), delivered: Number(words[at + 1]) }

@@ -43,6 +43,6 @@ function inOrder(slots: readonly { readonly index: Index }[]): string | undefine
 }
 
 function ascending(all: readonly Index[]): string | undefined {
-  const at = all.findIndex((index, place) => place > 0 && all[place - 1]! >= index)
+  const at = all.findIndex((index, nth) => nth > 0 && all[nth - 1]! >= index)
   return at === -1 ? undefined : `index ${all[at]} after ${all[at - 1]} is out of order`
 }

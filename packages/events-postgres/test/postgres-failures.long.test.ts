@@ -395,7 +395,7 @@ test('the read side opens and takes snapshots while a dump holds the pages of an
   await again.flush(flush(2))
   const pages: Uint8Array[] = []
   const snapshot = await again.takeSnapshot(async (page) => void pages.push(page))
-  expect(await Promise.all(pages.map((_page, place) => snapshot.page(place)))).toEqual(pages)
+  expect(await Promise.all(pages.map((_page, pageNumber) => snapshot.page(pageNumber)))).toEqual(pages)
   await dump.query('commit')
   await snapshot.release()
   expect(await sql(`select from pg_tables where tablename = 'snapshot_pages'`)).toEqual([])

@@ -134,7 +134,7 @@ test('a snapshot has the keys, without the forgotten ones', async () => {
   const [storage, keys] = [memoryReadSideStorage(), memoryKeyStore()]
   const restored = createEventMachine({ readSide: memoryReadSide({ storage }), keys })
   const restoration = await restored.snapshots.restore('moved', taken.header)
-  for (const place of pages.keys()) await restoration.add(await taken.page(place))
+  for (const pageNumber of pages.keys()) await restoration.add(await taken.page(pageNumber))
   await restoration.finish()
   const moved = await openNode({ storage, keys, slots: await log.crash() })
   expect(await read(moved)).toEqual(['gone', 'Bob'])

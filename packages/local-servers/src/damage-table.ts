@@ -22,7 +22,7 @@ async function overwrite(
   which: string | number,
   { source, offset, bytes }: { readonly source: string; readonly offset: number; readonly bytes: number },
 ): Promise<void> {
-  const [file, page] = await placeOf(connectionString, table, which)
+  const [file, page] = await locatePage(connectionString, table, which)
   const database = new URL(connectionString).pathname.slice(1)
   await withConnection(Object.assign(new URL(connectionString), { pathname: '/postgres' }).href, async (client) => {
     // If the server still had the page in memory, it would not notice the damage, and might overwrite it. So replace
@@ -41,7 +41,7 @@ async function overwrite(
   })
 }
 
-async function placeOf(connectionString: string, table: string, which: string | number): Promise<readonly [file: string, page: number]> {
+async function locatePage(connectionString: string, table: string, which: string | number): Promise<readonly [file: string, page: number]> {
   const page = typeof which === 'number' ? which : `(select (ctid::text::point)[0]::bigint from ${table} where ${which} limit 1)`
   const [row = {}] = await runStatement(connectionString, `select pg_relation_filenode('${table}')::text as file, ${page} as page`)
   if (row.page === null) throw new RangeError(`no row of ${table} matches ${which}`)

@@ -29,10 +29,10 @@ export interface JournalConformance {
  * fields are: the number of slots written, the number of slots in the inner store, and the damage.
  */
 const lostEnds: [number, number, Damage][] = [
-  [20, 5, { kind: 'missing', file: 0, place: 0 }],
-  [20, 5, { kind: 'short', file: 0, place: 0.1 }],
+  [20, 5, { kind: 'missing', file: 0, offset: 0 }],
+  [20, 5, { kind: 'short', file: 0, offset: 0.1 }],
   // The lost segment contains the last record, and the next segment may not be ready yet.
-  [36, 1, { kind: 'short', file: 0.5, place: 0 }],
+  [36, 1, { kind: 'short', file: 0.5, offset: 0 }],
 ]
 
 type InnerDisk = Awaited<ReturnType<JournalConformance['create']>>

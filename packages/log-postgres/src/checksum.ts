@@ -20,9 +20,9 @@ export const blockBytes = 1024
  */
 export function blockChecksums(epoch: Epoch, index: Index, offset: number, bytes: Bytes): Buffer {
   const checksums = Buffer.allocUnsafe(4 * Math.ceil(bytes.length / blockBytes))
-  const place = crc32(`${epoch}/${index}`) + offset
+  const seed = crc32(`${epoch}/${index}`) + offset
   for (let at = 0; at < bytes.length; at += blockBytes)
-    checksums.writeUInt32BE(crc32(bytes.subarray(at, at + blockBytes), (place + at) >>> 0), (4 * at) / blockBytes)
+    checksums.writeUInt32BE(crc32(bytes.subarray(at, at + blockBytes), (seed + at) >>> 0), (4 * at) / blockBytes)
   return checksums
 }
 

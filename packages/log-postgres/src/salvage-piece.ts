@@ -53,8 +53,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
     }
     // Try the rows one by one. The page itself may be intact, because the damage may be in an entry that is stored
     // outside the page.
-    const places = `select ctid::text as row, index from ${table} where ${pagesFrom(from, to)}`
-    for (const { row, index } of (await tryQuery<{ row: string; index: string }>(client, places)) ?? []) {
+    const listRows = `select ctid::text as row, index from ${table} where ${pagesFrom(from, to)}`
+    for (const { row, index } of (await tryQuery<{ row: string; index: string }>(client, listRows)) ?? []) {
       const thisRow = `ctid = '${row}'`
       if (await copy(thisRow)) continue
       // A damaged TOAST index makes intact large entries unreadable, so try once to rebuild it.

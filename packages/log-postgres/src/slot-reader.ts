@@ -42,9 +42,9 @@ const namedPieces = 32
 const connectionSecondsMax = 3600
 
 /** A requested part, and its index in the list of requests. */
-interface Place {
+interface NumberedSlice {
   readonly slice: Slice
-  readonly place: number
+  readonly number: number
 }
 
 interface KeptColumns {
@@ -124,14 +124,14 @@ export class SlotReader {
    */
   async slices(requests: readonly Slice[], tooLong = missingSlice): Promise<(Bytes | undefined)[]> {
     const found: (Bytes | undefined)[] = Array.from({ length: requests.length })
-    const places = requests.map((slice, place) => ({ slice, place }))
-    for (let left = places; left.length > 0;) {
-      const again: Place[] = []
+    const numbered = requests.map((slice, number) => ({ slice, number }))
+    for (let left = numbered; left.length > 0;) {
+      const again: NumberedSlice[] = []
       for (const [piece, own] of Map.groupBy(left, ({ slice }) => this.#pieceOf(slice))) {
         for (const group of splitIntoBatches(own, slicesMax, readBatchBytesMax, ({ slice }) => slice.length)) {
           const parts = await this.#readUnlessReplaced(piece, () => this.#parts(piece, group, tooLong))
           if (parts === undefined) again.push(...group)
-          else group.forEach(({ place }, at) => (found[place] = parts[at]))
+          else group.forEach(({ number }, at) => (found[number] = parts[at]))
         }
       }
       left = again
@@ -187,23 +187,23 @@ export class SlotReader {
     })
   }
 
-  async #parts(piece: KnownPiece, group: readonly Place[], tooLong: typeof missingSlice): Promise<(Bytes | undefined)[]> {
+  async #parts(piece: KnownPiece, group: readonly NumberedSlice[], tooLong: typeof missingSlice): Promise<(Bytes | undefined)[]> {
     const { epoch, slots, kept } = piece
     if (slots === undefined && kept === undefined) return group.map(() => undefined)
     const slices = group.map(({ slice }) => slice)
     const rows = await this.#blocks(piece, slices)
     // If a slot is too short for a slice, damage may have shortened it. Only the checksum of the whole slot can tell.
-    const unread = slots === undefined ? undefined : slices.find((_, place) => !rows[place]![0])
+    const unread = slots === undefined ? undefined : slices.find((_, number) => !rows[number]![0])
     if (unread !== undefined) for (const row of await this.#rows(piece, `= ${unread.index}`)) this.#checked(epoch, row)
-    const unchecked: Place[] = []
-    const parts = slices.map((slice, place) => {
-      const [blocks, checksums, start] = rows[place]!
+    const unchecked: NumberedSlice[] = []
+    const parts = slices.map((slice, number) => {
+      const [blocks, checksums, start] = rows[number]!
       if (!blocks && slots !== undefined) throw start ? tooLong(slice) : missingSlice(slice)
       if (!blocks) return undefined
       const offset = start!.readInt32BE()
       if (slots === undefined) checkKeptBlocks(epoch, slice.index, offset, blocks, checksums)
       else if (/* @fault block-checksum-ignored */ checksums?.equals(blockChecksums(epoch, slice.index, offset, blocks)) !== true)
-        unchecked.push({ slice, place })
+        unchecked.push({ slice, number })
       this.#counters.slices_read++
       this.#counters.bytes_read += slice.length
       // Copy the part, because a view would keep the whole result in memory.
@@ -217,13 +217,13 @@ export class SlotReader {
    * Reads the whole slots of these slices, and puts the slices into `parts`. This is needed if block checksums do not
    * match. The damage may be in the checksums alone, and then the slot is still intact.
    */
-  async #cutFromWholeSlots(piece: KnownPiece, places: readonly Place[], parts: (Bytes | undefined)[]): Promise<void> {
-    const left = Map.groupBy(places, ({ slice }) => slice.index)
+  async #cutFromWholeSlots(piece: KnownPiece, numbered: readonly NumberedSlice[], parts: (Bytes | undefined)[]): Promise<void> {
+    const left = Map.groupBy(numbered, ({ slice }) => slice.index)
     while (left.size > 0) {
       const indexes = [...left.keys()]
       for (const row of await this.#rows(piece, `in (${indexes.join()})`)) {
         const { index, entry } = this.#checked(piece.epoch, row)
-        for (const { slice, place } of left.get(index) ?? []) parts[place] = entry.slice(slice.offset, slice.offset + slice.length)
+        for (const { slice, number } of left.get(index) ?? []) parts[number] = entry.slice(slice.offset, slice.offset + slice.length)
         left.delete(index)
       }
       if (left.size === indexes.length) throw missingSlot(piece.epoch, indexes[0]!)

@@ -304,11 +304,11 @@ export class LogFile {
   }
 }
 
-/** The checksum also covers the row's key (`place`), so that a row with a wrong epoch or index counts as damaged. */
-function checksumOf(place: readonly (number | string | null)[], ...contents: readonly Bytes[]): number {
+/** The checksum also covers the row's `key`, so that a row with a wrong epoch or index counts as damaged. */
+function checksumOf(key: readonly (number | string | null)[], ...contents: readonly Bytes[]): number {
   // Damage can change the type of a column. NaN is not equal to any stored checksum.
   if (!contents.every((bytes) => ArrayBuffer.isView(bytes))) return NaN
-  return contents.reduce((sum, bytes) => crc32(nativeBytes(bytes), sum), crc32(`${place.join('/')}/`))
+  return contents.reduce((sum, bytes) => crc32(nativeBytes(bytes), sum), crc32(`${key.join('/')}/`))
 }
 
 function isIntact(epoch: Epoch, { slot, header, entry, checksum }: SlotRow): boolean {

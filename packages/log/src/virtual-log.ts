@@ -210,7 +210,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     if (requests.some(({ slot }) => slot > this.#readableThrough))
       return Promise.reject(new StoreError('unavailable', `the slots after ${this.#readableThrough} are still being fetched or checked`))
     const { chain } = this.#epochs
-    const slices = requests.map(({ slot, offset, length }) => ({ ...chain.place(slot), offset, length }))
+    const slices = requests.map(({ slot, offset, length }) => ({ ...chain.locate(slot), offset, length }))
     return this.#options.store.slices(slices, options)
   }
 

@@ -40,8 +40,8 @@ it('another node gets the file as it was when it was copied', async () => {
   const to = snapshotsOf('to')
   const restoration = await to.snapshots.restore('ab', taken.header)
   expect(restoration.pages).toBe(0)
-  for (const [place, page] of pages.entries()) {
-    expect(await taken.page(place)).toEqual(page)
+  for (const [pageNumber, page] of pages.entries()) {
+    expect(await taken.page(pageNumber)).toEqual(page)
     await restoration.add(page)
   }
   await expect(taken.page(pages.length)).rejects.toThrow(RangeError)
@@ -89,7 +89,7 @@ it.for([0, 1, 5, 6])('a resumed restoration keeps only the %i pages before the d
   const { taken, pages } = await takeFrom(snapshots)
   await taken.release()
   const first = await snapshots.restore('ab', taken.header)
-  for (const [place, page] of pages.entries()) await first.add(place === intact ? page.with(3, 0) : page)
+  for (const [pageNumber, page] of pages.entries()) await first.add(pageNumber === intact ? page.with(3, 0) : page)
   await first.close()
   const second = await snapshots.restore('ab', taken.header, pages.map(digestOf))
   for (const page of pages.slice(second.pages)) await second.add(page)

@@ -480,11 +480,11 @@ it('a wrong manifest with a matching hash causes a typed error, or is installed 
   const latest = Uint8Array.of(1, 1)
   while ((await ask(latest))[0] !== 1) await new Promise((resolve) => setImmediate(resolve))
   const name = (await ask(latest)).subarray(1, 33)
-  const part = (kind: number, place: number): Uint8Array => Uint8Array.of(1, kind, ...name, 0, 0, 0, place)
+  const part = (kind: number, pageNumber: number): Uint8Array => Uint8Array.of(1, kind, ...name, 0, 0, 0, pageNumber)
   const manifest = (await ask(part(2, 0))).subarray(1)
   const codes = new Set<unknown>()
   for (let at = 0; at < manifest.length; at += 1 + Math.floor(manifest.length / 400)) {
-    const lie = manifest.map((byte, place) => (place === at ? byte ^ (1 << (at % 8)) : byte))
+    const lie = manifest.map((byte, pageNumber) => (pageNumber === at ? byte ^ (1 << (at % 8)) : byte))
     const named = hash('sha256', lie, 'buffer')
     const lying = async (request: Uint8Array): Promise<Uint8Array> => {
       const size = new Uint8Array(8)

@@ -97,6 +97,6 @@ function survivorsHoldAll(run: Run, survivors: readonly SimNode[], lost: readonl
 
 /** Returns the entry that the node's disk has for the slot, even if the node does not know that it is decided. */
 function entryAt({ disk }: SimNode, slot: number): Bytes | undefined {
-  const place = disk.chain?.place(slot)
-  return place && disk.content.slots(place.epoch, place.index, place.index, Number.MAX_SAFE_INTEGER)[0]?.entry
+  const location = disk.chain?.locate(slot)
+  return location && disk.content.slots(location.epoch, location.index, location.index, Number.MAX_SAFE_INTEGER)[0]?.entry
 }

@@ -33,11 +33,11 @@ export const transport: TransportFactory = {
    */
   async open(given) {
     const options = parseNatsOptions(given.options)
-    const places = new Map([...given.addresses].map(([node, text]) => [checkNodeId(node), parseAddress(node, text)]))
-    requireOwnSubjects(places)
-    const own = places.get(given.self)
+    const nodeAddresses = new Map([...given.addresses].map(([node, text]) => [checkNodeId(node), parseAddress(node, text)]))
+    requireOwnSubjects(nodeAddresses)
+    const own = nodeAddresses.get(given.self)
     if (own === undefined) throw TransportError.noOwnAddress(given.self)
-    const opened = new NatsTransport(given, options, own, places)
+    const opened = new NatsTransport(given, options, own, nodeAddresses)
     await opened.server.attempted
     return opened
   },
@@ -76,7 +76,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   /** How many refusals this node has wanted to send since the last tick. */
   #refusalCount = 0
 
-  constructor(given: TransportOptions, options: NatsOptions, own: Address, places: ReadonlyMap<NodeId, Address>) {
+  constructor(given: TransportOptions, options: NatsOptions, own: Address, nodeAddresses: ReadonlyMap<NodeId, Address>) {
     super(given, options, peerCountersFromZero)
     this.#subject = own.subject
     this.#options = options
@@ -95,7 +95,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     })
     this.#isProofRequired = given.credentials?.isRequired === true
     this.#handshakes = given.credentials && this.#prepareHandshakes(given.credentials)
-    this.start(new Map([...places].map(([node, { subject }]) => [node, subject])))
+    this.start(new Map([...nodeAddresses].map(([node, { subject }]) => [node, subject])))
   }
 
   get frameBytesMax(): number {
@@ -332,9 +332,9 @@ function isQuestion(message: KnownMessage): message is Question {
 }
 
 /** Throws if two nodes have the same subject, because they would receive each other's frames. */
-function requireOwnSubjects(places: ReadonlyMap<NodeId, Address>): void {
+function requireOwnSubjects(nodeAddresses: ReadonlyMap<NodeId, Address>): void {
   const owners = new Map<string, NodeId>()
-  for (const [node, { subject, text }] of places) {
+  for (const [node, { subject, text }] of nodeAddresses) {
     const owner = owners.get(subject)
     if (owner !== undefined) throw sharedSubject(owner, node, text)
     owners.set(subject, node)

@@ -20,8 +20,8 @@ export interface DialOptions {
 }
 
 export function dial({ address: { host, port }, peer, credentials, greeting, signal }: DialOptions): Socket {
-  const place = { host, port, ...(signal !== undefined && { signal }) }
-  const socket = credentials === undefined ? connect(place) : connectWithTls({ ...place, ...tlsClientOptions(credentials, peer) })
+  const target = { host, port, ...(signal !== undefined && { signal }) }
+  const socket = credentials === undefined ? connect(target) : connectWithTls({ ...target, ...tlsClientOptions(credentials, peer) })
   socket.setNoDelay(true)
   socket.setKeepAlive(true, keepAliveMs)
   socket.once(credentials === undefined ? 'connect' : 'secureConnect', () => socket.write(greeting))

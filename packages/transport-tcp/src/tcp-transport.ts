@@ -32,9 +32,9 @@ export const transport: TransportFactory = {
   usesCredentials: true,
   async open(given) {
     const options = parseTcpOptions(given.options)
-    const places = new Map([...given.addresses].map(([node, text]) => [checkNodeId(node), parseAddress(node, text)]))
+    const nodeAddresses = new Map([...given.addresses].map(([node, text]) => [checkNodeId(node), parseAddress(node, text)]))
     const opened = new TcpTransport(given, options)
-    await opened.listen(places)
+    await opened.listen(nodeAddresses)
     return opened
   },
 }
@@ -75,8 +75,8 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
    * Starts listening, and only then connects to the peers. The order matters, because each peer connects back to this
    * node to verify its greeting.
    */
-  async listen(places: ReadonlyMap<NodeId, Address>): Promise<void> {
-    const own = places.get(this.self)
+  async listen(nodeAddresses: ReadonlyMap<NodeId, Address>): Promise<void> {
+    const own = nodeAddresses.get(this.self)
     if (own === undefined) throw TransportError.noOwnAddress(this.self)
     const { listenHost: host = own.host } = this.#local.options
     this.#incoming = await Incoming.listen({
@@ -87,7 +87,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
       callBack: (greeted) => this.#callBack(greeted),
       onFrame: (from, frame) => this.deliver(from, frame),
     })
-    this.start(places)
+    this.start(nodeAddresses)
   }
 
   override disconnect(peer: NodeId): void {

@@ -73,8 +73,8 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   protected abstract shutDown(): Promise<void>
 
   /** Opens the links to the initial peers. */
-  protected start(places: ReadonlyMap<NodeId, A>): void {
-    for (const [peer, address] of places) if (peer !== this.self) this.#link(peer, [address])
+  protected start(nodeAddresses: ReadonlyMap<NodeId, A>): void {
+    for (const [peer, address] of nodeAddresses) if (peer !== this.self) this.#link(peer, [address])
     this.#ticker = setInterval(() => this.tick(), this.#options.pingMs)
   }
 

@@ -11,7 +11,7 @@ const [width, height, nodeRadius] = [560, 410, 46]
 
 export function Stage({ player, act }: PlayerProps): JSX.Element {
   const { world } = player
-  const places = new Map(world.members.map((id, at) => [id, circle(at, world.members.length, centreOf(world.members.length), 160)]))
+  const points = new Map(world.members.map((id, at) => [id, circle(at, world.members.length, centreOf(world.members.length), 160)]))
   const links = world.members.flatMap((one, at) => world.members.slice(at + 1).map((other) => [one, other] as const))
   return (
     <svg class="stage" viewBox={`0 0 ${width} ${height}`} role="group" aria-label="Nodes and messages">
@@ -19,17 +19,17 @@ export function Stage({ player, act }: PlayerProps): JSX.Element {
         <Link
           key={`${one} ${other}`}
           name={`${one} and ${other}`}
-          from={places.get(one)!}
-          to={places.get(other)!}
+          from={points.get(one)!}
+          to={points.get(other)!}
           isCut={world.isCut(one, other)}
           onClick={() => act(() => player.toggleLink(one, other))}
         />
       ))}
       {world.flights.map((flight) => (
-        <Message key={flight.id} player={player} flight={flight} from={places.get(flight.from)!} to={places.get(flight.to)!} />
+        <Message key={flight.id} player={player} flight={flight} from={points.get(flight.from)!} to={points.get(flight.to)!} />
       ))}
       {world.members.map((id) => (
-        <Node key={id} id={id} player={player} at={places.get(id)!} onClick={() => act(() => player.toggleNode(id))} />
+        <Node key={id} id={id} player={player} at={points.get(id)!} onClick={() => act(() => player.toggleNode(id))} />
       ))}
     </svg>
   )

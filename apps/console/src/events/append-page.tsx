@@ -6,7 +6,7 @@ import { useState } from 'preact/hooks'
 import { formatCount } from '../parts/count.ts'
 import { formText } from '../parts/form-text.ts'
 import { findRepeatedKey } from '../parts/json-text.ts'
-import type { Place } from '../place.ts'
+import type { Route } from '../route.ts'
 import { client } from '../store.ts'
 import { linkToEvents, parseList } from './event-criteria.ts'
 
@@ -17,7 +17,7 @@ const expectedWords = Object.values({ any: 'any', noStream: 'noStream', streamEx
 
 type Outcome = { readonly stream: string; readonly appended: Appended } | { readonly problem: string }
 
-export function AppendPage({ place: { parameters } }: { readonly place: Place }): JSX.Element {
+export function AppendPage({ route: { parameters } }: { readonly route: Route }): JSX.Element {
   const [outcome, setOutcome] = useState<Outcome>()
   const [isSending, setIsSending] = useState(false)
   const given = (name: string): string => parameters.get(name) ?? ''

@@ -1,6 +1,6 @@
 /** The filters for a list of events, and how they are written in the page's URL. */
 import type { EventFilter } from '@synod/client'
-import { linkTo, type Parameters, type Place } from '../place.ts'
+import { linkTo, type Parameters, type Route } from '../route.ts'
 
 export interface EventCriteria {
   /** Shows only the events of this stream. It can be combined only with `text` and `before`. */
@@ -21,7 +21,7 @@ export interface EventCriteria {
   readonly before?: bigint
 }
 
-export function parseEventCriteria({ path, parameters }: Place): EventCriteria {
+export function parseEventCriteria({ path, parameters }: Route): EventCriteria {
   const before = parsePosition(parameters.get('before'))
   return {
     ...(path[0] === 'streams' && path[1] !== undefined && { stream: path[1] }),

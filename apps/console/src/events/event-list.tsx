@@ -9,7 +9,7 @@ import { useIsNarrow } from '../parts/use-is-narrow.ts'
 import { useKeys } from '../parts/use-keys.ts'
 import { useRedraw } from '../parts/use-redraw.ts'
 import { VirtualRows } from '../parts/virtual-rows.tsx'
-import { linkTo, replacePlace, usePlace } from '../place.ts'
+import { linkTo, replaceRoute, useRoute } from '../route.ts'
 import { client } from '../store.ts'
 import { EventDetail } from './event-detail.tsx'
 import { EventFeed } from './event-feed.ts'
@@ -30,7 +30,7 @@ export interface EventListProps {
 export function EventList({ criteria, children }: EventListProps): JSX.Element {
   const feed = useFeed(criteria)
   const { events } = feed
-  const chosen = parsePosition(usePlace().parameters.get('event'))
+  const chosen = parsePosition(useRoute().parameters.get('event'))
   const selected = chosen === undefined ? -1 : events.indexOf(chosen)
   const found = useEventAt(chosen, events.at(selected))
   const isInStream = criteria.stream !== undefined
@@ -47,9 +47,9 @@ export function EventList({ criteria, children }: EventListProps): JSX.Element {
     const next = events.at(index)
     if (next === undefined) return
     feed.hold()
-    replacePlace(linkToEvents(criteria, { event: next.position }))
+    replaceRoute(linkToEvents(criteria, { event: next.position }))
   }
-  const close = (): void => replacePlace(linkToEvents(criteria))
+  const close = (): void => replaceRoute(linkToEvents(criteria))
   const toggle = (): void => {
     isPaused.current = !feed.isStill
     if (!feed.isStill) return feed.hold()

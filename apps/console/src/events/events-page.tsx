@@ -3,7 +3,7 @@ import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import { formText } from '../parts/form-text.ts'
 import { useKeys } from '../parts/use-keys.ts'
-import { go, type Place } from '../place.ts'
+import { go, type Route } from '../route.ts'
 import { EventList } from './event-list.tsx'
 import { formatList, linkToEvents, parseEventCriteria, parseList, type EventCriteria } from './event-criteria.ts'
 
@@ -14,8 +14,8 @@ const filters = [
   { name: 'categories', label: 'category', hint: 'any of…' },
 ] as const
 
-export function EventsPage({ place }: { readonly place: Place }): JSX.Element {
-  const criteria = parseEventCriteria(place)
+export function EventsPage({ route }: { readonly route: Route }): JSX.Element {
+  const criteria = parseEventCriteria(route)
   return (
     <EventList criteria={criteria}>
       <EventFilters criteria={criteria} />

@@ -3,7 +3,7 @@ import type { GroupSummary } from '@synod/client'
 import type { JSX } from 'preact'
 import { formatCount } from '../parts/count.ts'
 import { useAnswer } from '../parts/use-answer.ts'
-import { linkTo } from '../place.ts'
+import { linkTo } from '../route.ts'
 import { client } from '../store.ts'
 
 const refreshMilliseconds = 1_000

@@ -25,12 +25,12 @@ const axisColour = '#878c94'
 const gridColour = 'rgb(135 140 148 / 18%)'
 
 export function Chart({ title, unit, times, curves }: ChartProps): JSX.Element {
-  const place = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const plot = useRef<UPlot>(undefined)
   const labels = curves.map(({ label }) => label).join()
   const data = [[...times], ...curves.map(({ values }) => values.map((value) => value ?? null))] as UPlot.AlignedData
   useEffect(() => {
-    const element = place.current
+    const element = container.current
     if (element === null) return undefined
     const created = new UPlot(optionsFor(unit, curves, element.clientWidth), data, element)
     plot.current = created
@@ -56,7 +56,7 @@ export function Chart({ title, unit, times, curves }: ChartProps): JSX.Element {
           <span class="dim">{unit}</span>
         </span>
       </figcaption>
-      <div ref={place} />
+      <div ref={container} />
     </figure>
   )
 }

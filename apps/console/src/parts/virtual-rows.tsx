@@ -56,7 +56,7 @@ export function VirtualRows({ count, rowHeight, label, selected = -1, renderRow,
     >
       <div class="rows-inside" style={{ height: `${virtualizer.getTotalSize()}px` }}>
         {rows.map(({ index, start }) => (
-          <div class="row-place" key={index} style={{ transform: `translateY(${start}px)`, height: `${rowHeight}px` }}>
+          <div class="row-container" key={index} style={{ transform: `translateY(${start}px)`, height: `${rowHeight}px` }}>
             {renderRow(index)}
           </div>
         ))}

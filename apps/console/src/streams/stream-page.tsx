@@ -5,16 +5,16 @@ import { EventList } from '../events/event-list.tsx'
 import { linkToEvents, parseEventCriteria } from '../events/event-criteria.ts'
 import { formatCount } from '../parts/count.ts'
 import { useAnswer } from '../parts/use-answer.ts'
-import { linkTo, type Place } from '../place.ts'
+import { linkTo, type Route } from '../route.ts'
 import { client } from '../store.ts'
 
 const refreshMilliseconds = 5_000
 
-export function StreamPage({ place, stream }: { readonly place: Place; readonly stream: string }): JSX.Element {
+export function StreamPage({ route, stream }: { readonly route: Route; readonly stream: string }): JSX.Element {
   const { answer } = useAnswer(() => client.streamMetadata(stream, { consistency: 'local' }), refreshMilliseconds)
   const category = stream.split('-')[0] ?? stream
   return (
-    <EventList criteria={parseEventCriteria(place)}>
+    <EventList criteria={parseEventCriteria(route)}>
       <div class="stream-head">
         <h1>{stream}</h1>
         {answer !== undefined && answer.state !== 'open' && answer.state !== 'absent' && <span class="state bad">{answer.state}</span>}

@@ -7,14 +7,14 @@ import { formatCount } from '../parts/count.ts'
 import { formatAge, formatTime } from '../parts/time.ts'
 import { useKeys } from '../parts/use-keys.ts'
 import { VirtualRows } from '../parts/virtual-rows.tsx'
-import { linkTo, replacePlace, type Place } from '../place.ts'
+import { linkTo, replaceRoute, type Route } from '../route.ts'
 import { StreamListing } from './stream-listing.ts'
 import { useRedraw } from '../parts/use-redraw.ts'
 
 const rowHeight = 28
 const refreshMilliseconds = 2_000
 
-export function StreamsPage({ place: { parameters } }: { readonly place: Place }): JSX.Element {
+export function StreamsPage({ route: { parameters } }: { readonly route: Route }): JSX.Element {
   const prefix = parameters.get('prefix') ?? ''
   const chosen = parameters.get('order') ?? undefined
   // With a prefix, sort by name by default, because that is the order of the index. Sorting by last change might force
@@ -24,7 +24,7 @@ export function StreamsPage({ place: { parameters } }: { readonly place: Place }
   const input = useRef<HTMLInputElement>(null)
   useKeys({ '/': () => input.current?.focus() })
   const show = (more: { readonly prefix?: string; readonly order?: string }): void =>
-    replacePlace(linkTo(['streams'], { prefix, order: chosen, ...more }))
+    replaceRoute(linkTo(['streams'], { prefix, order: chosen, ...more }))
   return (
     <div class="page streams">
       <div class="toolbar">

@@ -81,8 +81,8 @@ async function readToken(path: string): Promise<string> {
   return checkToken(text, path)
 }
 
-function checkToken(text: string, place: string): string {
+function checkToken(text: string, source: string): string {
   const token = text.trim()
-  if (!/^[\w.~+-]+$/.test(token)) throw new InputError(`${place} must contain a token, and nothing else`)
+  if (!/^[\w.~+-]+$/.test(token)) throw new InputError(`${source} must contain a token, and nothing else`)
   return token
 }

@@ -118,8 +118,8 @@ export function clusterFinder(
       urlOfCluster.set(answer.cluster, url)
     }
     if (urlOfCluster.size === 1) return result
-    const places = [...urlOfCluster].map(([cluster, url]) => `${cluster} at ${url}`).join(', ')
-    throw new UsageError(`nodes of different clusters have answered (${places}): correct --nodes, so that it names only one cluster`)
+    const locations = [...urlOfCluster].map(([cluster, url]) => `${cluster} at ${url}`).join(', ')
+    throw new UsageError(`nodes of different clusters have answered (${locations}): correct --nodes, so that it names only one cluster`)
   }
 }
 

@@ -176,11 +176,11 @@ function requireKnownSurvivors({ at, without = [] }: OperatingRequest, found: re
 }
 
 export function wrongListenerError(nodes: readonly ClusterNode[]): CommandError {
-  const places = nodes.map(({ id, operating }) => `${id} at ${operating}`).join(', ')
+  const locations = nodes.map(({ id, operating }) => `${id} at ${operating}`).join(', ')
   return new CommandError(
     'operated_elsewhere',
     exitCodes.unavailable,
-    `this command needs the nodes' operating addresses, and none of them can be reached from here (${places}): run it on the machine of a node, or set operating.host in its config (docs/operating.md)`,
+    `this command needs the nodes' operating addresses, and none of them can be reached from here (${locations}): run it on the machine of a node, or set operating.host in its config (docs/operating.md)`,
   )
 }
 

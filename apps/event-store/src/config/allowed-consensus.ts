@@ -10,9 +10,9 @@ import type { NodeConfig } from './node-config.ts'
 /** @throws ConfigError `package_not_allowed` */
 export function requireAllowed(name: string, { consensus }: Pick<NodeConfig, 'consensus'>, configFile: string): void {
   const folder = dirname(resolve(configFile))
-  const place = (text: string): string => (text.startsWith('.') || text.startsWith('/') ? resolve(folder, text) : text)
+  const resolved = (text: string): string => (text.startsWith('.') || text.startsWith('/') ? resolve(folder, text) : text)
   const allowed = [...new Set([consensus.package, ...consensus.allowed])]
-  if (allowed.map(place).includes(place(name))) return
+  if (allowed.map(resolved).includes(resolved(name))) return
   throw new ConfigError(
     'package_not_allowed',
     `its config does not allow ${JSON.stringify(name)}: choose one of ${allowed.join(', ')}; or add it to consensus.allowed in ${configFile} and restart the node (if synod start runs the cluster: synod start --allow-consensus ${name})`,

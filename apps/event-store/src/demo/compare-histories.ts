@@ -23,15 +23,15 @@ export type Input = ReadonlyMap<string, readonly FlightEvent[]>
 export function compareWithInput(input: Input, { name, events }: History): string[] {
   const differences: string[] = []
   const next = new Map<string, number>()
-  const placeOf = new Map<string, number>()
+  const positionOf = new Map<string, number>()
   let position = 0
   for (const event of events) {
     const at = `${name}, position ${event.position}, ${event.stream} revision ${event.revision}`
     if (event.position !== position + 1) differences.push(`${at}: comes after position ${position}`)
     position = event.position
-    const earlier = placeOf.get(event.id)
+    const earlier = positionOf.get(event.id)
     if (earlier !== undefined) differences.push(`${at}: event ${event.id} is duplicated: it was already at position ${earlier}`)
-    placeOf.set(event.id, event.position)
+    positionOf.set(event.id, event.position)
     const revision = next.get(event.stream) ?? 0
     if (event.revision !== revision) differences.push(`${at}: revision ${revision} should be next in this stream`)
     next.set(event.stream, event.revision + 1)
@@ -40,7 +40,7 @@ export function compareWithInput(input: Input, { name, events }: History): strin
   }
   for (const [stream, sent] of input) {
     for (const [revision, { id }] of sent.entries()) {
-      if (!placeOf.has(id)) differences.push(`${name}: event ${id}, ${stream} revision ${revision}, is lost`)
+      if (!positionOf.has(id)) differences.push(`${name}: event ${id}, ${stream} revision ${revision}, is lost`)
     }
   }
   return differences

@@ -280,8 +280,8 @@ export class NodeFacade implements NodeView {
  */
 function membersOf({ voters }: Pick<Configuration, 'voters'>, peers: NodeConfig['peers']): Member[] {
   const listed = Object.keys(peers)
-  const place = (id: string): number => (listed.includes(id) ? listed.indexOf(id) : listed.length)
+  const rank = (id: string): number => (listed.includes(id) ? listed.indexOf(id) : listed.length)
   return voters
     .map(({ node, url }) => ({ id: node, url: url ?? peers[node]?.url ?? '' }))
-    .toSorted((a, b) => place(a.id) - place(b.id) || a.id.localeCompare(b.id, 'en', { numeric: true }))
+    .toSorted((a, b) => rank(a.id) - rank(b.id) || a.id.localeCompare(b.id, 'en', { numeric: true }))
 }

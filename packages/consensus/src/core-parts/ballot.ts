@@ -44,9 +44,9 @@ export function writeBallot(writer: ByteWriter, ballot: Ballot, members: readonl
 export function readBallot(reader: ByteReader, members: readonly NodeId[]): Ballot {
   const round = reader.u53()
   if (round === 0) return noBallot
-  const place = reader.u16()
-  const node = members[place]
-  if (node === undefined) throw new MalformedError(`a ballot names member ${place}, but there are only ${members.length} members`)
+  const member = reader.u16()
+  const node = members[member]
+  if (node === undefined) throw new MalformedError(`a ballot names member ${member}, but there are only ${members.length} members`)
   return { round, node, boot: reader.u53() }
 }
 

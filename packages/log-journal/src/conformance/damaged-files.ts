@@ -8,11 +8,11 @@ import { decodeHeader, headerBytes, saltOf } from '../segment-file.ts'
 export interface Damage {
   readonly kind: 'none' | 'torn' | 'short' | 'doubled' | 'missing' | 'damaged'
   /**
-   * `file` selects one of the files, and `place` selects an offset in that file. Both are numbers from 0 (the
-   * beginning) to 1 (the end). For `torn`, `file` is ignored, and `place` selects an offset in the last record.
+   * `file` selects one of the files, and `offset` selects an offset in that file. Both are numbers from 0 (the
+   * beginning) to 1 (the end). For `torn`, `file` is ignored, and `offset` selects an offset in the last record.
    */
   readonly file: number
-  readonly place: number
+  readonly offset: number
 }
 
 const part = fc.double({ min: 0, max: 0.999, noNaN: true })
@@ -20,7 +20,7 @@ const part = fc.double({ min: 0, max: 0.999, noNaN: true })
 export const damagedFiles: fc.Arbitrary<Damage> = fc.record({
   kind: fc.constantFrom('none', 'torn', 'short', 'doubled', 'missing', 'damaged'),
   file: part,
-  place: part,
+  offset: part,
 })
 
 interface Written {
@@ -36,7 +36,7 @@ interface Written {
  * Damages the journal. Returns true if the damage is limited to the last record. The function is synchronous, because
  * the store that wrote the files is still open, and could otherwise release one of them during the call.
  */
-export function damageFiles(folder: string, { kind, file, place }: Damage): boolean {
+export function damageFiles(folder: string, { kind, file, offset }: Damage): boolean {
   const segments = segmentsOf(folder)
   const last = segments.findLast(({ records }) => records.length > 1)
   const chosen = segments[Math.floor(file * segments.length)]
@@ -44,14 +44,14 @@ export function damageFiles(folder: string, { kind, file, place }: Damage): bool
   const { path, bytes, records } = chosen
   if (kind === 'missing') rmSync(path)
   if (kind === 'doubled') copyFileSync(path, join(folder, `${chosen.boot}-${chosen.number + 7}.segment`))
-  if (kind === 'short') truncateSync(path, Math.floor(place * bytes.length))
+  if (kind === 'short') truncateSync(path, Math.floor(offset * bytes.length))
   if (kind === 'torn' && last !== undefined) {
     const [begin, end] = last.records.slice(-2) as [number, number]
-    writeFileSync(last.path, last.bytes.fill(0, begin + Math.floor(place * (end - begin)), end))
+    writeFileSync(last.path, last.bytes.fill(0, begin + Math.floor(offset * (end - begin)), end))
     return true
   }
   if (kind !== 'damaged') return false
-  const at = Math.floor(place * (records.at(-1) ?? headerBytes))
+  const at = Math.floor(offset * (records.at(-1) ?? headerBytes))
   bytes[at] = bytes[at]! ^ 0x10
   writeFileSync(path, bytes)
   return chosen === last && at >= records.at(-2)!

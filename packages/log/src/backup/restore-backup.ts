@@ -96,7 +96,7 @@ class RestoredSnapshot {
     const end = manifest.epochs.at(-1)
     const slot = end === undefined ? 1 : (former.of(end.epoch)?.base ?? 0) + end.through + 1
     const chain = former.foundedAs(configuration).sealed(slot, next)
-    const { index } = former.place(slot)
+    const { index } = former.locate(slot)
     const sealed: LogPage = {
       kind: 'whole',
       epoch,
@@ -129,10 +129,10 @@ class RestoredSnapshot {
   async #answer(request: SnapshotRequest): Promise<SnapshotReply> {
     if (request.kind === 'latest' || request.kind === 'fresh') return { kind: 'ready', name: this.name, size: this.#encoded.length }
     if (request.kind === 'done') return { kind: 'gone' }
-    const { kind, place } = request
-    if (kind === 'manifest') return manifestPart(this.#encoded, place)
+    const { kind, pageNumber } = request
+    if (kind === 'manifest') return manifestPart(this.#encoded, pageNumber)
     const { logPages, machinePages } = this.#manifest
-    const digest = (kind === 'log' ? logPages : machinePages)[place]
+    const digest = (kind === 'log' ? logPages : machinePages)[pageNumber]
     if (digest === undefined) return { kind: 'gone' }
     return { kind: 'part', bytes: this.#ownPages.get(bytesToHex(digest.sha256)) ?? (await this.#folder.page(digest)) }
   }

@@ -38,7 +38,7 @@ export interface TakenBackup extends BackupProgress {
 
 interface WantedPage {
   readonly part: SnapshotPart
-  readonly place: number
+  readonly pageNumber: number
   readonly digest: PageDigest
 }
 
@@ -123,9 +123,9 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
     progress.pagesStored++
     onProgress({ ...progress })
   }
-  const fetchPage = async ({ part, place, digest }: WantedPage): Promise<void> => {
+  const fetchPage = async ({ part, pageNumber, digest }: WantedPage): Promise<void> => {
     signal?.throwIfAborted()
-    await folder.addPage(digest, await peer.page(part, place, digest))
+    await folder.addPage(digest, await peer.page(part, pageNumber, digest))
     damaged.delete(pagePath(digest))
     await countStored(digest.size)
   }
@@ -135,7 +135,7 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
     // Request a page now and then, so that the node keeps its snapshot. With a long log on a network file system, this
     // loop may run for many minutes before it finds a page that it has to fetch.
     if (scheduler.now() - keptAliveAt >= keepAliveMs) {
-      await peer.page(page.part, page.place, page.digest)
+      await peer.page(page.part, page.pageNumber, page.digest)
       keptAliveAt = scheduler.now()
     }
     if (!damaged.has(pagePath(page.digest)) && (await folder.hasPage(page.digest))) found.push(page)
@@ -160,8 +160,8 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
 
 function wantedPages({ logPages, machinePages }: Manifest): readonly WantedPage[] {
   return [
-    ...logPages.map((digest, place) => ({ part: 'log' as const, place, digest })),
-    ...machinePages.map((digest, place) => ({ part: 'machine' as const, place, digest })),
+    ...logPages.map((digest, pageNumber) => ({ part: 'log' as const, pageNumber, digest })),
+    ...machinePages.map((digest, pageNumber) => ({ part: 'machine' as const, pageNumber, digest })),
   ]
 }
 

@@ -225,7 +225,7 @@ export class Applier<O> {
    */
   async #save(slot: Slot, value: Bytes): Promise<void> {
     const { store, epochs } = this.#options
-    const marks = slot === 0 ? [] : [{ op: 'decidedThrough', ...epochs.chain.place(slot) } as const]
+    const marks = slot === 0 ? [] : [{ op: 'decidedThrough', ...epochs.chain.locate(slot) } as const]
     await store.write([/* @fault saved-slots-left-unmarked */ ...marks, { op: 'meta', epoch: 0, key: stateKey, value }])
     this.#savedSlot = Math.max(this.#savedSlot, slot)
   }

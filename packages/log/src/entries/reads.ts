@@ -18,7 +18,7 @@ interface BarrierResult {
 
 interface Read {
   readonly signal: AbortSignal | undefined
-  readonly resolve: (place: BarrierResult) => void
+  readonly resolve: (barrier: BarrierResult) => void
   readonly reject: (error: Error) => void
 }
 
@@ -50,10 +50,10 @@ export class Reads {
       const why = refusal()
       if (why !== undefined) throw new LogError('unavailable', why)
       // @fault stale-read
-      const place = await this.#nextBarrier(signal)
+      const barrier = await this.#nextBarrier(signal)
       // @fault read-does-not-wait
-      while (!this.#isVoid(place) && state.slot < place.slot) await this.#waitFor(place.slot, signal)
-      if (!this.#isVoid(place)) return place.slot
+      while (!this.#isVoid(barrier) && state.slot < barrier.slot) await this.#waitFor(barrier.slot, signal)
+      if (!this.#isVoid(barrier)) return barrier.slot
     }
   }
 
@@ -128,9 +128,9 @@ export class Reads {
     this.#counters.barriers++
     let failed = false
     try {
-      const place = await this.#barrier()
+      const barrier = await this.#barrier()
       // @fault read-joins-an-older-barrier
-      for (const read of reads) read.resolve(place)
+      for (const read of reads) read.resolve(barrier)
     } catch (error) {
       failed = true
       const why = refusal()

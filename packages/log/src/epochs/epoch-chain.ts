@@ -178,7 +178,7 @@ export class EpochChain {
     return at < 0 || next?.taken !== undefined ? undefined : (next?.base ?? Infinity)
   }
 
-  place(slot: Slot): { readonly epoch: Epoch; readonly index: Index } {
+  locate(slot: Slot): { readonly epoch: Epoch; readonly index: Index } {
     const { base, configuration } = this.#records.findLast((each) => each.base < slot) ?? this.first
     return { epoch: configuration.epoch, index: slot - base }
   }

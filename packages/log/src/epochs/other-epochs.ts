@@ -211,8 +211,12 @@ export class OtherEpochs {
     if (epoch === current && !isOther && this.#onOtherBranch.delete(from)) this.#options.onSplit()
     // Ask the sender for the seal in return, but first give it time to process this answer.
     if (isOther || next?.taken !== undefined) scheduler.at(scheduler.now() + sealMs, () => this.#ask(from))
-    const place = { isOnOtherBranch: isOther || this.#onOtherBranch.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
-    return isOther || next === undefined ? place : { ...place, seal: { current, next } }
+    const standing = {
+      isOnOtherBranch: isOther || this.#onOtherBranch.has(from),
+      isAvailable: part().isAvailable,
+      forced: chain.lastForced,
+    }
+    return isOther || next === undefined ? standing : { ...standing, seal: { current, next } }
   }
 
   /**

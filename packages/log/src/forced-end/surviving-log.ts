@@ -75,9 +75,9 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   const slots: SurvivingLog['slots'][number][] = []
   const hashes = new Map([[own.applied, own.hash]])
   let size = 0
-  for (const place of [...held, /* @fault forced-end-takes-what-is-known-to-be-decided */ ...chosen]) {
+  for (const location of [...held, /* @fault forced-end-takes-what-is-known-to-be-decided */ ...chosen]) {
     const slot = own.applied + slots.length + 1
-    const found = place && (await pages.read(place))
+    const found = location && (await pages.read(location))
     // Replace a seal with a no-op if no survivor has applied it. Even if that seal was chosen, the forced end writes
     // its own seal, which takes precedence.
     const entry = found === undefined || (isSeal(found.entry) && slot > applied) ? noopEntry : found.entry

@@ -43,13 +43,13 @@ export class MemoryPieces {
 
   /** Returns the kept parts of the piece that contains a slot. Returns undefined if the piece was not reclaimed. */
   reclaimed(index: Index): ReadonlyMap<Index, KeptParts> | undefined {
-    return this.#pieces[this.#placeOf(index)]?.kept
+    return this.#pieces[this.#numberOf(index)]?.kept
   }
 
   /** Returns the first index in the range `from` to `to` that lies in a reclaimed piece. */
   nextReclaimed(from: Index, to: Index): Index | undefined {
     if (from > to) return undefined
-    for (let at = this.#placeOf(from); at < this.#pieces.length; at++) {
+    for (let at = this.#numberOf(from); at < this.#pieces.length; at++) {
       const piece = this.#pieces[at]!
       if (piece.from > to) return undefined
       if (piece.kept !== undefined) return Math.max(from, piece.from)
@@ -58,7 +58,7 @@ export class MemoryPieces {
   }
 
   /** Returns the array index of the piece that contains a slot. The first piece begins with slot 1. */
-  #placeOf(index: Index): number {
+  #numberOf(index: Index): number {
     return Math.max(0, firstWhere(0, this.#pieces.length, (at) => this.#pieces[at]!.from > index) - 1)
   }
 

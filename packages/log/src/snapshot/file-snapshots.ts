@@ -46,10 +46,10 @@ export function fileSnapshots(options: FileSnapshotsOptions): MachineSnapshots {
         await handle.close()
         await rm(copied, { force: true })
       }
-      const page = (place: number): Promise<Bytes> => readPage(handle, place, pageBytes)
+      const page = (pageNumber: number): Promise<Bytes> => readPage(handle, pageNumber, pageBytes)
       try {
         const { size } = await handle.stat()
-        for (let place = 0; place * pageBytes < size; place++) await onPage(await page(place))
+        for (let pageNumber = 0; pageNumber * pageBytes < size; pageNumber++) await onPage(await page(pageNumber))
       } catch (error) {
         await release()
         throw error
@@ -107,17 +107,17 @@ async function restoreFile(
   }
 }
 
-async function readPage(handle: FileHandle, place: number, pageBytes: number): Promise<Bytes> {
+async function readPage(handle: FileHandle, pageNumber: number, pageBytes: number): Promise<Bytes> {
   const page = new Uint8Array(pageBytes)
   let length = 0
   // A read may return fewer bytes than the file has, for example if it runs into a bad sector. Only a read that returns
   // nothing marks the end of the file.
   while (length < pageBytes) {
-    const { bytesRead } = await handle.read(page, length, pageBytes - length, place * pageBytes + length)
+    const { bytesRead } = await handle.read(page, length, pageBytes - length, pageNumber * pageBytes + length)
     if (bytesRead === 0) break
     length += bytesRead
   }
-  if (length === 0) throw new RangeError(`the snapshot file has no page ${place}`)
+  if (length === 0) throw new RangeError(`the snapshot file has no page ${pageNumber}`)
   return page.subarray(0, length)
 }
 

@@ -207,14 +207,19 @@ class Installation {
     // the logs differ, even if the peer has kept nothing of the seal's slot.
     const sealSlot = chain && own?.endOf(chain.current.configuration.epoch)
     if (sealSlot !== undefined && sealSlot <= slot) throw differenceAt(sealSlot)
-    for (const [place, digest] of [...logPages.entries()].toReversed()) {
+    for (const [pageNumber, digest] of [...logPages.entries()].toReversed()) {
       const { base = 0 } = chain?.of(digest.epoch) ?? {}
       const { decidedThrough, reclaimedThrough = 0 } = this.#epoch(digest.epoch)
       const [from, to] = [Math.max(digest.from, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
       const compared = `${bytesToHex(digest.sha256)} ${to}`
       if (from > to || this.#compared.has(compared)) continue
       signal?.throwIfAborted()
-      const { firstMatch, firstDifference } = await comparePage(store, decoded(await peer.page('log', place, digest), digest), from, to)
+      const { firstMatch, firstDifference } = await comparePage(
+        store,
+        decoded(await peer.page('log', pageNumber, digest), digest),
+        from,
+        to,
+      )
       if (firstDifference !== undefined) throw differenceAt(base + firstDifference)
       if (firstMatch !== undefined && base + firstMatch <= savedSlot) return
       this.#compared.add(compared)
@@ -222,14 +227,16 @@ class Installation {
   }
 
   async #installLog(peer: PeerSnapshot, manifest: Manifest): Promise<void> {
-    const wanted = manifest.logPages.flatMap((digest, place) =>
-      digest.to > this.#epoch(digest.epoch).decidedThrough ? [{ digest, place }] : [],
+    const wanted = manifest.logPages.flatMap((digest, pageNumber) =>
+      digest.to > this.#epoch(digest.epoch).decidedThrough ? [{ digest, pageNumber }] : [],
     )
-    for await (const [{ digest, place }, bytes] of withPrefetch(wanted, ({ place, digest }) => peer.page('log', place, digest))) {
+    for await (const [{ digest, pageNumber }, bytes] of withPrefetch(wanted, ({ pageNumber, digest }) =>
+      peer.page('log', pageNumber, digest),
+    )) {
       this.#options.signal?.throwIfAborted()
       await this.#installLogPage(decoded(bytes, digest))
       this.#logPages++
-      this.#report(manifest, place + 1)
+      this.#report(manifest, pageNumber + 1)
     }
   }
 
@@ -256,12 +263,14 @@ class Installation {
     const { machinePages, header, logPages } = manifest
     const restoration = await this.#options.machine.restore(peer.name, header, machinePages)
     try {
-      const wanted = machinePages.map((digest, place) => ({ digest, place })).slice(restoration.pages)
-      for await (const [{ place }, bytes] of withPrefetch(wanted, ({ place, digest }) => peer.page('machine', place, digest))) {
+      const wanted = machinePages.map((digest, pageNumber) => ({ digest, pageNumber })).slice(restoration.pages)
+      for await (const [{ pageNumber }, bytes] of withPrefetch(wanted, ({ pageNumber, digest }) =>
+        peer.page('machine', pageNumber, digest),
+      )) {
         this.#options.signal?.throwIfAborted()
         await restoration.add(bytes)
-        this.#machinePagesHigh = Math.max(this.#machinePagesHigh, place + 1)
-        this.#report(manifest, logPages.length + place + 1)
+        this.#machinePagesHigh = Math.max(this.#machinePagesHigh, pageNumber + 1)
+        this.#report(manifest, logPages.length + pageNumber + 1)
       }
       await restoration.finish()
     } finally {

@@ -79,10 +79,10 @@ export class LogPageHashes {
 function* split(page: LogPage): Iterable<LogPage> {
   if (page.kind === 'reclaimed') return yield page
   let [begin, bytes] = [0, 0]
-  for (const [place, { index, entry }] of page.slots.entries()) {
+  for (const [at, { index, entry }] of page.slots.entries()) {
     bytes += entry.length
     if (bytes < pageBytes && index < page.to) continue
-    yield { ...page, from: page.from + begin, to: index, slots: page.slots.slice(begin, place + 1) }
-    ;[begin, bytes] = [place + 1, 0]
+    yield { ...page, from: page.from + begin, to: index, slots: page.slots.slice(begin, at + 1) }
+    ;[begin, bytes] = [at + 1, 0]
   }
 }

@@ -16,12 +16,12 @@ export type LogPage =
   | (PageRange & { readonly kind: 'whole'; readonly slots: readonly StoredSlot[] })
   | (PageRange & { readonly kind: 'reclaimed'; readonly entries: readonly KeptEntry[] })
 
-const place = { epoch: u53, from: u53, to: u53 }
+const rangeFields = { epoch: u53, from: u53, to: u53 }
 const part = record<KeptEntry['parts'][number]>({ offset: u53, bytes })
 export const slotsShape = list(record<StoredSlot>({ index: u53, header: bytes, entry: bytes }), 16)
 const pages = messages<LogPage>('log page', {
-  whole: { ...place, slots: slotsShape },
-  reclaimed: { ...place, entries: list(record<KeptEntry>({ index: u53, parts: list(part, 12) }), 12) },
+  whole: { ...rangeFields, slots: slotsShape },
+  reclaimed: { ...rangeFields, entries: list(record<KeptEntry>({ index: u53, parts: list(part, 12) }), 12) },
 })
 
 export function encodeLogPage(page: LogPage): Bytes {

@@ -30,7 +30,7 @@ export interface MachineSnapshot {
    */
   readonly header: Bytes
   /** Returns the page with this number, counted from 0. */
-  page(place: number): Promise<Bytes>
+  page(pageNumber: number): Promise<Bytes>
   /** Deletes the pages. Idempotent. If the process ends without this call, the machine must delete them later. */
   release(): Promise<void>
 }

@@ -116,8 +116,8 @@ function checkCoverage({ epochs, logPages, meta }: Manifest): void {
   const chain = meta.get(chainKey)
   if (chain !== undefined) EpochChain.decode(chain)
   let at = 0
-  for (const [place, { epoch, through }] of epochs.entries()) {
-    if (epoch <= (epochs[place - 1]?.epoch ?? 0)) throw new MalformedError(`epoch ${epoch} at place ${place}`)
+  for (const [nth, { epoch, through }] of epochs.entries()) {
+    if (epoch <= (epochs[nth - 1]?.epoch ?? 0)) throw new MalformedError(`epoch ${epoch} is out of order`)
     let next = 1
     for (; next <= through; at++) {
       const page = logPages[at]

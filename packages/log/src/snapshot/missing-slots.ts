@@ -50,7 +50,7 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     const isStuck = applied === last && decided > applied
     last = applied
     if (!isStuck) return checkMs
-    const { epoch, index } = chain().place(applied + 1)
+    const { epoch, index } = chain().locate(applied + 1)
     const epochHash = chain().of(epoch)!.hash
     const askedAt = scheduler.now()
     const answers = await Promise.all(

@@ -44,9 +44,9 @@ export class PeerSnapshot {
     if (size > manifestBytesMax)
       throw new SnapshotError('damaged', `a peer offered a manifest of ${size} bytes, but at most ${manifestBytesMax} are accepted`)
     const parts: Bytes[] = []
-    for (let place = 0; place * manifestPartBytes < size; place++) {
-      const bytes = await this.#part({ kind: 'manifest', name, place })
-      if (bytes.length !== Math.min(manifestPartBytes, size - place * manifestPartBytes)) throw wrong('manifest', place)
+    for (let pageNumber = 0; pageNumber * manifestPartBytes < size; pageNumber++) {
+      const bytes = await this.#part({ kind: 'manifest', name, pageNumber })
+      if (bytes.length !== Math.min(manifestPartBytes, size - pageNumber * manifestPartBytes)) throw wrong('manifest', pageNumber)
       parts.push(bytes)
     }
     const encoded = Buffer.concat(parts)
@@ -58,9 +58,9 @@ export class PeerSnapshot {
   }
 
   /** Fetches one page of the snapshot. Rejects with a SnapshotError, for example if the page has the wrong hash. */
-  async page(kind: SnapshotPart, place: number, digest: PageDigest): Promise<Bytes> {
-    const bytes = await this.#part({ kind, name: this.name, place })
-    if (bytes.length !== digest.size || /* @fault snapshot-page-unchecked */ !hasHash(bytes, digest)) throw wrong(kind, place)
+  async page(kind: SnapshotPart, pageNumber: number, digest: PageDigest): Promise<Bytes> {
+    const bytes = await this.#part({ kind, name: this.name, pageNumber })
+    if (bytes.length !== digest.size || /* @fault snapshot-page-unchecked */ !hasHash(bytes, digest)) throw wrong(kind, pageNumber)
     return bytes
   }
 
@@ -110,10 +110,10 @@ function decoded<T>(decode: (bytes: Bytes) => T, bytes: Bytes): T {
   }
 }
 
-function wrong(kind: SnapshotPart, place: number): SnapshotError {
+function wrong(kind: SnapshotPart, pageNumber: number): SnapshotError {
   return new SnapshotError(
     'damaged',
-    `part ${place} of the ${kind} of a snapshot does not match the hash or the length in the peer's manifest`,
+    `part ${pageNumber} of the ${kind} of a snapshot does not match the hash or the length in the peer's manifest`,
   )
 }
 

@@ -16,7 +16,7 @@ interface PartRequest<Part extends SnapshotPart> {
   readonly kind: Part
   /** The name of the snapshot. */
   readonly name: string
-  readonly place: number
+  readonly pageNumber: number
 }
 
 export type SnapshotRequest =
@@ -42,7 +42,7 @@ export type SnapshotReply =
   | { readonly kind: 'part'; readonly bytes: Bytes }
 
 const name = hex(32)
-const part = { name, place: u32 }
+const part = { name, pageNumber: u32 }
 /** A reason that is too long is shortened. */
 const why: Shape<string> = {
   write: (writer, reason) => writer.string(reason.slice(0, reasonBytesMax / 4).toWellFormed()),
@@ -80,8 +80,8 @@ export function decodeRequest(bytes: Bytes): SnapshotRequest {
 }
 
 /** Returns the reply to a request for a part of this encoded manifest. */
-export function manifestPart(manifest: Bytes, place: number): SnapshotReply {
-  return { kind: 'part', bytes: manifest.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }
+export function manifestPart(manifest: Bytes, pageNumber: number): SnapshotReply {
+  return { kind: 'part', bytes: manifest.subarray(pageNumber * manifestPartBytes, (pageNumber + 1) * manifestPartBytes) }
 }
 
 const beginningRequests = [encodeRequest({ kind: 'latest' }), encodeRequest({ kind: 'fresh' })]

@@ -178,13 +178,13 @@ export class SnapshotSource {
       if (scheduler.now() - this.#installedAt > this.#options.idleMsMax) await this.#release()
       return { kind: 'gone' }
     }
-    const { kind, place } = request
-    if (kind === 'manifest') return manifestPart(taken.encoded, place)
+    const { kind, pageNumber } = request
+    if (kind === 'manifest') return manifestPart(taken.encoded, pageNumber)
     // Only page requests keep the snapshot alive. A node that finds the snapshot too old keeps asking for the latest
     // snapshot, but requests no pages. So the old snapshot expires, and a new one can be taken.
     this.#keep(taken)
     if (!isBackup) this.#installedAt = scheduler.now()
-    const bytes = kind === 'machine' ? await this.#machinePage(taken, place) : await this.#logPage(taken, place)
+    const bytes = kind === 'machine' ? await this.#machinePage(taken, pageNumber) : await this.#logPage(taken, pageNumber)
     if (bytes === undefined) return { kind: 'gone' }
     this.#counters.snapshot_pages_sent++
     this.#counters.snapshot_bytes_sent += bytes.length
@@ -223,9 +223,9 @@ export class SnapshotSource {
    * Reads a page of the state machine's copy. Drops the snapshot if the page cannot be read, for example because the
    * machine's database has crashed and lost the pages.
    */
-  async #machinePage({ machine }: HeldSnapshot, place: number): Promise<Bytes> {
+  async #machinePage({ machine }: HeldSnapshot, pageNumber: number): Promise<Bytes> {
     try {
-      return await machine.page(place)
+      return await machine.page(pageNumber)
     } catch (error) {
       if (this.#taken?.machine === machine) await this.#release()
       throw error
@@ -236,8 +236,8 @@ export class SnapshotSource {
    * Reads a page of the log. If its hash no longer matches the manifest, the snapshot is useless: this method then
    * drops the snapshot and returns undefined.
    */
-  async #logPage({ machine, manifest }: HeldSnapshot, place: number): Promise<Bytes | undefined> {
-    const digest = manifest.logPages[place]
+  async #logPage({ machine, manifest }: HeldSnapshot, pageNumber: number): Promise<Bytes | undefined> {
+    const digest = manifest.logPages[pageNumber]
     if (digest === undefined) return undefined
     const page = await readLogPage(this.#options.store, digest)
     const bytes = page && encodeLogPage(page)

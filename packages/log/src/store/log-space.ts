@@ -35,7 +35,7 @@ export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => 
         return Promise.reject(
           new RangeError(`slots up to ${piece.to} cannot be reclaimed: the next start needs the slots after ${through}`),
         )
-      const { epoch, index } = chain().place(piece.from)
+      const { epoch, index } = chain().locate(piece.from)
       const base = piece.from - index
       return store.reclaim(epoch, { ...piece, from: index, to: piece.to - base }, toIndexes(keep, base))
     },

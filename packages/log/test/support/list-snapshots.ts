@@ -18,7 +18,7 @@ export function listSnapshots(disk: ListDisk): MachineSnapshots {
       return {
         slot,
         header: encode(slot),
-        page: async (place) => pages[place] ?? Promise.reject(new Error(`no page ${place}`)),
+        page: async (pageNumber) => pages[pageNumber] ?? Promise.reject(new Error(`no page ${pageNumber}`)),
         release: async () => {
           pages = []
         },

@@ -33,18 +33,18 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
   const violations: Violation[] = []
   for (const operation of operations) {
     const { identity, writes, outcome, mayFollowRefusal } = operation
-    const places = writes.map((_, write) => witness.placeOf(`${identity}/${write}`))
-    const first = places[0] ?? -1
-    const isThere = places.some((place) => place >= 0)
-    if (isThere && (first < 0 || places.some((place, write) => place !== first + write)))
-      violations.push({ kind: 'torn', message: `append ${identity} of ${writes.length} writes is at places ${places.join(' ')}` })
+    const appendIndexes = writes.map((_, write) => witness.appendIndexOf(`${identity}/${write}`))
+    const first = appendIndexes[0] ?? -1
+    const isThere = appendIndexes.some((appendIndex) => appendIndex >= 0)
+    if (isThere && (first < 0 || appendIndexes.some((appendIndex, write) => appendIndex !== first + write)))
+      violations.push({ kind: 'torn', message: `append ${identity} of ${writes.length} writes has the indexes ${appendIndexes.join(' ')}` })
     if (outcome.kind === 'refused' && isThere && !mayFollowRefusal)
       violations.push({ kind: 'verdict', message: `append ${identity} was refused, but is in the log` })
     const written = witness.appends[first]
     const why = written && reasonToRefuse(operation, witness.events, written.position - written.count)
     if (why !== undefined) violations.push({ kind: 'verdict', message: `append ${identity} is in the log, although ${why}` })
     if (outcome.kind !== 'appended') continue
-    const last = witness.appends[places.at(-1) ?? -1]
+    const last = witness.appends[appendIndexes.at(-1) ?? -1]
     if (last === undefined)
       violations.push({ kind: 'lost', message: `append ${identity} was acknowledged at ${outcome.position}, but is not in the log` })
     else if (last.position !== outcome.position)

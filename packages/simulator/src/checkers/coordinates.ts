@@ -12,8 +12,8 @@ export interface Interval {
   readonly high: number
 }
 
-export function coordinateOfAppend(place: number): number {
-  return 2 * place + 1
+export function coordinateOfAppend(appendIndex: number): number {
+  return 2 * appendIndex + 1
 }
 
 /**
@@ -55,20 +55,20 @@ function ofRevision(stream: string, revision: StreamRead['revision'], witness: W
 
 function fromPosition(position: number, witness: Witness): number {
   if (position <= 0) return 0
-  return position > witness.events.length ? Infinity : 2 * witness.placeAt(position) + 2
+  return position > witness.events.length ? Infinity : 2 * witness.appendIndexAt(position) + 2
 }
 
 function untilPosition(position: number, witness: Witness): number {
-  return position > witness.events.length ? Infinity : coordinateOfAppend(witness.placeAt(Math.max(1, position)))
+  return position > witness.events.length ? Infinity : coordinateOfAppend(witness.appendIndexAt(Math.max(1, position)))
 }
 
 function fromRevision(stream: string, revision: number, witness: Witness): number {
   if (revision < 0) return 0
-  const place = witness.placeOfRevision(stream, revision)
-  return place === undefined ? Infinity : 2 * place + 2
+  const appendIndex = witness.appendIndexOfRevision(stream, revision)
+  return appendIndex === undefined ? Infinity : 2 * appendIndex + 2
 }
 
 function untilRevision(stream: string, revision: number, witness: Witness): number {
-  const place = witness.placeOfRevision(stream, revision)
-  return place === undefined ? Infinity : coordinateOfAppend(place)
+  const appendIndex = witness.appendIndexOfRevision(stream, revision)
+  return appendIndex === undefined ? Infinity : coordinateOfAppend(appendIndex)
 }

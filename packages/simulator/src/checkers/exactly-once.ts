@@ -14,8 +14,8 @@ export function checkExactlyOnce(history: readonly HistoryOperation[], witness: 
     if (operation.kind !== 'append') continue
     const { identity, outcome } = operation
     asked.add(identity)
-    const place = witness.placeOf(identity)
-    const append = witness.appends[place]
+    const appendIndex = witness.appendIndexOf(identity)
+    const append = witness.appends[appendIndex]
     if (append !== undefined && (append.count !== operation.count || append.stream !== operation.stream))
       violations.push({
         kind: 'torn',

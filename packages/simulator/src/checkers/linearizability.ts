@@ -57,7 +57,7 @@ class Sweep {
   }
 
   run(): Violation[] {
-    this.#place()
+    this.#assignCoordinates()
     let bound = 0
     let boundBy = -1
     for (const moment of this.#moments()) {
@@ -74,7 +74,7 @@ class Sweep {
     return this.#violations
   }
 
-  #place(): void {
+  #assignCoordinates(): void {
     this.#history.forEach((operation, at) => {
       const placed = this.#placed(operation)
       this.#rules.push(placed?.rule)
@@ -83,9 +83,9 @@ class Sweep {
       this.#highs[at] = placed.high
     })
     let latest = -Infinity
-    this.#calledBy.forEach((called, place) => {
+    this.#calledBy.forEach((called, appendIndex) => {
       latest = Math.max(latest, called)
-      this.#calledBy[place] = latest
+      this.#calledBy[appendIndex] = latest
     })
   }
 
@@ -93,20 +93,20 @@ class Sweep {
     if (operation.kind !== 'append') {
       return { ...intervalOf(operation, this.#witness), rule: operation.consistency === 'local' ? 'local' : 'answered' }
     }
-    const place = this.#witness.placeOf(operation.identity)
-    if (place >= 0) this.#calledBy[place] = operation.call
+    const appendIndex = this.#witness.appendIndexOf(operation.identity)
+    if (appendIndex >= 0) this.#calledBy[appendIndex] = operation.call
     const { outcome } = operation
     if (outcome.kind === 'rejected') {
       // A refused append is normally checked like a read. But if the append is in the log, another of its attempts took
       // effect, so treat it as an append that got no answer.
-      if (place >= 0) return { low: coordinateOfAppend(place), high: coordinateOfAppend(place) + 1, rule: 'unanswered' }
+      if (appendIndex >= 0) return { low: coordinateOfAppend(appendIndex), high: coordinateOfAppend(appendIndex) + 1, rule: 'unanswered' }
       return { ...whileRevisionIs(operation.stream, outcome.actual, this.#witness), rule: 'answered' }
     }
     // Skip an append that is not in the log. If it was lost, `exactly-once.ts` reports that.
-    if (place < 0) return undefined
+    if (appendIndex < 0) return undefined
     return {
-      low: coordinateOfAppend(place),
-      high: coordinateOfAppend(place) + 1,
+      low: coordinateOfAppend(appendIndex),
+      high: coordinateOfAppend(appendIndex) + 1,
       rule: outcome.kind === 'unknown' ? 'unanswered' : 'answered',
     }
   }
@@ -141,19 +141,22 @@ class Sweep {
     const isAppend = operation?.kind === 'append' && high === low + 1 && (low & 1) === 1
     const fits = isAppend ? low > bound : Math.max(low, bound) < high
     if (!fits)
-      this.#addViolation(at, `is at place ${text({ low, high })}, but place ${bound} had been seen before by ${this.#named(boundBy)}`)
+      this.#addViolation(
+        at,
+        `is at coordinate ${text({ low, high })}, but coordinate ${bound} had been seen before by ${this.#named(boundBy)}`,
+      )
     this.#lows[at] = Math.max(low, isAppend ? low : bound)
   }
 
   /** Checks that every append ordered before the operation was called before the operation returned. */
   #onReturn(at: number): void {
     const low = this.#lows[at] ?? 0
-    const place = Math.min(Math.ceil(low / 2), this.#calledBy.length) - 1
+    const appendIndex = Math.min(Math.ceil(low / 2), this.#calledBy.length) - 1
     const returned = this.#history[at]?.returned ?? 0
-    if (place < 0 || (this.#calledBy[place] ?? 0) <= returned) return
+    if (appendIndex < 0 || (this.#calledBy[appendIndex] ?? 0) <= returned) return
     this.#addViolation(
       at,
-      `returned at ${returned}, but saw append ${this.#witness.appends[place]?.identity}, or one before it, which was called later`,
+      `returned at ${returned}, but saw append ${this.#witness.appends[appendIndex]?.identity}, or one before it, which was called later`,
     )
   }
 

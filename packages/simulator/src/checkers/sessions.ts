@@ -45,6 +45,6 @@ function intervalIn(operation: HistoryOperation, witness: Witness): Interval | u
   if (outcome.kind === 'unknown') return undefined
   if (outcome.kind === 'rejected')
     return operation.mayFollowRefusal === true ? undefined : { low: whileRevisionIs(stream, outcome.actual, witness).low, high: Infinity }
-  const place = witness.placeOf(identity)
-  return place < 0 ? undefined : { low: coordinateOfAppend(place), high: Infinity }
+  const appendIndex = witness.appendIndexOf(identity)
+  return appendIndex < 0 ? undefined : { low: coordinateOfAppend(appendIndex), high: Infinity }
 }

@@ -21,7 +21,7 @@ export class Witness {
   readonly appends: readonly WitnessAppend[]
   /** Errors in the log itself: duplicated or torn appends, and gaps in revisions. */
   readonly violations: readonly Violation[]
-  readonly #places = new Map<string, number>()
+  readonly #appendIndexes = new Map<string, number>()
   /** For each event, the index in `appends` of the append that wrote it. Looked up by position - 1. */
   readonly #byPosition: Uint32Array
   /** For each event, the index in `appends` of the append that wrote it. Looked up by stream and revision. */
@@ -45,11 +45,11 @@ export class Witness {
       const last = events[end - 1]
       if (last === undefined) break
       const isFirstAfterDelete = events[at]?.isFirstAfterDelete === true
-      const place = appends.length
-      if (this.#places.has(last.identity)) {
-        const message = `append ${last.identity} is at position ${at + 1}, and also before that, at ${appends[this.#places.get(last.identity) ?? 0]?.position}`
+      const appendIndex = appends.length
+      if (this.#appendIndexes.has(last.identity)) {
+        const message = `append ${last.identity} is at position ${at + 1}, and also before that, at ${appends[this.#appendIndexes.get(last.identity) ?? 0]?.position}`
         violations.push({ kind: 'duplicated', message })
-      } else this.#places.set(last.identity, place)
+      } else this.#appendIndexes.set(last.identity, appendIndex)
       appends.push({
         identity: last.identity,
         stream: last.stream,
@@ -58,8 +58,8 @@ export class Witness {
         position: end,
         isFirstAfterDelete,
       })
-      this.#byPosition.fill(place, at, end)
-      this.#addRevisions(at, end, place, violations)
+      this.#byPosition.fill(appendIndex, at, end)
+      this.#addRevisions(at, end, appendIndex, violations)
       at = end
     }
     this.appends = appends
@@ -67,12 +67,12 @@ export class Witness {
   }
 
   /** Returns the index of an append in `appends`, or -1 if the append is not in the log. */
-  placeOf(identity: string): number {
-    return this.#places.get(identity) ?? -1
+  appendIndexOf(identity: string): number {
+    return this.#appendIndexes.get(identity) ?? -1
   }
 
   /** Returns the index in `appends` of the append that wrote the event at this position. */
-  placeAt(position: number): number {
+  appendIndexAt(position: number): number {
     return this.#byPosition[position - 1] ?? -1
   }
 
@@ -80,7 +80,7 @@ export class Witness {
    * Returns the index in `appends` of the append that wrote this revision. Undefined if the stream has no such
    * revision.
    */
-  placeOfRevision(stream: string, revision: number): number | undefined {
+  appendIndexOfRevision(stream: string, revision: number): number | undefined {
     return this.#byStream.get(stream)?.[revision]
   }
 
@@ -127,18 +127,18 @@ export class Witness {
     return Math.max(end, from + 1)
   }
 
-  #addRevisions(from: number, end: number, place: number, violations: Violation[]): void {
+  #addRevisions(from: number, end: number, appendIndex: number, violations: Violation[]): void {
     for (let at = from; at < end; at++) {
       const event = this.events[at]
       if (event === undefined) continue
-      let places = this.#byStream.get(event.stream)
-      if (places === undefined) this.#byStream.set(event.stream, (places = []))
-      if (event.revision !== places.length)
+      let appendIndexes = this.#byStream.get(event.stream)
+      if (appendIndexes === undefined) this.#byStream.set(event.stream, (appendIndexes = []))
+      if (event.revision !== appendIndexes.length)
         violations.push({
           kind: 'misplaced',
-          message: `position ${at + 1} is revision ${event.revision} of ${event.stream}, which had ${places.length} events`,
+          message: `position ${at + 1} is revision ${event.revision} of ${event.stream}, which had ${appendIndexes.length} events`,
         })
-      places.push(place)
+      appendIndexes.push(appendIndex)
     }
   }
 }

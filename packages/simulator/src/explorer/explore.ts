@@ -231,12 +231,12 @@ class Search {
     const id = this.#members[node]!
     const known = this.#nodes.at(number)
     const inputs: number[] = []
-    for (const place of numbersOf(view)) {
-      const item = this.#sent.item(place)
+    for (const itemNumber of numbersOf(view)) {
+      const item = this.#sent.item(itemNumber)
       if (item.kind === 'decided') {
-        if (!known.knows(item.index)) inputs.push(this.#nodes.input({ ...item, kind: 'learn' }, `learn ${place}`))
+        if (!known.knows(item.index)) inputs.push(this.#nodes.input({ ...item, kind: 'learn' }, `learn ${itemNumber}`))
       } else if (item.kind === 'sent' && item.to === id)
-        inputs.push(this.#nodes.input({ kind: 'message', from: item.from, message: item.message }, `${place}`))
+        inputs.push(this.#nodes.input({ kind: 'message', from: item.from, message: item.message }, `${itemNumber}`))
     }
     const add = (kind: 'wait' | 'sync' | 'restart'): unknown => inputs.push(this.#nodes.input({ kind }, kind))
     const value = ((node + known.boot - 1 + known.offers) % Math.max(values, 1)) + 1

@@ -105,9 +105,9 @@ export class Refinement {
     if (this.#values.size === 2) swaps.push((value) => 3 - value)
     const orders = permutationsOf(this.#members.map((_, at) => at))
     for (const { states, starts } of this.#distinct.values()) {
-      for (const places of subsets(this.#bounds.ballots, starts.length)) {
+      for (const subset of subsets(this.#bounds.ballots, starts.length)) {
         for (const swap of swaps) {
-          const named = this.#model.relabel(states[0]!, (ballot) => places[ballot - 1]!, swap)
+          const named = this.#model.relabel(states[0]!, (ballot) => subset[ballot - 1]!, swap)
           for (const order of orders) covered.add(this.#model.key(this.#model.rename(named, order)))
         }
       }
@@ -207,5 +207,5 @@ export function permutationsOf(items: readonly number[]): number[][] {
 function subsets(count: number, chosen: number): number[][] {
   if (chosen === 0) return [[]]
   if (chosen > count) return []
-  return [...subsets(count - 1, chosen), ...subsets(count - 1, chosen - 1).map((places) => [...places, count])]
+  return [...subsets(count - 1, chosen), ...subsets(count - 1, chosen - 1).map((subset) => [...subset, count])]
 }

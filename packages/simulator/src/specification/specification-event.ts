@@ -161,9 +161,9 @@ function readPromise(value: Bytes, members: readonly NodeId[]): Ballot {
   const reader = new ByteReader(value)
   const round = reader.u53()
   if (round === 0) throw new Error('a promise without a ballot was stored')
-  const place = reader.u16()
-  const node = members[place]
-  if (node === undefined) throw new Error(`a promise to member ${place} of ${members.length} was stored`)
+  const member = reader.u16()
+  const node = members[member]
+  if (node === undefined) throw new Error(`a promise to member ${member} of ${members.length} was stored`)
   const ballot = { round, node, boot: reader.u53() }
   reader.end()
   return ballot

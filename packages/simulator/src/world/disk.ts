@@ -207,7 +207,7 @@ export class Disk {
 
   /** True if the slot was reclaimed, at least in part. */
   wasReclaimed(slot: number): boolean {
-    const { epoch, index } = this.chain?.place(slot) ?? { epoch: 1, index: slot }
+    const { epoch, index } = this.chain?.locate(slot) ?? { epoch: 1, index: slot }
     return this.#reclaimed.has(`${epoch}/${index}`)
   }
 

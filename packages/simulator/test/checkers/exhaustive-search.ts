@@ -41,7 +41,7 @@ function step(operation: HistoryOperation, appended: number, witness: Witness): 
     witness.appends.slice(0, appended).findLast((append) => append.stream === stream)?.revision ?? -1
   if (operation.kind === 'append') {
     const { outcome, identity, stream, expected } = operation
-    if (outcome.kind === 'rejected' && witness.placeOf(identity) < 0) {
+    if (outcome.kind === 'rejected' && witness.appendIndexOf(identity) < 0) {
       return !isAsExpected(expected, outcome.actual) && revisionOf(stream) === outcome.actual ? appended : undefined
     }
     return witness.appends[appended]?.identity === identity ? appended + 1 : undefined
@@ -59,5 +59,5 @@ function step(operation: HistoryOperation, appended: number, witness: Witness): 
 
 function takesPart(operation: HistoryOperation, witness: Witness): boolean {
   if (operation.kind !== 'append') return operation.consistency === 'linearizable'
-  return witness.placeOf(operation.identity) >= 0 || operation.outcome.kind === 'rejected'
+  return witness.appendIndexOf(operation.identity) >= 0 || operation.outcome.kind === 'rejected'
 }

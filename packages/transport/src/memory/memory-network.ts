@@ -40,7 +40,7 @@ export interface MemoryNetwork {
 export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
   const scheduler = options.scheduler ?? systemScheduler
   const faults = options.faults ?? new Faults({ seed: options.seed ?? 1 })
-  const places = new Map<string, MemoryTransport>()
+  const transports = new Map<string, MemoryTransport>()
   let onTheWay: QueuedFrame[] = []
 
   /**
@@ -56,7 +56,7 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
         delivered++
         queuedFrame.from.arrived(
           queuedFrame,
-          queuedFrame.addresses.flatMap((address) => places.get(address) ?? []),
+          queuedFrame.addresses.flatMap((address) => transports.get(address) ?? []),
         )
       }
     } finally {
@@ -72,7 +72,8 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
       throw new TransportError('invalid_options', 'the memory transport has no options: remove transport.options')
     const address = addresses.get(self)
     if (address === undefined) throw TransportError.noOwnAddress(self)
-    if (places.has(address)) throw new TransportError('address_in_use', `${address} is in use: close the other transport of ${self} first`)
+    if (transports.has(address))
+      throw new TransportError('address_in_use', `${address} is in use: close the other transport of ${self} first`)
     const transport = new MemoryTransport({
       self,
       addresses,
@@ -81,9 +82,9 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
       post(queuedFrame) {
         if (onTheWay.push(queuedFrame) === 1) scheduler.defer(deliver)
       },
-      leave: () => places.delete(address),
+      leave: () => transports.delete(address),
     })
-    places.set(address, transport)
+    transports.set(address, transport)
     const peers = new Set(addresses.keys())
     peers.delete(self)
     return faultyTransport(transport, { self, faults, peers, scheduler })

@@ -78,12 +78,12 @@ export class Cluster {
     const network = isIsolated ? await Network.create(ids) : undefined
     const draw = (): string => randomBytes(16).toString('hex')
     const cluster = draw()
-    const places = await Promise.all(ids.map(async (id) => ({ id, ...(await placeOf(id, network)) })))
+    const endpoints = await Promise.all(ids.map(async (id) => ({ id, ...(await endpointOf(id, network)) })))
     const peers = Object.fromEntries(
-      places.map(({ id, host, port, url }) => [id, { address: `${host}:${port}`, url, incarnation: draw() }]),
+      endpoints.map(({ id, host, port, url }) => [id, { address: `${host}:${port}`, url, incarnation: draw() }]),
     )
     const machines = await Promise.all(
-      places.map(async ({ id, host, url, operating }) => {
+      endpoints.map(async ({ id, host, url, operating }) => {
         const http = { host, port: Number(new URL(url).port) }
         const data = join(folder, id)
         return new Machine({
@@ -186,7 +186,7 @@ export class Cluster {
 const transport = { package: '@synod/transport-tcp', options: {} }
 const slotsBehindMax = 1_000
 
-interface Place {
+interface Endpoint {
   readonly host: string
   /** The port of the transport. */
   readonly port: number
@@ -199,7 +199,7 @@ interface Place {
  * Returns the address and ports of a machine. Machines that share the host's network all have the same address, so they
  * get different ports.
  */
-async function placeOf(id: string, network: Network | undefined): Promise<Place> {
+async function endpointOf(id: string, network: Network | undefined): Promise<Endpoint> {
   if (network !== undefined) {
     const host = network.hostOf(id)
     return { host, port: 7001, url: `http://${host}:2113`, operating: 2213 }

@@ -19,7 +19,7 @@ export const defaultName = 'access.json'
 const lockWaitMillisecondsMax = 10_000
 
 /** Where the access file is and which nodes need it, according to a node's config. */
-interface AccessFilePlace {
+interface AccessFileLocation {
   readonly path: string
   /** Whether the config refers to this access file. If it does not, `path` has the default file name. */
   readonly isUsed: boolean
@@ -28,7 +28,7 @@ interface AccessFilePlace {
 }
 
 /** @throws ConfigError */
-export function findAccessFile(configFile: string): AccessFilePlace {
+export function findAccessFile(configFile: string): AccessFileLocation {
   const { access, id, peers } = readClusterConfig(configFile)
   const others = Object.keys(peers).filter((peer) => peer !== id)
   const path = resolve(dirname(configFile), access ?? defaultName)

@@ -97,9 +97,9 @@ function withNewIds(text: string, cluster: string): string {
     return text // reading the config reports the error
   }
   const { id, peers = {}, ...rest } = file
-  const founders = Object.entries(peers).map(([peer, place]) => [
+  const founders = Object.entries(peers).map(([peer, addresses]) => [
     peer,
-    { ...place, incarnation: hash('sha256', `${cluster} ${peer}`).slice(0, 32) },
+    { ...addresses, incarnation: hash('sha256', `${cluster} ${peer}`).slice(0, 32) },
   ])
   return `${JSON.stringify({ id, ...rest, cluster, peers: Object.fromEntries(founders) }, undefined, 2)}\n`
 }

@@ -75,11 +75,11 @@ function wrongAddress(peer: ObservedNode, missing: readonly MissingLink[], site:
   const { id, url, checkup } = peer
   const address = checkup?.address ?? ''
   const reporters = missing.map(({ node }) => node.id)
-  const places = [...new Set(missing.flatMap(({ link }) => link.addresses))]
+  const knownAddresses = [...new Set(missing.flatMap(({ link }) => link.addresses))]
   return {
     name: 'wrongAddress',
     about: id,
-    what: `${listed(reporters)} ${reporters.length === 1 ? 'looks' : 'look'} for ${id} at ${listed(places)}, but it is not there.`,
+    what: `${listed(reporters)} ${reporters.length === 1 ? 'looks' : 'look'} for ${id} at ${listed(knownAddresses)}, but it is not there.`,
     meaning: `${id} listens at ${address}. It has moved, or its address is wrong in the config of ${listed(reporters)}.`,
     steps: [
       site.change(

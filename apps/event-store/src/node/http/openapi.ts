@@ -140,12 +140,12 @@ function documentOf(routes: readonly RouteOptions[]): string {
 
 function operationOf(schema: FastifySchema, toSchema: (shape: z.ZodType) => object): object {
   const { operationId, summary, params, querystring, requestHeaders, requestBody, answers = {}, refusals = [] } = schema
-  const parametersIn = (place: 'path' | 'query' | 'header', shape: unknown): object[] =>
+  const parametersIn = (location: 'path' | 'query' | 'header', shape: unknown): object[] =>
     Object.entries(shape instanceof z.ZodObject ? shape.shape : {}).map(([name, field]) => {
       const { description, ...fieldSchema } = toSchema(field as z.ZodType) as { readonly description?: string }
       // The values of a list are separated by commas.
       const isList = 'type' in fieldSchema && fieldSchema.type === 'array'
-      return { name, in: place, required: place === 'path', description, schema: fieldSchema, ...(isList && { explode: false }) }
+      return { name, in: location, required: location === 'path', description, schema: fieldSchema, ...(isList && { explode: false }) }
     })
   const answered = Object.entries(answers).map(([status, { description, json, type }]) => {
     const content =

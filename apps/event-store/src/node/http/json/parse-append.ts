@@ -120,9 +120,9 @@ function shaped<T>(shape: z.ZodType<T>, value: unknown): T {
  * undefined if the body is only a list of events.
  */
 function wrongEvent(write: number | undefined, event: number, field: string, what: string): HttpError {
-  const place = write === undefined ? '' : `write ${write}: `
+  const prefix = write === undefined ? '' : `write ${write}: `
   const details = { ...(write !== undefined && { write }), event, ...(field !== '' && { field }) }
-  return invalidArgument(`${place}event ${event}${field === '' ? '' : `: ${field}`} ${what}`, details)
+  return invalidArgument(`${prefix}event ${event}${field === '' ? '' : `: ${field}`} ${what}`, details)
 }
 
 /** Encodes the events as records. `bytes` is the JSON text that `events` was parsed from. */

@@ -4,7 +4,7 @@
  */
 import { useEffect, useMemo, useState } from 'preact/hooks'
 
-export interface Place {
+export interface Route {
   readonly path: readonly string[]
   readonly parameters: URLSearchParams
 }
@@ -12,7 +12,7 @@ export interface Place {
 /** The query parameters of a link. A list becomes a repeated parameter. Undefined and empty values are left out. */
 export type Parameters = Readonly<Record<string, string | bigint | readonly string[] | undefined>>
 
-export function parsePlace(fragment: string): Place {
+export function parseRoute(fragment: string): Route {
   const [path = '', query] = fragment.replace(/^#?\/?/, '').split(/\?(.*)/s)
   return {
     path: path
@@ -32,32 +32,32 @@ export function linkTo(path: readonly string[], parameters: Parameters = {}): st
 
 export function go(link: string): void {
   location.hash = link
-  announcePlace()
+  announceRoute()
 }
 
 /** Changes the address without a new entry in the browser's history. */
-export function replacePlace(link: string): void {
+export function replaceRoute(link: string): void {
   if (location.hash !== link) location.replace(link)
-  announcePlace()
+  announceRoute()
 }
 
 /**
  * Tells the views about the new address at once. The user may type more characters before the browser fires its own
  * `hashchange` event. A field that shows a part of the address would then lose those characters.
  */
-function announcePlace(): void {
+function announceRoute(): void {
   dispatchEvent(new HashChangeEvent('hashchange'))
 }
 
-/** Returns the `Place` that the page's URL names. The result stays the same object until the URL changes. */
-export function usePlace(): Place {
+/** Returns the `Route` that the page's URL names. The result stays the same object until the URL changes. */
+export function useRoute(): Route {
   const [fragment, setFragment] = useState(location.hash)
   useEffect(() => {
     const onChange = (): void => setFragment(location.hash)
     addEventListener('hashchange', onChange)
     return () => removeEventListener('hashchange', onChange)
   }, [])
-  return useMemo(() => parsePlace(fragment), [fragment])
+  return useMemo(() => parseRoute(fragment), [fragment])
 }
 
 /** Decodes a part of the URL. An invalid part is returned unchanged, because the user may have typed a stray `%`. */
