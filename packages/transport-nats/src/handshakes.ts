@@ -57,13 +57,13 @@ interface Accepted extends Pending {
 }
 
 export class Handshakes {
-  readonly #with: HandshakesOptions
+  readonly #parts: HandshakesOptions
   readonly #server: TlsServer
   readonly #initiated = new Map<NodeId, Initiated>()
   readonly #accepted = new Map<string, Accepted>()
 
   constructor(options: HandshakesOptions) {
-    this.#with = options
+    this.#parts = options
     this.#server = new TlsServer({
       credentials: options.credentials,
       onSecure: (socket, checkIdentity) => this.#onAccepted(socket, checkIdentity),
@@ -80,7 +80,7 @@ export class Handshakes {
     const former = this.#initiated.get(peer)
     if (former?.isDone === false && (former.instance !== undefined || (!isThere && former.subject === subject))) return
     if (former !== undefined) this.#end(this.#initiated, peer)
-    const { credentials, answerTo, send, onInitiated, onPeerRejected, warn } = this.#with
+    const { credentials, answerTo, send, onInitiated, onPeerRejected, warn } = this.#parts
     const id = randomBytes(sessionBytes).toString('hex')
     const stream = new MessageStream((part) => send(peer, subject, { id, answerTo, part }))
     const begun: Initiated = { id, subject, stream, isDone: false, timer: setTimeout(() => this.#end(this.#initiated, peer), handshakeMs) }
@@ -119,7 +119,7 @@ export class Handshakes {
     const { id, from, answerTo } = first
     const [oldest] = this.#accepted.keys()
     if (this.#accepted.size >= acceptedMax) this.#end(this.#accepted, oldest!)
-    const stream = new MessageStream((part) => this.#with.send(from, answerTo, { id, answerTo: '', part }))
+    const stream = new MessageStream((part) => this.#parts.send(from, answerTo, { id, answerTo: '', part }))
     const accepted = { first, stream, timer: setTimeout(() => this.#end(this.#accepted, id), handshakeMs) }
     this.#accepted.set(id, accepted)
     this.#server.accept(stream)
@@ -133,8 +133,8 @@ export class Handshakes {
     if (accepted === undefined) return void socket.destroy()
     const { from } = accepted.first
     const why = checkIdentity(from)
-    if (why === undefined) this.#with.onAccepted(new Session({ id, peer: from, socket, isInitiator: false }), accepted.first)
-    else this.#with.warn(`refused ${from}: ${why}`)
+    if (why === undefined) this.#parts.onAccepted(new Session({ id, peer: from, socket, isInitiator: false }), accepted.first)
+    else this.#parts.warn(`refused ${from}: ${why}`)
     this.#end(this.#accepted, id)
   }
 

@@ -42,7 +42,7 @@ export interface PeerLinkOptions {
 }
 
 export class PeerLink implements Link<string> {
-  readonly #with: PeerLinkOptions
+  readonly #parts: PeerLinkOptions
   #subjects: readonly string[]
   /** The index of the subject in use. */
   #turn = 0
@@ -64,13 +64,13 @@ export class PeerLink implements Link<string> {
   #refusal: string | undefined
 
   constructor(options: PeerLinkOptions) {
-    this.#with = options
+    this.#parts = options
     this.#subjects = options.subjects
     this.hello()
   }
 
   get counters(): PeerCounters {
-    return this.#with.counters
+    return this.#parts.counters
   }
 
   /** The subject on which this node currently expects the peer to listen. */
@@ -116,7 +116,7 @@ export class PeerLink implements Link<string> {
       this.counters.droppedUnreachable++
       return false
     }
-    if (this.queueBytes + frameCost(frame) > this.#with.options.queueBytesMax) {
+    if (this.queueBytes + frameCost(frame) > this.#parts.options.queueBytesMax) {
       this.counters.droppedQueueFull++
       return false
     }
@@ -130,7 +130,7 @@ export class PeerLink implements Link<string> {
     const frames = this.#batch
     this.#batch = []
     this.#batchBytes = 0
-    const bytesMax = Math.min(messageBytesMax, this.#with.server.payloadBytesMax - overheadBytesMax)
+    const bytesMax = Math.min(messageBytesMax, this.#parts.server.payloadBytesMax - overheadBytesMax)
     for (const batch of splitIntoBatches(frames, framesMax, bytesMax, frameCost)) this.#publish(batch)
   }
 
@@ -147,13 +147,13 @@ export class PeerLink implements Link<string> {
 
   /** Asks the peer to answer, and to prove who it is if it has not done so yet. */
   hello(): void {
-    const { answerTo, handshakes, isProofRequired, peer } = this.#with
+    const { answerTo, handshakes, isProofRequired, peer } = this.#parts
     if (this.#session === undefined) handshakes?.begin(peer, this.subject)
-    if (this.#session !== undefined || !isProofRequired) this.#send(encodeHello(this.#with.head(), answerTo))
+    if (this.#session !== undefined || !isProofRequired) this.#send(encodeHello(this.#parts.head(), answerTo))
   }
 
   bye(): void {
-    if (this.#up) this.#send(encodeBye(this.#with.head()))
+    if (this.#up) this.#send(encodeBye(this.#parts.head()))
   }
 
   /**
@@ -177,7 +177,7 @@ export class PeerLink implements Link<string> {
   onHandshake(instance: number): void {
     if (this.#up && instance === this.#answeredBy) return
     this.#down()
-    this.#with.handshakes?.begin(this.#with.peer, this.subject, true)
+    this.#parts.handshakes?.begin(this.#parts.peer, this.subject, true)
   }
 
   leave(): void {
@@ -216,7 +216,7 @@ export class PeerLink implements Link<string> {
     this.#up = true
     this.#refusal = undefined
     this.counters.linksOpened++
-    this.#with.onState('up')
+    this.#parts.onState('up')
   }
 
   /**
@@ -245,11 +245,11 @@ export class PeerLink implements Link<string> {
     if (!this.#up) return
     this.#up = false
     this.counters.linksClosed++
-    this.#with.onState('down')
+    this.#parts.onState('down')
   }
 
   #send(message: Bytes): void {
-    this.#with.server.publish(this.subject, this.#encrypt(message))
+    this.#parts.server.publish(this.subject, this.#encrypt(message))
   }
 
   #encrypt(message: Bytes): Bytes {
@@ -257,8 +257,8 @@ export class PeerLink implements Link<string> {
   }
 
   #publish(frames: readonly Bytes[]): void {
-    const { server } = this.#with
-    const message = this.#encrypt(encodeFrames(this.#with.head(), frames))
+    const { server } = this.#parts
+    const message = this.#encrypt(encodeFrames(this.#parts.head(), frames))
     if (server.publish(this.subject, message)) {
       this.#published += message.length
       this.counters.messagesSent++

@@ -34,14 +34,14 @@ export interface ServerConnectionOptions {
 }
 
 export class ServerConnection {
-  readonly #with: ServerConnectionOptions
+  readonly #parts: ServerConnectionOptions
   readonly #connection: PersistentConnection
   #payloadBytes = payloadBytesDefault
   #refusal: string | undefined
 
   constructor(options: ServerConnectionOptions) {
     const { self, address, counters, throttle } = options
-    this.#with = options
+    this.#parts = options
     this.#connection = new PersistentConnection({
       name: `synod ${self}`,
       dial: options.options,
@@ -112,7 +112,7 @@ export class ServerConnection {
 
   /** Adopts the server's limit on messages. If the limit is too low to be of use, warns and returns false instead. */
   #adoptLimit(connection: NatsConnection): boolean {
-    const { self } = this.#with
+    const { self } = this.#parts
     const payloadBytes = payloadBytesOf(connection)
     if (payloadBytes < payloadBytesMin) {
       const server = `NATS at ${connection.getServer()}`
@@ -124,7 +124,7 @@ export class ServerConnection {
   }
 
   #onOpen(connection: NatsConnection): boolean {
-    const { counters, address, onUp } = this.#with
+    const { counters, address, onUp } = this.#parts
     if (!this.#adoptLimit(connection)) return false
     this.#refusal = undefined
     counters.connectionsOpened++
@@ -134,7 +134,7 @@ export class ServerConnection {
   }
 
   #onMessage(connection: NatsConnection, error: Error | null, message: Msg): void {
-    const { self, address, onMessage } = this.#with
+    const { self, address, onMessage } = this.#parts
     if (error !== null) {
       this.#onRefusal('subscribe', `${self} may not subscribe to ${address.subject} (${error.message}): grant that on the NATS server`)
       void connection.close()
@@ -153,7 +153,7 @@ export class ServerConnection {
   }
 
   #onFailed(error: unknown): void {
-    const { counters, throttle, self, address } = this.#with
+    const { counters, throttle, self, address } = this.#parts
     counters.dialsFailed++
     const servers = address.servers.join(', ')
     const reason = messageOf(error)
@@ -168,7 +168,7 @@ export class ServerConnection {
 
   #onRefusal(kind: string, why: string): void {
     this.#refusal = why
-    this.#with.throttle.warn(kind, why)
+    this.#parts.throttle.warn(kind, why)
   }
 }
 

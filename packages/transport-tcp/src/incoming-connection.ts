@@ -44,7 +44,7 @@ export interface IncomingConnectionOptions extends LocalNode {
 }
 
 export class IncomingConnection {
-  readonly #with: IncomingConnectionOptions
+  readonly #parts: IncomingConnectionOptions
   readonly #socket: Socket
   #greeting: Bytes | undefined = new Uint8Array(0)
   #linkId: number | undefined
@@ -56,7 +56,7 @@ export class IncomingConnection {
   #signOfLifeAt = 0
 
   constructor(socket: Socket, options: IncomingConnectionOptions) {
-    this.#with = options
+    this.#parts = options
     this.#socket = socket
     socket.on('data', (chunk: Buffer) => this.#onData(chunk))
     // Nothing to do here: 'close' follows every error.
@@ -79,7 +79,7 @@ export class IncomingConnection {
    */
   tick(): void {
     if (++this.#ticksSilent > this.#ticksSilentMax) {
-      this.#with.counters.linksSilent++
+      this.#parts.counters.linksSilent++
       this.#socket.destroy()
     }
   }
@@ -91,7 +91,7 @@ export class IncomingConnection {
   #onData(chunk: Bytes): void {
     if (this.#socket.destroyed) return
     this.#ticksSilent = 0
-    const { counters } = this.#with
+    const { counters } = this.#parts
     try {
       if (this.#greeting !== undefined) return this.#onGreeting(Buffer.concat([this.#greeting, chunk]))
       if (this.#parser === undefined) return
@@ -119,8 +119,8 @@ export class IncomingConnection {
     if (hello.kind === 'question') return this.#end(verdict)
     if (verdict !== 'welcome') return this.#refuse(verdict)
     this.#socket.pause()
-    this.#with.onGreeted(hello.from)
-    void this.#with.callBack(hello).then((confirmed) => {
+    this.#parts.onGreeted(hello.from)
+    void this.#parts.callBack(hello).then((confirmed) => {
       if (this.#socket.destroyed) return
       // @fault greeting-unconfirmed
       if (confirmed === 'welcome') this.#welcome(hello, bytes.subarray(greeted.bytes))
@@ -129,14 +129,14 @@ export class IncomingConnection {
   }
 
   #welcome({ from, linkId, pingMs }: Hello, frames: Bytes): void {
-    const { options, onWelcome } = this.#with
+    const { options, onWelcome } = this.#parts
     this.#answer('welcome')
     this.#linkId = linkId
-    this.#peerCounters = this.#with.outgoing.get(from)?.peerCounters
+    this.#peerCounters = this.#parts.outgoing.get(from)?.peerCounters
     this.#ticksSilentMax = Math.ceil((pingsMissedMax * Math.min(pingMs, pingMsMax)) / options.pingMs) + 1
     this.#parser = new FrameParser(options.frameBytesMax, {
       // The `onFrame` callback may have closed this connection. If so, the rest of the chunk is dropped.
-      onFrame: (frame) => this.#with.onFrame(from, frame) && !this.#socket.destroyed,
+      onFrame: (frame) => this.#parts.onFrame(from, frame) && !this.#socket.destroyed,
       onPing: () => {
         this.#pinged = true
       },
@@ -147,12 +147,12 @@ export class IncomingConnection {
   }
 
   #verdict({ kind, from, to, logIdentity, linkId }: Hello): Verdict {
-    const { self, checkIdentity, outgoing } = this.#with
+    const { self, checkIdentity, outgoing } = this.#parts
     if (to !== self) {
       this.#warn(`by ${from}, which wanted to reach ${to}: correct the address of ${to} in the config of ${from}`)
       return 'wrongAddress'
     }
-    if (!isSameLog(logIdentity, this.#with.logIdentity)) {
+    if (!isSameLog(logIdentity, this.#parts.logIdentity)) {
       this.#warn(`by ${from}, which belongs to another cluster: correct the address of ${self} in its config`)
       return 'otherCluster'
     }
@@ -177,15 +177,15 @@ export class IncomingConnection {
       )
     // One unanswered call-back may be harmless: the peer may have closed its transport just after its greeting. So warn
     // only if a second greeting with the same link id cannot be confirmed either.
-    else if (this.#with.noteUnanswered(from, linkId))
+    else if (this.#parts.noteUnanswered(from, linkId))
       this.#warn(
-        `by ${from}, which does not answer at its known address: correct the address of ${from} in the config of ${this.#with.self}`,
+        `by ${from}, which does not answer at its known address: correct the address of ${from} in the config of ${this.#parts.self}`,
       )
     this.#refuse(verdict)
   }
 
   #refuse(verdict: Verdict): void {
-    this.#with.counters.strangersRefused++
+    this.#parts.counters.strangersRefused++
     this.#end(verdict)
   }
 
@@ -195,17 +195,17 @@ export class IncomingConnection {
   }
 
   #answer(verdict: Verdict): void {
-    const { self, options } = this.#with
+    const { self, options } = this.#parts
     this.#socket.write(encodeAnswer({ verdict, self, frameBytesMax: options.frameBytesMax }))
   }
 
   #warn(by: string): void {
-    this.#with.warn(`${this.#with.self} refused a connection from ${this.#socket.remoteAddress} ${by}`)
+    this.#parts.warn(`${this.#parts.self} refused a connection from ${this.#socket.remoteAddress} ${by}`)
   }
 
   #sendSignOfLife(): void {
     const now = performance.now()
-    const due = this.#pinged || now - this.#signOfLifeAt >= Math.min(signOfLifeMsMin, this.#with.options.pingMs / 2)
+    const due = this.#pinged || now - this.#signOfLifeAt >= Math.min(signOfLifeMsMin, this.#parts.options.pingMs / 2)
     if (!due || this.#socket.writableLength > 0 || this.#socket.destroyed) return
     this.#pinged = false
     this.#signOfLifeAt = now

@@ -30,7 +30,7 @@ interface Stranger {
 }
 
 export class Incoming {
-  readonly #with: IncomingOptions
+  readonly #parts: IncomingOptions
   readonly #server: Server
   readonly #acceptor: TlsAcceptor
   /** Connections that have not sent a greeting yet, keyed by `originOf`. */
@@ -42,7 +42,7 @@ export class Incoming {
   readonly #unanswered = new Map<NodeId, number>()
 
   private constructor(options: IncomingOptions) {
-    this.#with = options
+    this.#parts = options
     this.#acceptor = new TlsAcceptor({
       credentials: options.credentials,
       onReady: (socket, checkIdentity) => this.#receive(socket, checkIdentity),
@@ -98,7 +98,7 @@ export class Incoming {
   }
 
   #accept(socket: Socket): void {
-    const { counters, options } = this.#with
+    const { counters, options } = this.#parts
     counters.accepted++
     if (this.#strangers.size >= options.strangersMax) {
       const [oldest] = this.#strangers
@@ -130,7 +130,7 @@ export class Incoming {
   #receive(socket: Socket, checkIdentity: IdentityCheck): void {
     const origin = originOf(socket)
     const connection = new IncomingConnection(socket, {
-      ...this.#with,
+      ...this.#parts,
       checkIdentity,
       noteUnanswered: (peer, linkId) => {
         const isRepeated = this.#unanswered.get(peer) === linkId
@@ -155,7 +155,7 @@ export class Incoming {
     this.#greeted.get(from)?.delete(link)
     for (const former of this.#links.get(from) ?? []) if (former.linkId !== link.linkId) former.destroy()
     this.#admit(this.#links, from, link)
-    this.#with.outgoing.get(from)?.reconnectNow()
+    this.#parts.outgoing.get(from)?.reconnectNow()
   }
 
   /** Adds a connection from a node. If the node has too many, the oldest one is closed. */
@@ -164,7 +164,7 @@ export class Incoming {
     if (connections === undefined) admitted.set(from, (connections = new Set()))
     if (connections.size >= linksPerPeerMax) {
       const [oldest] = connections
-      this.#with.counters.linksSuperseded++
+      this.#parts.counters.linksSuperseded++
       connections.delete(oldest!)
       oldest!.destroy()
     }

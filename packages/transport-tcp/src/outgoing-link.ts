@@ -39,7 +39,7 @@ export interface OutgoingLinkOptions extends LocalNode {
 }
 
 export class OutgoingLink implements Link<Address> {
-  readonly #with: OutgoingLinkOptions
+  readonly #parts: OutgoingLinkOptions
   /**
    * A random number that identifies this link. This node sends it in its greeting. The peer connects back to this node
    * and presents the number, to check that the greeting really came from here.
@@ -66,13 +66,13 @@ export class OutgoingLink implements Link<Address> {
   #peerFrameBytesMax = 0
 
   constructor(options: OutgoingLinkOptions) {
-    this.#with = options
+    this.#parts = options
     this.#addresses = options.addresses
     this.#dial()
   }
 
   send(frame: Bytes): boolean {
-    const { peerCounters: counters, options } = this.#with
+    const { peerCounters: counters, options } = this.#parts
     if (!this.#up) {
       counters.droppedUnreachable++
       return false
@@ -96,11 +96,11 @@ export class OutgoingLink implements Link<Address> {
   }
 
   get isProven(): boolean {
-    return this.#up && this.#with.credentials !== undefined && !this.#isPlain
+    return this.#up && this.#parts.credentials !== undefined && !this.#isPlain
   }
 
   get peerCounters(): PeerCounters {
-    return this.#with.peerCounters
+    return this.#parts.peerCounters
   }
 
   get addresses(): readonly Address[] {
@@ -127,7 +127,7 @@ export class OutgoingLink implements Link<Address> {
   flush(): void {
     if (!this.#up) return
     const socket = this.#socket!
-    this.#with.peerCounters.bytesSent += this.#batch.bytes
+    this.#parts.peerCounters.bytesSent += this.#batch.bytes
     const parts = this.#batch.take()
     if (parts.length > 1) socket.cork()
     for (const part of parts) socket.write(part)
@@ -136,7 +136,7 @@ export class OutgoingLink implements Link<Address> {
 
   tick(): void {
     if (!this.#up) return
-    const { counters } = this.#with
+    const { counters } = this.#parts
     if (this.#heard) {
       this.#probesMissed = 0
       this.#failures = 0
@@ -182,10 +182,10 @@ export class OutgoingLink implements Link<Address> {
   }
 
   #dial(): void {
-    const { self, peer, logIdentity, options } = this.#with
+    const { self, peer, logIdentity, options } = this.#parts
     this.#retry = undefined
     this.#answer = new Uint8Array(0)
-    const credentials = this.#isPlain ? undefined : this.#with.credentials
+    const credentials = this.#isPlain ? undefined : this.#parts.credentials
     const greeting = encodeHello({ kind: 'hello', from: self, to: peer, logIdentity, linkId: this.linkId, pingMs: options.pingMs })
     const socket = dial({ address: this.#address, peer, credentials, greeting })
     this.#socket = socket
@@ -211,7 +211,7 @@ export class OutgoingLink implements Link<Address> {
    */
   #onClose(): void {
     const wasUp = this.#up
-    if (!wasUp && !this.#closed) this.#with.counters.dialsFailed++
+    if (!wasUp && !this.#closed) this.#parts.counters.dialsFailed++
     this.#socket = undefined
     this.#isPlain = this.#isPlainNext
     this.#isPlainNext = false
@@ -227,12 +227,12 @@ export class OutgoingLink implements Link<Address> {
   }
 
   #down(): void {
-    this.#with.peerCounters.droppedUnreachable += this.#batch.frames
+    this.#parts.peerCounters.droppedUnreachable += this.#batch.frames
     this.#batch = new FrameBatch()
     if (!this.#up) return
     this.#up = false
-    this.#with.counters.linksClosed++
-    this.#with.onState('down')
+    this.#parts.counters.linksClosed++
+    this.#parts.onState('down')
   }
 
   /**
@@ -241,7 +241,7 @@ export class OutgoingLink implements Link<Address> {
    */
   #onTlsError(error: NodeJS.ErrnoException, { isRequired }: Credentials): void {
     if (this.#up) return
-    const { peer } = this.#with
+    const { peer } = this.#parts
     const why = explainTlsError(error, peer)
     if (why !== undefined) this.#refuse(why)
     else if (isRequired) this.#refuse(`it does not answer with TLS (${error.code}): turn on tls in the config of ${peer}`)
@@ -264,11 +264,11 @@ export class OutgoingLink implements Link<Address> {
       const greeted = decodeAnswer(this.#answer)
       if (greeted === undefined) return undefined
       const answer = greeted.greeting
-      if (answer.verdict === 'welcome' && answer.self === this.#with.peer) {
+      if (answer.verdict === 'welcome' && answer.self === this.#parts.peer) {
         this.#onWelcome(answer)
         return this.#answer.subarray(greeted.bytes)
       }
-      this.#refuse(explainRefusal(answer, this.#with))
+      this.#refuse(explainRefusal(answer, this.#parts))
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.#refuse(`the answer cannot be decoded (${error.message}): correct the address, or upgrade the older of the two nodes`)
@@ -281,21 +281,21 @@ export class OutgoingLink implements Link<Address> {
     this.#refusal = undefined
     this.#probesMissed = 0
     this.#peerFrameBytesMax = frameBytesMax
-    this.#with.counters.linksOpened++
-    this.#with.onState('up')
-    if (frameBytesMax < this.#with.options.frameBytesMax)
+    this.#parts.counters.linksOpened++
+    this.#parts.onState('up')
+    if (frameBytesMax < this.#parts.options.frameBytesMax)
       this.#warn(`it only accepts frames of up to ${frameBytesMax} bytes: set the same frameBytesMax on all nodes`)
   }
 
   #refuse(why: string): void {
-    this.#with.counters.dialsRejected++
+    this.#parts.counters.dialsRejected++
     this.#refusal = why
     this.#warn(why)
     this.#socket?.destroy()
   }
 
   #warn(what: string): void {
-    const { self, peer, warn } = this.#with
+    const { self, peer, warn } = this.#parts
     warn(`${self} connected to ${this.#address.text} to reach ${peer}: ${what}`)
   }
 }

@@ -20,19 +20,19 @@ const handshake = 0x16
 const noIdentityCheck: IdentityCheck = () => undefined
 
 export class TlsAcceptor {
-  readonly #with: TlsAcceptorOptions
+  readonly #parts: TlsAcceptorOptions
   readonly #tls: TlsServer | undefined
 
   constructor(options: TlsAcceptorOptions) {
     const { credentials, onReady, onRefused } = options
-    this.#with = options
+    this.#parts = options
     if (credentials === undefined) return
     const onFailed = (why: string): void => onRefused(`because the other side ended the TLS handshake (${why}). Its own log says why`)
     this.#tls = new TlsServer({ credentials, onSecure: onReady, onFailed })
   }
 
   accept(socket: Socket): void {
-    const { credentials, onReady, onRefused } = this.#with
+    const { credentials, onReady, onRefused } = this.#parts
     if (this.#tls === undefined) return onReady(socket, noIdentityCheck)
     socket.once('data', (first: Buffer) => {
       // Put the bytes back for the code that reads the connection next.
