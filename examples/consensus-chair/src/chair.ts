@@ -114,7 +114,7 @@ export class Chair implements Protocol<ChairMessage> {
 
   #ask(kind: 'offer' | 'barrier', id: number, entry: Bytes): void {
     const { isAvailable, waiting, now } = this.#state
-    if (isAvailable !== true || waiting.size >= waitingMax) return void this.#effects.push({ kind: 'settle', id, as: 'refused' })
+    if (isAvailable !== true || waiting.size >= waitingMax) return void this.#effects.push({ kind: 'settle', id, outcome: 'refused' })
     waiting.set(id, { kind, until: now + timeoutMs + largeEntryDelayMs(entry.length) })
     this.#send([this.#chair], { kind: 'offer', boot: this.#options.boot, id, entry })
   }
@@ -145,7 +145,7 @@ export class Chair implements Protocol<ChairMessage> {
   #onDone(id: number, index: Index): void {
     const question = this.#state.waiting.get(id)
     if (!this.#state.waiting.delete(id)) return
-    this.#effects.push(question?.kind === 'barrier' ? { kind: 'readAt', id, index } : { kind: 'settle', id, as: 'offered' })
+    this.#effects.push(question?.kind === 'barrier' ? { kind: 'readAt', id, index } : { kind: 'settle', id, outcome: 'offered' })
   }
 
   #onLearn(index: Index, entry: Bytes): void {
@@ -170,7 +170,7 @@ export class Chair implements Protocol<ChairMessage> {
     state.isAvailable = isAvailable
     for (const [id, { kind, until }] of state.waiting)
       if (until <= now && state.waiting.delete(id))
-        this.#effects.push({ kind: 'settle', id, as: kind === 'offer' ? 'abandoned' : 'refused' })
+        this.#effects.push({ kind: 'settle', id, outcome: kind === 'offer' ? 'abandoned' : 'refused' })
     if (now - state.beatAt < beatMs) return
     state.beatAt = now
     if (this.#isChair) this.#beat()

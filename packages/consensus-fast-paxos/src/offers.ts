@@ -8,7 +8,7 @@
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import { largeEntryDelayMs } from '@synod/consensus/core-parts'
-import type { Index } from '@synod/log'
+import type { Index, OfferOutcome } from '@synod/log'
 import type { Core, Offer } from './core.ts'
 import type { MessageOf } from './messages.ts'
 import type { Peers } from './peers.ts'
@@ -166,9 +166,9 @@ export class Offers {
     outbox.send([node], { kind: 'ask', boot: options.boot, sequence, count: Math.max(1, queue.length) })
   }
 
-  #settle(offer: Offer, as: 'offered' | 'refused' | 'abandoned'): void {
+  #settle(offer: Offer, outcome: OfferOutcome): void {
     this.#state.count--
     this.#state.bytes -= offer.entry.length
-    this.#core.outbox.settle(offer.id, as)
+    this.#core.outbox.settle(offer.id, outcome)
   }
 }

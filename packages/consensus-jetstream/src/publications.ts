@@ -4,16 +4,14 @@
  * (sequenced-loglet.ts).
  */
 import type { Bytes } from '@synod/codec'
-import { LogError, type Index } from '@synod/log'
+import { LogError, type Index, type OfferOutcome } from '@synod/log'
 import type { Scheduler } from '@synod/scheduler'
 import type { Sequencer } from './sequencer.ts'
 import { encodeEntry, encodeMarker, type Publisher, type StreamMessage } from './stream-message.ts'
 
-type OfferOutcome = 'offered' | 'refused' | 'abandoned'
-
 interface Offer {
   readonly bytes: number
-  readonly settle: (as: OfferOutcome) => void
+  readonly settle: (outcome: OfferOutcome) => void
   readonly cancel: () => void
   /** The index of the entry. Absent until the entry has been read back. */
   index?: Index
@@ -171,13 +169,13 @@ export class Publications {
     return marker
   }
 
-  #settle(number: number, as: OfferOutcome): void {
+  #settle(number: number, outcome: OfferOutcome): void {
     const offer = this.#offers.get(number)
     if (offer === undefined) return
     offer.cancel()
     this.#offers.delete(number)
     this.#bytes -= offer.bytes
-    offer.settle(as)
+    offer.settle(outcome)
   }
 
   /** Starts a timeout: `offerMsMax`, plus the time to send all open offers and `markerBytes` over a slow link. */

@@ -7,7 +7,16 @@
  * node reports this and takes no part in the epoch. It never withdraws entries that it has delivered.
  */
 import { asError, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
-import { LogError, type Capabilities, type DecidedEntry, type Index, type Loglet, type LogletOptions, type LogletStatus } from '@synod/log'
+import {
+  LogError,
+  type Capabilities,
+  type DecidedEntry,
+  type Index,
+  type Loglet,
+  type LogletOptions,
+  type LogletStatus,
+  type OfferOutcome,
+} from '@synod/log'
 import { DurableEntries } from '@synod/log/loglet-parts'
 import { BarrierRounds } from './barrier-rounds.ts'
 import { decodeHeader } from './entry-header.ts'
@@ -99,7 +108,7 @@ export class SequencedLoglet implements Loglet {
     scheduler.defer(() => this.#tick())
   }
 
-  offer(entry: Bytes): Promise<'offered' | 'refused' | 'abandoned'> {
+  offer(entry: Bytes): Promise<OfferOutcome> {
     // Refuse the entry if there is no majority, because it could not be acknowledged. If it were published, the log
     // would offer it again and again, and the stream would keep every copy.
     if (this.#closed || this.#broken !== undefined || !this.#status.available) return Promise.resolve('refused')

@@ -51,7 +51,7 @@ test.each(Array.from({ length: seeds }, (_, at) => first + at))('random runs, se
       void cluster.nodes
         .get(id)
         ?.loglet.offer(new TextEncoder().encode(text))
-        .then((as) => as === 'offered' && acknowledged.push(text))
+        .then((outcome) => outcome === 'offered' && acknowledged.push(text))
     }
     if (chance(0.15)) stream.cut(node())
     if (chance(0.3)) stream.heal()
@@ -105,7 +105,7 @@ test.each(Array.from({ length: seeds }, (_, at) => first + at))('power cut, seed
   for (let at = 0; cluster.scheduler.now() < until; at++) {
     const text = `${at} `.repeat(1 + Math.floor(random() * 100))
     const { loglet } = cluster.node(`n${1 + (at % 3)}`)
-    void loglet.offer(new TextEncoder().encode(text)).then((as) => as === 'offered' && acknowledged.push(text))
+    void loglet.offer(new TextEncoder().encode(text)).then((outcome) => outcome === 'offered' && acknowledged.push(text))
     if (random() < 0.05) stream.sync()
     await cluster.scheduler.run(random() * 10)
   }

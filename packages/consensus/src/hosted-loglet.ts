@@ -17,6 +17,7 @@ import {
   type LogletOptions,
   type LogletStatus,
   type StoreOperation,
+  type OfferOutcome,
 } from '@synod/log'
 import { asError, type Bytes, type NodeId } from '@synod/codec'
 import { DurableEntries } from '@synod/log/loglet-parts'
@@ -48,7 +49,7 @@ export class HostedLoglet<M> implements Loglet {
   readonly #catchUp: VoterCatchUp
   readonly #entries: EntryExchange
   readonly #codec: EntryReferenceCodec<M>
-  readonly #offers = new Map<number, (as: 'offered' | 'refused' | 'abandoned') => void>()
+  readonly #offers = new Map<number, (outcome: OfferOutcome) => void>()
   readonly #barriers = new Map<number, { readonly resolve: (index: Index) => void; readonly reject: (error: Error) => void }>()
   readonly #listeners: (() => void)[] = []
   readonly #counters = { persists: 0, writes: 0, messagesIn: 0, malformed: 0, elections: 0 }
@@ -103,7 +104,7 @@ export class HostedLoglet<M> implements Loglet {
     options.scheduler.defer(() => this.#tick())
   }
 
-  offer(entry: Bytes): Promise<'offered' | 'refused' | 'abandoned'> {
+  offer(entry: Bytes): Promise<OfferOutcome> {
     if (this.#closed) return Promise.resolve('refused')
     const id = ++this.#nextId
     return new Promise((resolve) => {
@@ -249,7 +250,7 @@ export class HostedLoglet<M> implements Loglet {
         this.#delivery.onDecide({ index: effect.index, header: effect.header, entry: effect.entry })
         return
       case 'settle':
-        this.#onSettle(effect.id, effect.as)
+        this.#onSettle(effect.id, effect.outcome)
         return
       case 'readAt':
         this.#barriers.get(effect.id)?.resolve(effect.index)
@@ -276,8 +277,8 @@ export class HostedLoglet<M> implements Loglet {
     }
   }
 
-  #onSettle(id: number, as: 'offered' | 'refused' | 'abandoned'): void {
-    this.#offers.get(id)?.(as)
+  #onSettle(id: number, outcome: OfferOutcome): void {
+    this.#offers.get(id)?.(outcome)
     this.#offers.delete(id)
     this.#barriers.get(id)?.reject(new LogError('unavailable', 'no quorum confirmed the read'))
     this.#barriers.delete(id)

@@ -5,7 +5,7 @@
  * the decided ones, and sends them to peers that have missed them.
  */
 import type { Bytes, NodeId } from '@synod/codec'
-import type { Capabilities, Epoch, Index, RecoveredEpoch, StoreOperation, SurvivorRules } from '@synod/log'
+import type { Capabilities, Epoch, Index, RecoveredEpoch, StoreOperation, SurvivorRules, OfferOutcome } from '@synod/log'
 import type { Quorums } from './quorums.ts'
 
 /**
@@ -58,7 +58,7 @@ export type Effect<M> =
    * never be decided, and `abandoned` that the outcome is unknown. Each id is settled once. A barrier ends either with
    * a `readAt` effect or as `refused`.
    */
-  | { readonly kind: 'settle'; readonly id: number; readonly as: 'offered' | 'refused' | 'abandoned' }
+  | { readonly kind: 'settle'; readonly id: number; readonly outcome: OfferOutcome }
   | { readonly kind: 'readAt'; readonly id: number; readonly index: Index }
   | { readonly kind: 'role'; readonly role: string; readonly leader?: NodeId; readonly available: boolean; readonly why?: string }
   /**

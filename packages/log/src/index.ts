@@ -22,7 +22,7 @@ export type { InstallProgress } from './snapshot/install-snapshot.ts'
 export { SnapshotError } from './snapshot/snapshot-error.ts'
 
 // The port Loglet. `./loglet-parts` has building blocks for its implementations.
-export type { Capabilities, DecidedEntry, Loglet, LogletFactory, LogletOptions, LogletStatus } from './loglet.ts'
+export type { Capabilities, DecidedEntry, Loglet, LogletFactory, LogletOptions, LogletStatus, OfferOutcome } from './loglet.ts'
 export { longestStore, type HeldEntry, type StoredHeader, type SurvivorRules, type Survivors } from './forced-end/survivors.ts'
 
 // The port LogStore. `./store-parts` has building blocks for its implementations.

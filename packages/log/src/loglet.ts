@@ -51,15 +51,16 @@ export interface LogletStatus {
   readonly decidedHigh: Index
 }
 
+/**
+ * - `offered`: the entry is decided, and has been or will be delivered.
+ * - `refused`: the entry is not decided, and never will be.
+ * - `abandoned`: the entry may or may not be decided later. To get its commands decided, the caller offers them again.
+ */
+export type OfferOutcome = 'offered' | 'refused' | 'abandoned'
+
 export interface Loglet {
-  /**
-   * Asks for the entry to be decided at any index.
-   * - `offered`: the entry is decided, and has been or will be delivered.
-   * - `refused`: the entry is not decided, and never will be.
-   * - `abandoned`: the entry may or may not be decided later. To get its commands decided, the caller offers them
-   *   again.
-   */
-  offer(entry: Bytes): Promise<'offered' | 'refused' | 'abandoned'>
+  /** Asks for the entry to be decided at any index. */
+  offer(entry: Bytes): Promise<OfferOutcome>
   /**
    * Resolves with a linearization point: every entry that any node acknowledged before the call is at or before this
    * index. Rejects with a LogError `unavailable` if no quorum answers.

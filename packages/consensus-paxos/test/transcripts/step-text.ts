@@ -51,7 +51,7 @@ function effectText(effect: Effect<PaxosMessage>, members: readonly string[], wi
     case 'decide':
       return `${kind}  ${effect.index}:${entryText(effect.entry)}`
     case 'settle':
-      return `${kind}  #${effect.id} ${effect.as}`
+      return `${kind}  #${effect.id} ${effect.outcome}`
     case 'readAt':
       return `${kind}  #${effect.id} at ${effect.index}`
     case 'role':

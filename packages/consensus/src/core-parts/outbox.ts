@@ -4,7 +4,7 @@
  * messages are held here until the write has finished.
  */
 import type { Effect, ProtocolOptions, Token } from '../protocol.ts'
-import type { Index, StoreOperation } from '@synod/log'
+import type { Index, StoreOperation, OfferOutcome } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 import { largeEntryDelayMs } from './large-entry-delay.ts'
 
@@ -172,13 +172,13 @@ export class Outbox<M> {
   }
 
   /** Reports the outcome of an offer, or refuses a barrier (see the `settle` effect in protocol.ts). */
-  settle(id: number, as: 'offered' | 'refused' | 'abandoned'): void {
-    this.#state.effects.push({ kind: 'settle', id, as })
+  settle(id: number, outcome: OfferOutcome): void {
+    this.#state.effects.push({ kind: 'settle', id, outcome })
   }
 
   /** Answers a read barrier with an index, or refuses the barrier if `index` is undefined. */
   settleRead(id: number, index?: Index): void {
-    this.#state.effects.push(index === undefined ? { kind: 'settle', id, as: 'refused' } : { kind: 'readAt', id, index })
+    this.#state.effects.push(index === undefined ? { kind: 'settle', id, outcome: 'refused' } : { kind: 'readAt', id, index })
   }
 
   /**

@@ -3,7 +3,7 @@
  * Outgoing messages wait until earlier writes are durable.
  */
 import { bytesEqual } from '@synod/codec'
-import type { RecoveredEpoch, StoredSlot, StoreOperation } from '@synod/log'
+import type { RecoveredEpoch, StoredSlot, StoreOperation, OfferOutcome } from '@synod/log'
 import { canonicalText } from '../core-parts/plain-data.ts'
 import type { Effect, Input, Protocol, ProtocolDefinition } from '../protocol.ts'
 import type { Quorums } from '../quorums.ts'
@@ -54,7 +54,7 @@ export class LabNode<M> {
   delivered = 0
   /** All slots that were delivered, in this boot or an earlier one. */
   readonly #rowsDelivered = new Map<number, Uint8Array>()
-  offers = new Map<number, 'open' | 'offered' | 'refused' | 'abandoned'>()
+  offers = new Map<number, 'open' | OfferOutcome>()
   reads = new Map<number, Read>()
   role: Extract<Effect<M>, { kind: 'role' }> | undefined
   traces: string[] = []
@@ -248,8 +248,8 @@ export class LabNode<M> {
         if (effect.index > this.delivered) this.#decided.set(effect.index, effect.entry)
         return
       case 'settle':
-        if (this.offers.get(effect.id) === 'open') this.offers.set(effect.id, effect.as)
-        else if (effect.as !== 'refused' || !this.reads.delete(effect.id)) throw new Error(`${effect.id} was settled twice`)
+        if (this.offers.get(effect.id) === 'open') this.offers.set(effect.id, effect.outcome)
+        else if (effect.outcome !== 'refused' || !this.reads.delete(effect.id)) throw new Error(`${effect.id} was settled twice`)
         return
       case 'readAt': {
         const read = this.reads.get(effect.id)

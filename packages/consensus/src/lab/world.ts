@@ -3,7 +3,7 @@
  * world's methods. `fork` copies a world, so that a program can return to it later, and continue in a different way.
  */
 import { drawRandom, type Bytes, type NodeId, type RandomState } from '@synod/codec'
-import type { Index, StoredSlot } from '@synod/log'
+import type { Index, StoredSlot, OfferOutcome } from '@synod/log'
 import { TimerHeap, type Timed } from '@synod/scheduler/virtual'
 import { canonicalText } from '../core-parts/plain-data.ts'
 import type { ProtocolDefinition } from '../protocol.ts'
@@ -48,7 +48,7 @@ export interface Proposal {
   readonly id: number
   readonly entry: Bytes
   /** The node's answer. `crashed` means that it crashed before it could answer. */
-  readonly outcome: 'open' | 'offered' | 'refused' | 'abandoned' | 'crashed'
+  readonly outcome: 'open' | OfferOutcome | 'crashed'
 }
 
 /** How the links and the disks behave. Each duration is a random value between the two given bounds. */

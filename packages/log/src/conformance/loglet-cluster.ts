@@ -149,8 +149,8 @@ export class LogletCluster {
   async decide(id: NodeId, entry: Uint8Array): Promise<void> {
     const deadline = this.scheduler.now() + 60_000
     while (this.scheduler.now() < deadline) {
-      const as = await this.wait(this.node(id).loglet.offer(entry))
-      if (as === 'offered') return
+      const outcome = await this.wait(this.node(id).loglet.offer(entry))
+      if (outcome === 'offered') return
       await this.scheduler.run(50)
     }
     throw new Error(`an offer at ${id} was not decided within a minute`)

@@ -317,8 +317,8 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
     /** Keeps offering an entry until it is decided. Several calls may run at the same time. */
     const decideConcurrently = async (at: number): Promise<void> => {
       for (;;) {
-        const as = await cluster.wait(cluster.node(member(at % 3)).loglet.offer(numberedEntry(at)))
-        if (as === 'offered') return
+        const outcome = await cluster.wait(cluster.node(member(at % 3)).loglet.offer(numberedEntry(at)))
+        if (outcome === 'offered') return
         if ([...cluster.nodes.values()].some(({ delivered }) => texts(delivered).includes(`${at}`))) return
         await cluster.scheduler.run(60)
       }

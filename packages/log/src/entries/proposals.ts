@@ -5,6 +5,7 @@
  */
 import type { Bytes } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
+import type { OfferOutcome } from '../loglet.ts'
 import { encodeEntry, envelopeBytes } from './entry-codec.ts'
 import type { EntryId, EntryOrigin, Envelope } from './entry.ts'
 import type { Outcome } from '../ordered-log.ts'
@@ -41,7 +42,7 @@ export class Proposals<O> {
   readonly #origin: EntryOrigin
   readonly #limits: VirtualLogLimits
   readonly #scheduler: Scheduler
-  readonly #offer: (entry: Bytes) => Promise<'offered' | 'refused' | 'abandoned'>
+  readonly #offer: (entry: Bytes) => Promise<OfferOutcome>
   readonly #onBatch: NonNullable<VirtualLogOptions<O>['onBatch']>
   readonly #signals = new AbortGroups<Proposal<O>>((proposal) => this.#giveUp(proposal, 'timeout'))
   /** The commands that are not in a batch yet. */
@@ -69,7 +70,7 @@ export class Proposals<O> {
     origin: EntryOrigin,
     limits: VirtualLogLimits,
     scheduler: Scheduler,
-    offer: (entry: Bytes) => Promise<'offered' | 'refused' | 'abandoned'>,
+    offer: (entry: Bytes) => Promise<OfferOutcome>,
     onBatch: VirtualLogOptions<O>['onBatch'] = () => {},
   ) {
     this.#origin = origin
@@ -200,10 +201,10 @@ export class Proposals<O> {
     this.#counters.batches++
     this.#onBatch({ commands: proposals.length, bytes: batch.entry.length })
     const takeovers = this.#takeovers
-    const onSettled = (as: 'offered' | 'refused' | 'abandoned'): void => {
+    const onSettled = (outcome: OfferOutcome): void => {
       if (takeovers !== this.#takeovers) return
-      if (as === 'offered') return this.#endOffer()
-      if (as === 'refused' && isFirst) batch.entry = undefined
+      if (outcome === 'offered') return this.#endOffer()
+      if (outcome === 'refused' && isFirst) batch.entry = undefined
       this.#scheduler.at(this.#scheduler.now() + retryMs, () => {
         if (takeovers !== this.#takeovers) return
         this.#again.push(batch)

@@ -304,7 +304,7 @@ class NodeStepper {
         this.#note([{ kind: 'learned', node: data.id, index: effect.index, value: bytesToHex(effect.entry) }])
         return
       case 'settle':
-        if (effect.as === 'refused') data.offers--
+        if (effect.outcome === 'refused') data.offers--
         return
       case 'role':
         data.isLeader = effect.role === 'leader'
