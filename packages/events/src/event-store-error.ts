@@ -70,8 +70,8 @@ export function invalid(message: string): EventStoreError {
   return new EventStoreError('invalid_argument', message)
 }
 
-export function tooLarge(what: string, is: number, max: number): EventStoreError {
-  return new EventStoreError('too_large', `${what}: ${is}, at most ${max} are allowed`)
+export function tooLarge(what: string, actual: number, max: number): EventStoreError {
+  return new EventStoreError('too_large', `${what}: ${actual}, at most ${max} are allowed`)
 }
 
 export function shuttingDown(): EventStoreError {

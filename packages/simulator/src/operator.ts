@@ -42,7 +42,7 @@ function drawChange(run: Run, random: Random): Change {
   const serving = random.shuffled(run.asked.nodes.filter((node) => node.hasVote))
   const outside = random.shuffled(run.nodes.filter((node) => !node.hasVote))
   const [victim, away] = [serving[0]!, outside[0]]
-  const isQuorumWithoutVictim = (of: number): boolean => (serving.length - 1) * 2 > of
+  const isQuorumWithoutVictim = (voterCount: number): boolean => (serving.length - 1) * 2 > voterCount
   const mayMove = run.plan.faults.move > 0 && away === undefined && isQuorumWithoutVictim(voters.length)
   if (mayMove && random.chance(0.7)) return move(run, victim)
   if (away !== undefined && random.chance(0.7)) return admit(run, random, away)

@@ -69,7 +69,9 @@ export async function compareClusters(
       for (let round = 1; round <= rounds; round++) {
         measured.base.push(await measure(base!, inFlight, roundMilliseconds, signal))
         measured.other.push(await measure(other!, inFlight, roundMilliseconds, signal))
-        const rates = [measured.base, measured.other].map((of, at) => `${clusters[at]!.name} ${Math.round(of.at(-1)!.appendsPerSecond)}/s`)
+        const rates = [measured.base, measured.other].map(
+          (rounds, at) => `${clusters[at]!.name} ${Math.round(rounds.at(-1)!.appendsPerSecond)}/s`,
+        )
         report(`${inFlight} in flight, round ${round} of ${rounds}: ${rates.join(', ')}`)
       }
       figures.push(measured)
@@ -94,11 +96,11 @@ async function measure(target: Target, inFlight: number, milliseconds: number, s
 }
 
 const measures = [
-  { name: 'appends/s', of: (round: MeasuredRound) => round.appendsPerSecond, digits: 0 },
-  { name: 'p50 ms', of: (round: MeasuredRound) => round.p50Milliseconds, digits: 2 },
-  { name: 'p99 ms', of: (round: MeasuredRound) => round.p99Milliseconds, digits: 2 },
-  { name: 'CPU µs per append, nodes', of: (round: MeasuredRound) => round.nodeMicroseconds, digits: 0 },
-  { name: 'CPU µs per append, Postgres', of: (round: MeasuredRound) => round.postgresMicroseconds, digits: 0 },
+  { name: 'appends/s', valueIn: (round: MeasuredRound) => round.appendsPerSecond, digits: 0 },
+  { name: 'p50 ms', valueIn: (round: MeasuredRound) => round.p50Milliseconds, digits: 2 },
+  { name: 'p99 ms', valueIn: (round: MeasuredRound) => round.p99Milliseconds, digits: 2 },
+  { name: 'CPU µs per append, nodes', valueIn: (round: MeasuredRound) => round.nodeMicroseconds, digits: 0 },
+  { name: 'CPU µs per append, Postgres', valueIn: (round: MeasuredRound) => round.postgresMicroseconds, digits: 0 },
 ] as const
 
 /**
@@ -112,8 +114,8 @@ function ratioText(ratio: number): string {
 /**
  * Pairs each round on `other` with the matching round on `base`. Returns the ratios `other / base`, in ascending order.
  */
-function ratiosOf({ base, other }: ComparedFigures, of: (round: MeasuredRound) => number): readonly number[] {
-  return other.map((round, at) => of(round) / of(base[at]!)).toSorted((one, another) => one - another)
+function ratiosOf({ base, other }: ComparedFigures, valueIn: (round: MeasuredRound) => number): readonly number[] {
+  return other.map((round, at) => valueIn(round) / valueIn(base[at]!)).toSorted((one, another) => one - another)
 }
 
 /** Returns the median of the ratios `other / base`. Each ratio compares two rounds that ran one after the other. */
@@ -135,10 +137,10 @@ export function comparedReport(
     style: { head: [], border: [], compact: true },
   })
   for (const one of figures) {
-    for (const { name, of, digits } of measures) {
-      const ratios = ratiosOf(one, of)
+    for (const { name, valueIn, digits } of measures) {
+      const ratios = ratiosOf(one, valueIn)
       const spread = [ratios[0]!, medianOf(ratios), ratios.at(-1)!].map(ratioText).join(' / ')
-      const medians = [one.base, one.other].map((rounds) => medianOf(rounds.map(of)).toFixed(digits))
+      const medians = [one.base, one.other].map((rounds) => medianOf(rounds.map(valueIn)).toFixed(digits))
       table.push([String(one.inFlight), name, ...medians, `× ${spread}`])
     }
   }

@@ -76,15 +76,16 @@ export function upcastingConformance(test: ClientTest): void {
       const client = open({ upcast })
       const read = async (types: readonly string[], limit = Infinity): Promise<unknown[]> =>
         (await all(client.readAll({ filter: { items: [{ types, tags: [own] }] }, limit }))).map(summary)
-      const of = (...types: unknown[]): unknown[] => present.filter(([, type]) => types.includes(type))
-      for (const type of ['CourseOpened', 'TeacherAssigned', 'StudentEnrolled', 'StudentLeft']) expect(await read([type])).toEqual(of(type))
-      expect(await read(['StudentLeft', 'TeacherAssigned'])).toEqual(of('StudentLeft', 'TeacherAssigned'))
+      const withTypes = (...types: unknown[]): unknown[] => present.filter(([, type]) => types.includes(type))
+      for (const type of ['CourseOpened', 'TeacherAssigned', 'StudentEnrolled', 'StudentLeft'])
+        expect(await read([type])).toEqual(withTypes(type))
+      expect(await read(['StudentLeft', 'TeacherAssigned'])).toEqual(withTypes('StudentLeft', 'TeacherAssigned'))
       expect(await read(['Registered', 'PageViewed'])).toEqual([])
       // Events that the client filters out do not count towards the limit.
-      expect(await read(['StudentLeft'], 1)).toEqual(of('StudentLeft'))
+      expect(await read(['StudentLeft'], 1)).toEqual(withTypes('StudentLeft'))
       const query = { items: [{ types: ['StudentLeft'], tags: [own] }] }
       expect(await client.query(query, { limit: 1 })).toMatchObject({ events: [{ revision: 4n }] })
-      expect((await takeEvents(client.subscribe({ filter: query }), 1)).map(summary)).toEqual(of('StudentLeft'))
+      expect((await takeEvents(client.subscribe({ filter: query }), 1)).map(summary)).toEqual(withTypes('StudentLeft'))
     })
 
     test('keep their revision and position, and split parts get distinct ids', async ({ client: old, open, own }) => {

@@ -9,7 +9,7 @@ import type { Backup, BackupFolder } from './backup-folder.ts'
 export async function verifyBackup(
   folder: BackupFolder,
   backup: Backup,
-  onPage: (checked: number, of: number) => void = () => {},
+  onPage: (checked: number, total: number) => void = () => {},
 ): Promise<Manifest> {
   const manifest = await folder.manifest(backup)
   const { logPages, machinePages } = manifest

@@ -22,12 +22,12 @@ export function checkStaysHidden(operations: readonly HistoryOperation[], witnes
     if (operation.kind === 'append' || operation.page === undefined || operation.session === undefined) continue
     for (const [stream, observation] of observationsOf(operation, witness)) {
       const key = `${stream} at ${operation.session}`
-      let of = observations.get(key)
-      if (of === undefined) observations.set(key, (of = []))
-      of.push(observation)
+      let ofKey = observations.get(key)
+      if (ofKey === undefined) observations.set(key, (ofKey = []))
+      ofKey.push(observation)
     }
   }
-  return [...observations].flatMap(([key, of]) => checkObservations(key, of))
+  return [...observations].flatMap(([key, ofKey]) => checkObservations(key, ofKey))
 }
 
 function checkObservations(key: string, observations: readonly Observation[]): Violation[] {

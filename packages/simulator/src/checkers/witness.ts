@@ -33,9 +33,9 @@ export class Witness {
     this.events = events
     for (const { stream, hiddenAfter, hiddenSince = -Infinity } of events) {
       if (hiddenAfter === undefined) continue
-      const of = this.#hidden.get(stream)
-      if (of === undefined) this.#hidden.set(stream, [hiddenSince])
-      else of.push(hiddenSince)
+      const hiddenInStream = this.#hidden.get(stream)
+      if (hiddenInStream === undefined) this.#hidden.set(stream, [hiddenSince])
+      else hiddenInStream.push(hiddenSince)
     }
     this.#byPosition = new Uint32Array(events.length)
     const appends: WitnessAppend[] = []

@@ -168,9 +168,9 @@ class Progress {
     if (now - this.#printedAt < (this.#isLive ? progressMs : progressMs * 15)) return false
     this.#printedAt = now
     const simulated = Object.values(state.figures).reduce((sum, { simulatedMs }) => sum + simulatedMs, 0)
-    const of = this.#wanted === Infinity ? '' : ` of ${this.#wanted}`
+    const total = this.#wanted === Infinity ? '' : ` of ${this.#wanted}`
     this.print(
-      `${this.#before + this.#done}${of} seeds, ${(simulated / 3_600_000).toFixed(2)} simulated hours, ${((now - this.#began) / 1000).toFixed(0)} s`,
+      `${this.#before + this.#done}${total} seeds, ${(simulated / 3_600_000).toFixed(2)} simulated hours, ${((now - this.#began) / 1000).toFixed(0)} s`,
       true,
     )
     return true

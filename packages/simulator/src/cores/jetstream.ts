@@ -13,11 +13,11 @@ export const jetstream: Core<'jetstream'> = {
     return (options, environment) => {
       if (environment === undefined) throw new RangeError('JetStream cannot be explored, because the stream decides the order')
       const { offerMsMax, messageBytesMax } = options as { readonly offerMsMax: number; readonly messageBytesMax: number }
-      const of = (epoch: number) =>
+      const streamOf = (epoch: number) =>
         environment.streams.of(epoch, (scheduler, seed) => new SimulatedStream({ scheduler, seed, messageBytesMax }))
       return {
-        ...of(0).loglet('quorumDisk', offerMsMax),
-        open: (opened: LogletOptions) => of(opened.configuration.epoch).loglet('quorumDisk', offerMsMax).open(opened),
+        ...streamOf(0).loglet('quorumDisk', offerMsMax),
+        open: (opened: LogletOptions) => streamOf(opened.configuration.epoch).loglet('quorumDisk', offerMsMax).open(opened),
       }
     }
   },

@@ -216,7 +216,7 @@ class Search {
 
   #stepsOf(node: number, number: number, view: string): readonly NodeStep[] {
     const known = (this.#steps[number] ??= new Map())
-    const inputsOf = (of: number, seen: string): number[] => this.#inputsOf(node, of, seen)
+    const inputsOf = (nodeState: number, seen: string): number[] => this.#inputsOf(node, nodeState, seen)
     const steps = known.get(view) ?? (this.#isReduced ? observableSteps : singleSteps)(this.#nodes, number, view, inputsOf)
     known.set(view, steps)
     return steps

@@ -107,10 +107,10 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
     }
   }
 
-  #drawAppend(of: { stream: string; expected: Expected } & Identifiers): Append {
+  #drawAppend(wanted: { stream: string; expected: Expected } & Identifiers): Append {
     const { random, plan, name, number } = this.options
     const identity = `${name}.${++this.#count}`
-    const { stream, expected, hasKey, hasIds } = of
+    const { stream, expected, hasKey, hasIds } = wanted
     const isLarge = plan.largeRate > 0 && random.chance(plan.largeRate)
     const events = Array.from({ length: random.integer(1, isLarge ? 4 : plan.eventsMax) }, (_, at) =>
       simEvent(
@@ -121,7 +121,7 @@ export class Client extends WorkloadClient<HistoryOperation[]> {
       ),
     )
     const request = { write: { stream, events, expected }, principal: name, ...(hasKey ? { idempotencyKey: `key ${this.#count}` } : {}) }
-    return { identity, request, isRetried: mayTryAgain(plan, of), remembersRefusals: remembersKey(plan, of) }
+    return { identity, request, isRetried: mayTryAgain(plan, wanted), remembersRefusals: remembersKey(plan, wanted) }
   }
 
   /** Returns true if the operation was answered. */

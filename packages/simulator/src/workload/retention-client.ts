@@ -46,20 +46,20 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
 
   async #setMetadata(stream: string): Promise<void> {
     const metadata = drawMetadata(this.options.random)
-    const of = { op: 'setMetadata', stream } as const
-    await this.#change(of, 'any', metadata, (store, signal) => store.retention.setMetadata(stream, metadata, { signal }))
+    const operation = { op: 'setMetadata', stream } as const
+    await this.#change(operation, 'any', metadata, (store, signal) => store.retention.setMetadata(stream, metadata, { signal }))
   }
 
   async #delete(stream: string, isHard: boolean): Promise<void> {
     const { random } = this.options
     const known = this.#revisions.get(stream)
     const expected: Expected = known === undefined || random.chance(0.6) ? 'any' : known
-    const of = { op: isHard ? 'tombstone' : 'delete', stream } as const
-    await this.#change(of, expected, {}, (store, signal) => store.retention.delete(stream, { isHard, expected, signal }))
+    const operation = { op: isHard ? 'tombstone' : 'delete', stream } as const
+    await this.#change(operation, expected, {}, (store, signal) => store.retention.delete(stream, { isHard, expected, signal }))
   }
 
   async #change(
-    of: Pick<RetentionOperation, 'op' | 'stream'>,
+    operation: Pick<RetentionOperation, 'op' | 'stream'>,
     expected: Expected,
     metadata: object,
     work: Work<StreamMetadataState>,
@@ -68,11 +68,23 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
     const call = world.stamp()
     const reply = await this.sendToAnyNode(work)
     tally.add('changes of retention')
-    const answer = this.#answerOf(reply, { what: `${of.op} of ${of.stream}`, call, streams: [{ stream: of.stream, expected }] })
-    trace.add(name, 'retain', `${of.op} ${of.stream} ${JSON.stringify(metadata)} ${answer?.version ?? ''}`)
+    const answer = this.#answerOf(reply, {
+      what: `${operation.op} of ${operation.stream}`,
+      call,
+      streams: [{ stream: operation.stream, expected }],
+    })
+    trace.add(name, 'retain', `${operation.op} ${operation.stream} ${JSON.stringify(metadata)} ${answer?.version ?? ''}`)
     if (answer === undefined) return
     tally.add('changes of retention answered')
-    history.changes.push({ ...of, client: name, call, returned: world.stamp(), metadata, version: answer.version, state: answer.state })
+    history.changes.push({
+      ...operation,
+      client: name,
+      call,
+      returned: world.stamp(),
+      metadata,
+      version: answer.version,
+      state: answer.state,
+    })
   }
 
   async #metadata(stream: string): Promise<void> {
@@ -102,14 +114,14 @@ export class RetentionClient extends WorkloadClient<RetentionHistory> {
     // Do not add a refused append to the operations. If the append turns up in the log anyway, the checks report that
     // no client requested it.
     if (isRefused) return
-    const of = { kind: 'append', client: name, call, identity, stream, expected, count: 1, contents: events.map(contentOf) } as const
+    const operation = { kind: 'append', client: name, call, identity, stream, expected, count: 1, contents: events.map(contentOf) } as const
     if (answer === undefined || reply.kind === 'none') {
-      history.operations.push({ ...of, returned: Infinity, outcome: { kind: 'unknown' } })
+      history.operations.push({ ...operation, returned: Infinity, outcome: { kind: 'unknown' } })
       return
     }
     tally.add('appends to what is kept')
     this.#revisions.set(stream, answer.revision)
-    history.operations.push({ ...of, returned: world.stamp(), session: reply.session, outcome: { kind: 'appended', ...answer } })
+    history.operations.push({ ...operation, returned: world.stamp(), session: reply.session, outcome: { kind: 'appended', ...answer } })
   }
 
   async #look(stream: string): Promise<void> {

@@ -59,8 +59,8 @@ export class Cluster {
   /** Keeps sending a unique frame until it arrives. After that, the link works in this direction. */
   async connect(sender: Transport, to: NodeId, inbox: Inbox): Promise<void> {
     const token = new TextEncoder().encode(`${probe}${crypto.randomUUID()}`)
-    const is = ({ frame }: { frame: Uint8Array }) => Buffer.from(frame).equals(token)
-    await inbox.first(is, () => sender.send(to, token), this.reachedMsMax)
+    const isToken = ({ frame }: { frame: Uint8Array }) => Buffer.from(frame).equals(token)
+    await inbox.first(isToken, () => sender.send(to, token), this.reachedMsMax)
   }
 
   async #openWith(options: TransportOptions): Promise<Transport> {

@@ -23,10 +23,10 @@ export class Inbox {
    * `again` must send the expected frame. Because frames may be lost, `again` is called immediately and then every 20
    * ms. Rejects after `msMax`.
    */
-  async first(is: (received: Received) => boolean, again: () => void, msMax: number): Promise<Received> {
+  async first(matches: (received: Received) => boolean, again: () => void, msMax: number): Promise<Received> {
     const { promise, resolve, reject } = Promise.withResolvers<Received>()
     const look = () => {
-      const found = this.received.find(is)
+      const found = this.received.find(matches)
       if (found !== undefined) resolve(found)
     }
     this.#waiting.add(look)

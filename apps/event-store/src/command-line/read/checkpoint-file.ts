@@ -45,11 +45,11 @@ export class CheckpointFile {
   static async open(file: string, stream: string | undefined, filter: EventFilter | undefined): Promise<CheckpointFile> {
     const known = await readCheckpoint(file)
     if (known !== undefined && known.stream !== (stream ?? null)) {
-      const name = (of: string | null): string => (of === null ? 'all streams' : `stream ${JSON.stringify(of)}`)
+      const name = (value: string | null): string => (value === null ? 'all streams' : `stream ${JSON.stringify(value)}`)
       throw new InputError(`${file} is a checkpoint of ${name(known.stream)}, not of ${name(stream ?? null)}: choose another file`)
     }
     if (known !== undefined && !isDeepStrictEqual(known.filter, filter)) {
-      const name = (of: unknown): string => (of === undefined ? 'no filter' : `filter ${JSON.stringify(of)}`)
+      const name = (value: unknown): string => (value === undefined ? 'no filter' : `filter ${JSON.stringify(value)}`)
       throw new InputError(`${file} was saved with ${name(known.filter)}, but this run has ${name(filter)}: choose another file`)
     }
     // Resolve a symbolic link, because saving would replace the link instead of its target.

@@ -28,8 +28,8 @@ export function eventJson(event: TextEvent): string {
   return `${head.slice(0, -1)},${dataJson},${payloadJson('metadata', metadata, metadataContentType)},${tail.slice(1)}`
 }
 
-function payloadJson(of: 'data' | 'metadata', content: string | Uint8Array, contentType = ''): string {
-  return typeof content === 'string' ? `"${of}":${oneLine(content)}` : bytesMembers(of, content, contentType)
+function payloadJson(field: 'data' | 'metadata', content: string | Uint8Array, contentType = ''): string {
+  return typeof content === 'string' ? `"${field}":${oneLine(content)}` : bytesMembers(field, content, contentType)
 }
 
 function payloadText(content: string | Uint8Array, contentType = ''): string {

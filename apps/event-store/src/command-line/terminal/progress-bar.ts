@@ -5,7 +5,7 @@ type Payload = Readonly<Record<string, string | number>>
 /** A progress bar on standard error. Shows nothing if standard error is not a terminal. */
 export class ProgressBar {
   readonly #bar: cliProgress.SingleBar | undefined
-  #shown: [of: number, done: number, payload: Payload]
+  #shown: [total: number, done: number, payload: Payload]
 
   /**
    * `format` may contain `{bar}`, `{percentage}`, and a placeholder for each key of `payload`. `payload` holds the
@@ -21,10 +21,10 @@ export class ProgressBar {
     this.#bar.start(...this.#shown)
   }
 
-  update(done: number, of: number, payload: Payload = {}): void {
-    this.#shown = [of, Math.min(done, of), payload]
-    this.#bar?.setTotal(of)
-    this.#bar?.update(Math.min(done, of), payload)
+  update(done: number, total: number, payload: Payload = {}): void {
+    this.#shown = [total, Math.min(done, total), payload]
+    this.#bar?.setTotal(total)
+    this.#bar?.update(Math.min(done, total), payload)
   }
 
   /** Prints a line above the bar. The line is printed even if standard error is not a terminal. */

@@ -36,9 +36,9 @@ export function encodeEvent({ stream, revision, position, record }: StoredRecord
   ])
 }
 
-function payload(of: 'data' | 'metadata', bytes: Bytes | undefined, contentType: string | undefined): readonly Buffer[] {
-  if (bytes === undefined) return [Buffer.from(`"${of}":null`)]
-  return contentType === undefined ? [Buffer.from(`"${of}":`), oneLine(bytes)] : [Buffer.from(bytesMembers(of, bytes, contentType))]
+function payload(field: 'data' | 'metadata', bytes: Bytes | undefined, contentType: string | undefined): readonly Buffer[] {
+  if (bytes === undefined) return [Buffer.from(`"${field}":null`)]
+  return contentType === undefined ? [Buffer.from(`"${field}":`), oneLine(bytes)] : [Buffer.from(bytesMembers(field, bytes, contentType))]
 }
 
 export function encodePage(events: readonly StoredRecord[]): Buffer {
