@@ -278,7 +278,7 @@ export class SnapshotSource {
       if (this.#isClosed) return
       this.#failure = String(error)
       this.#counters.snapshots_failed++
-      this.#options.warn(`another node has requested a snapshot, but it could not be taken: ${this.#failure}`)
+      this.#options.warn(`a snapshot was requested, but it could not be taken: ${this.#failure}`)
     }
   }
 
