@@ -72,6 +72,9 @@ export class GroupClient implements ConsumerGroups {
 
   async delete(group: string, options: SignalOption = {}): Promise<void> {
     const { signal } = toOptions(options)
+    // Forget the filter even if the call fails, because the group may have been deleted anyway. An outdated filter
+    // would make the client skip events of a new group with the same name.
+    this.#filters.delete(group)
     await this.#askGroup('deleteGroup', group, {}, 'once', signal)
   }
 

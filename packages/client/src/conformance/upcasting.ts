@@ -178,6 +178,18 @@ export function upcastingConformance(test: ClientTest): void {
       }
     })
 
+    test('are not selected by the filter of a group that this client has deleted', async ({ client: old, open, own }) => {
+      await old.append(own, past(own))
+      const client = open({ upcast })
+      await client.groups.put(own, { filter: { items: [{ types: ['StudentLeft'], tags: [own] }] } })
+      await client.groups.delete(own)
+      await old.groups.put(own, { filter: { items: [{ tags: [own] }] }, partitions: 1 })
+      expect(await handle(client, own, 2)).toEqual([
+        [0, 'CourseOpened', 2, 1],
+        [0, 'TeacherAssigned', 'emmy', 1],
+      ])
+    })
+
     test("cannot be selected by their old types in a group's filter", async ({ open, own }) => {
       const client = open({ upcast })
       const put = (type: string) => client.groups.put(own, { filter: { items: [{ types: [type] }] } })
