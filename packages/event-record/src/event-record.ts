@@ -1,17 +1,17 @@
 /**
- * An event as bytes. The client encodes it (over HTTP, the node does). After that, only the proposing node changes it:
- * the node adds the time, the id (if the client left it out), and the client's name (if known). The node also encrypts
- * the data of an event that has a subject. In a command, each event is a blob of its own, so that it can be hashed and
- * read on its own.
+ * An event as bytes. The client encodes the event, except for an append over HTTP, where the receiving node does. After
+ * that, only the proposing node changes it: the node adds the time, the id (if the client left it out), and the
+ * client's name (if known). The node also encrypts the data of an event that has a subject. In a command, each event is
+ * a blob of its own, so that it can be hashed and read on its own.
  *
  *   record = version u8 (1) · recordedAt u53 · id 16 bytes · content u8 (flags) · type string
  *            · [content type string, if flag 1] · data bytes
  *            · [[content type string, if flag 4] · metadata bytes, if flag 2] · [principal string, if flag 8]
  *            · tags count u32 · tag string…
  *
- * The next two flag bits (16 and 32) form a number, which is 0 if the event has no subject. Otherwise the event's first
- * tag is the subject, and the number says whether the data is plaintext (1), encrypted (2) or forgotten (3). Encrypted
- * data is only found in the log, and forgotten data is empty (personal-data.ts).
+ * Bits 16 and 32 of the flags together hold a number, which is 0 if the event has no subject. Otherwise the event's
+ * first tag is the subject, and the number says whether the data is plaintext (1), encrypted (2) or forgotten (3).
+ * Encrypted data is only found in the log, and forgotten data is empty (personal-data.ts).
  *
  * Data and metadata are JSON in UTF-8 unless they have a content type. The id, the time and the type are at fixed
  * offsets. So the state machine can read the id and the type, and the proposing node can write the time, without

@@ -173,7 +173,10 @@ export class PieceReclaimer {
     await requireBoot(client, schema, this.#owned.boot)
   }
 
-  /** Reads the bytes of the parts that did not come from a peer. Reading also checks them for damage. */
+  /**
+   * Returns all parts with their bytes. Parts that came from a peer already have them. The others are read from this
+   * store, which also verifies their checksums.
+   */
   async #withBytes(epoch: Epoch, parts: readonly PartRow[]): Promise<Required<PartRow>[]> {
     const wanted = parts.filter(({ bytes }) => bytes === undefined).map((part) => ({ epoch, ...part }))
     const found = (await this.#reader.slices(wanted, ({ index }) => reclaimedError(epoch, index))).values()

@@ -156,8 +156,8 @@ export class Outbox<M> {
   }
 
   /**
-   * Like `send`, but the message may be delayed briefly, so that it can share a network frame with the next message. By
-   * default, it goes to all other nodes.
+   * Like `send`, but only for other nodes. The message may be delayed briefly, so that it can share a network frame
+   * with the next message. By default, it goes to all other nodes.
    */
   sendSoon(message: M, to = this.others): void {
     if (to.length > 0) this.#state.effects.push({ kind: 'send', to, message, reveals: 'nothing', mayWait: true })

@@ -48,7 +48,7 @@ export interface GroupView {
   readonly owners: readonly (string | undefined)[]
   /** How many events are parked, or were replayed and have not been settled since. `parkedMax` limits this number. */
   readonly parkedOrReplayed: number
-  /** Whether this definition has the same filter, start and partitioning as the group. */
+  /** Whether `parts` has the same filter, start and partitioning as the group's current definition. */
   isSame(parts: DefinitionParts): boolean
   partition(partition: number): PartitionView
   /** Yields every parked event of the group, in no particular order. */

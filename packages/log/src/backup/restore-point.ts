@@ -1,7 +1,7 @@
 /**
- * A cluster is restored either from a whole backup, or to a point between two backups. Such a point combines the state
- * machine's state from the earlier backup with the log from the later one. A node that starts from this point reapplies
- * the slots that follow the earlier backup.
+ * A cluster can be restored to the end of a backup, or to a point between two backups. In the second case, the restore
+ * takes the state machine from the earlier backup, and the slots up to the chosen point from the later one. The node
+ * applies these slots when it starts.
  */
 import type { Bytes } from '@synod/codec'
 import { chainStart } from '../history/chain-hash.ts'

@@ -35,8 +35,8 @@ export interface WorkloadPlan {
   readonly readers: number
   readonly readerThinkMsMean: number
   /**
-   * The number of boundary clients (`boundary-client.ts`). Filtered subscribers and a consumer group exist only in
-   * seeds that have such clients.
+   * The number of clients that make filtered reads and conditional appends to several streams (`boundary-client.ts`).
+   * If it is 0, the run has no filtered subscribers and no consumer group either.
    */
   readonly boundaryClients: number
   /**
