@@ -14,7 +14,7 @@ import {
 
 interface OldEvent {
   /** The event's position in the old store, as a string. */
-  readonly oldPosition: string
+  readonly place: string
   readonly stream: string
   readonly event: NewEvent
 }
@@ -43,12 +43,12 @@ export async function copyEvents(client: Client, store: OldStore, source: string
   let expected: bigint | 'noStream' = 'noStream'
   if (streams[0]?.stream === progressStream) {
     for await (const { revision, data } of client.readStream(progressStream, { direction: 'backward', limit: 1 })) {
-      const saved = data as { source: string; oldPosition: string }
+      const saved = data as { source: string; place: string }
       if (saved.source !== source)
         throw new Error(
           `a copy from ${saved.source} has begun. If ${source} is the same database, continue under its former address: starting again could store events twice. Otherwise finish that copy first, and then delete the stream ${progressStream}`,
         )
-      after = saved.oldPosition
+      after = saved.place
       expected = revision
     }
   }
@@ -57,7 +57,7 @@ export async function copyEvents(client: Client, store: OldStore, source: string
     const last = events.at(-1)
     if (last === undefined) return
     const writes = events.map(({ stream, event }) => ({ stream, events: event }))
-    const progress = { stream: progressStream, expected, events: { type: 'Copied', data: { source, oldPosition: last.oldPosition } } }
+    const progress = { stream: progressStream, expected, events: { type: 'Copied', data: { source, place: last.place } } }
     try {
       expected = (await client.append({ writes: [...writes, progress] })).revision
       copied += events.length
@@ -88,8 +88,8 @@ export async function copyEvents(client: Client, store: OldStore, source: string
 }
 
 /** Says which event of the old store was refused, and what to do about it. */
-function explain(refusal: Error, { oldPosition, stream }: OldEvent): string {
-  const what = `the event at position ${oldPosition} of stream ${JSON.stringify(stream)}`
+function explain(refusal: Error, { place, stream }: OldEvent): string {
+  const what = `the event at position ${place} of stream ${JSON.stringify(stream)}`
   if (refusal instanceof EventIdConflictError)
     return `${what} has an id that is already in that stream. Either another copy is running or has finished, or the old store has this id twice. Do not give it a new id unless the old store has the id twice`
   const raise = refusal instanceof TooLargeError ? 'raise the limit with synod limits, or ' : ''
@@ -97,13 +97,13 @@ function explain(refusal: Error, { oldPosition, stream }: OldEvent): string {
 }
 
 /** Saves the event's original time as `recordedAt` in the metadata, because Synod gives each event a new time. */
-export function metadataWith(time: Date, metadata: unknown, oldPosition: string): object {
+export function metadataWith(time: Date, metadata: unknown, place: string): object {
   if (Number.isNaN(time.getTime()))
-    throw new Error(`the event at position ${oldPosition} has no valid time: give it one in the code that reads the store`)
-  if (metadata instanceof Uint8Array) return metadataWith(time, Buffer.from(metadata).toString('base64'), oldPosition)
+    throw new Error(`the event at position ${place} has no valid time: give it one in the code that reads the store`)
+  if (metadata instanceof Uint8Array) return metadataWith(time, Buffer.from(metadata).toString('base64'), place)
   const isRecord = metadata === undefined || (typeof metadata === 'object' && !Array.isArray(metadata))
   const fields = { ...(isRecord ? metadata : { metadata }) }
   if ('recordedAt' in fields)
-    throw new Error(`the metadata at position ${oldPosition} already has recordedAt: choose another name for the time in metadataWith`)
+    throw new Error(`the metadata at position ${place} already has recordedAt: choose another name for the time in metadataWith`)
   return { ...fields, recordedAt: time.toISOString() }
 }

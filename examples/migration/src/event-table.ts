@@ -49,7 +49,7 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
       for (const { position, id, stream, type, data, metadata, milliseconds } of rows) {
         const time = new Date(milliseconds ?? NaN)
         const event = { type, data, metadata: metadataWith(time, metadata, position), ...(id !== null && { id }) }
-        yield { oldPosition: position, stream, event }
+        yield { place: position, stream, event }
         from = position
       }
       if (rows.length < pageRows) return

@@ -27,12 +27,12 @@ export function kurrentStore(client: KurrentClient): OldStore {
     for await (const { event } of client.readAll({ fromPosition: after === undefined ? 'start' : { commit, prepare } })) {
       // Skip system events, whose types or streams begin with $: links, statistics and settings.
       if (event?.position === undefined || event.type.startsWith('$') || event.streamId.startsWith('$')) continue
-      const oldPosition = `${event.position.commit}/${event.position.prepare}`
-      if (oldPosition === after) continue // a read begins with the event at the position
+      const place = `${event.position.commit}/${event.position.prepare}`
+      if (place === after) continue // a read begins with the event at the position
       const { id, streamId, type, data, metadata, created } = event
       if (hasUnsafeInteger([data, metadata]))
         throw new Error(`event ${id} of stream ${streamId} has a number that may have been rounded: see docs/migrating-from-kurrentdb.md`)
-      yield { oldPosition, stream: streamId, event: { id, type, data, metadata: metadataWith(created, metadata, oldPosition) } }
+      yield { place, stream: streamId, event: { id, type, data, metadata: metadataWith(created, metadata, place) } }
     }
   }
 }

@@ -6,7 +6,7 @@ test('an old stream with the name of the progress stream is refused, because tha
   const append = vi.fn<() => unknown>(() => ({ revision: 0n }))
   const client = { listStreams: () => ({ streams: [] }), append } as unknown as Client
   const store: OldStore = async function* () {
-    yield { oldPosition: '1', stream: 'migration', event: { type: 'Started', data: {} } }
+    yield { place: '1', stream: 'migration', event: { type: 'Started', data: {} } }
   }
   await expect(copyEvents(client, store, 'old')).rejects.toThrow(/has a stream named migration/)
   expect(append).not.toHaveBeenCalled()
@@ -28,8 +28,8 @@ test.each([
   }
   const client = { listStreams: () => ({ streams: [] }), append } as unknown as Client
   const store: OldStore = async function* () {
-    for (const [oldPosition, stream] of Object.entries({ 10: 'small', 20: 'big', 30: 'small' }))
-      yield { oldPosition, stream, event: { type: 'Sent', data: {} } }
+    for (const [place, stream] of Object.entries({ 10: 'small', 20: 'big', 30: 'small' }))
+      yield { place, stream, event: { type: 'Sent', data: {} } }
   }
   await expect(copyEvents(client, store, 'old')).rejects.toThrow(message)
 })

@@ -27,18 +27,14 @@ test('user events are copied with their data, and settings are left out', async 
   for await (const event of kurrentStore(client)(undefined)) events.push(event)
   const recordedAt = created.toISOString()
   expect(events).toEqual([
-    {
-      oldPosition: '20/20',
-      stream: 'order-1',
-      event: { id: 'b', type: 'Placed', data: { total: 3 }, metadata: { by: 'ada', recordedAt } },
-    },
-    { oldPosition: '30/30', stream: 'photo-1', event: { id: 'c', type: 'Taken', data: Uint8Array.of(1, 2), metadata: { recordedAt } } },
+    { place: '20/20', stream: 'order-1', event: { id: 'b', type: 'Placed', data: { total: 3 }, metadata: { by: 'ada', recordedAt } } },
+    { place: '30/30', stream: 'photo-1', event: { id: 'c', type: 'Taken', data: Uint8Array.of(1, 2), metadata: { recordedAt } } },
   ])
 })
 
 test('a copy continues after the last event', async () => {
   const places: string[] = []
-  for await (const { oldPosition } of kurrentStore(client)('20/20')) places.push(oldPosition)
+  for await (const { place } of kurrentStore(client)('20/20')) places.push(place)
   expect(places).toEqual(['30/30'])
 })
 

@@ -65,7 +65,7 @@ export function choice<const W extends string>(...words: readonly W[]): Shape<W>
     read(reader) {
       const index = reader.u8()
       const word = words[index]
-      if (word === undefined) throw new MalformedError(`choice ${index} where there are ${words.length}: ${words.join(', ')}`)
+      if (word === undefined) throw new MalformedError(`the number ${index} stands for none of ${words.join(', ')}`)
       return word
     },
   }

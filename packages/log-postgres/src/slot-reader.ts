@@ -248,7 +248,7 @@ export class SlotReader {
    */
   #blocksQuery({ slots, kept, epoch }: KnownPiece, [indexes, offsets, lengths]: readonly string[]): string {
     const { schema } = this.#settings
-    const asked = `unnest(${indexes}::bigint[], ${offsets}::integer[], ${lengths}::integer[]) with ordinality as t (index, start, length, place)`
+    const asked = `unnest(${indexes}::bigint[], ${offsets}::integer[], ${lengths}::integer[]) with ordinality as t (index, start, length, number)`
     const row =
       slots === undefined
         ? `select index, start, bytes, block_checksums from "${schema}".kept_${kept} where index = t.index and start <= t.start order by start desc`
@@ -258,7 +258,7 @@ export class SlotReader {
     const count = `((t.start - r.start + t.length + ${blockBytes - 1}) / ${blockBytes} - ${first})`
     return `select case when ${fits} then substring(r.bytes from ${first} * ${blockBytes} + 1 for ${count} * ${blockBytes}) end,
         substring(r.block_checksums from ${first} * 4 + 1 for ${count} * 4), int4send(r.start + ${first} * ${blockBytes})
-      from ${asked} left join lateral (${row} limit 1) r on r.index = t.index and r.start <= t.start order by t.place`
+      from ${asked} left join lateral (${row} limit 1) r on r.index = t.index and r.start <= t.start order by t.number`
   }
 
   /**

@@ -5,14 +5,14 @@ export type Slot = number
  * last slot before the epoch.
  */
 export type Index = number
+/**
+ * The number of an epoch, from 1. An epoch has one configuration, and ends with a seal. In the store and in messages
+ * between nodes, the number 0 stands for the log as a whole.
+ */
+export type Epoch = number
 
 /** A range of slots of one epoch. Both ends are inclusive. */
 export interface IndexRange {
   readonly from: Index
   readonly to: Index
 }
-/**
- * The number of an epoch, from 1. An epoch has one configuration, and ends with a seal. In the store and in messages
- * between nodes, the number 0 stands for the log as a whole.
- */
-export type Epoch = number

@@ -484,7 +484,7 @@ it('a wrong manifest with a matching hash causes a typed error, or is installed 
   const manifest = (await ask(part(2, 0))).subarray(1)
   const codes = new Set<unknown>()
   for (let at = 0; at < manifest.length; at += 1 + Math.floor(manifest.length / 400)) {
-    const lie = manifest.map((byte, pageNumber) => (pageNumber === at ? byte ^ (1 << (at % 8)) : byte))
+    const lie = manifest.map((byte, offset) => (offset === at ? byte ^ (1 << (at % 8)) : byte))
     const named = hash('sha256', lie, 'buffer')
     const lying = async (request: Uint8Array): Promise<Uint8Array> => {
       const size = new Uint8Array(8)

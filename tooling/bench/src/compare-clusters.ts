@@ -70,7 +70,7 @@ export async function compareClusters(
         measured.base.push(await measure(base!, inFlight, roundMilliseconds, signal))
         measured.other.push(await measure(other!, inFlight, roundMilliseconds, signal))
         const rates = [measured.base, measured.other].map(
-          (rounds, at) => `${clusters[at]!.name} ${Math.round(rounds.at(-1)!.appendsPerSecond)}/s`,
+          (results, at) => `${clusters[at]!.name} ${Math.round(results.at(-1)!.appendsPerSecond)}/s`,
         )
         report(`${inFlight} in flight, round ${round} of ${rounds}: ${rates.join(', ')}`)
       }

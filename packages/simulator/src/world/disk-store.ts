@@ -15,7 +15,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import { StoreOperationChecker } from '@synod/log/store-parts'
+import { StoreOperationChecker, type IndexRange } from '@synod/log/store-parts'
 import type { MemoryDisk } from '@synod/log/memory'
 import type { SimProcess } from './sim-process.ts'
 
@@ -41,7 +41,7 @@ interface DiskStoreOptions {
    * Called when this store receives slots that a peer has reclaimed. Only the parts that the peer kept arrive, so the
    * slots count as reclaimed in this store too.
    */
-  readonly onKept: (epoch: number, range: Pick<Piece, 'from' | 'to'>) => void
+  readonly onKept: (epoch: number, range: IndexRange) => void
 }
 
 export class DiskStore implements LogStore {
@@ -149,7 +149,7 @@ export class DiskStore implements LogStore {
     if (entries.length > 0) yield entries
   }
 
-  async writeKept(epoch: number, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
+  async writeKept(epoch: number, range: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
     this.#checker.beginKept(epoch, range, entries)
     await this.#readDelay()
     const { disk, simProcess, onKept } = this.#options
