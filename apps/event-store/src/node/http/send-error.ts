@@ -51,7 +51,7 @@ export function onClientError(error: Error & { code?: string }, socket: Socket):
   if (error.code === 'ECONNRESET' || isTlsError || socket.destroyed || !socket.writable) return void socket.destroy()
   const [status, what] = clientErrors[error.code ?? ''] ?? [400, 'this is not a valid HTTP request']
   const code = status === 431 ? 'too_large' : 'invalid_argument'
-  const body = JSON.stringify({ code, message: `${what} (${error.code ?? error.message})` })
+  const { body } = new HttpError(status, code, `${what} (${error.code ?? error.message})`)
   socket.write(
     `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\ncontent-type: application/json; charset=utf-8\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
   )
