@@ -59,7 +59,7 @@ export interface WorkloadPlan {
   readonly forgets: Forgotten
 }
 
-/** What an append carries so that the nodes can recognise a retry: event ids, an idempotency key, both, or neither. */
+/** An append can carry event ids, an idempotency key, both, or neither. The nodes use them to recognise a retry. */
 export interface Identifiers {
   readonly hasIds: boolean
   readonly hasKey: boolean
