@@ -103,13 +103,13 @@ export class EventSubscription extends LongRequest<SubscriptionMessage> {
   /** Creates the messages for one stored event. `events` is the result of upcasting it. */
   #toMessages(events: readonly RecordedEvent[], checkpoint: Checkpoint): readonly SubscriptionMessage[] {
     const before = { position: checkpoint.position - 1, log: checkpoint.log }
-    return events
-      .map((event, at): SubscriptionMessage => ({
-        kind: 'event',
-        event,
-        ...(at === events.length - 1 ? toResumePoint(checkpoint, 0) : toResumePoint(before, at + 1)),
-      }))
-      .slice(this.#partsTakenAfter(before.position))
+    // This runs for every event. `map`, `slice` and object spread would make a new process replay more slowly.
+    const messages: SubscriptionMessage[] = []
+    for (let at = this.#partsTakenAfter(before.position); at < events.length; at++) {
+      const { position, checkpoint: text } = at === events.length - 1 ? toResumePoint(checkpoint, 0) : toResumePoint(before, at + 1)
+      messages.push({ kind: 'event', event: events[at]!, position, checkpoint: text })
+    }
+    return messages
   }
 
   /**

@@ -3,7 +3,8 @@
  * is none. If the condition holds for a number, it has to hold for all higher ones.
  */
 export function firstWhere(low: number, high: number, condition: (at: number) => boolean): number {
-  let [from, to] = [low, high]
+  let from = low
+  let to = high
   while (from < to) {
     const middle = (from + to) >>> 1
     if (condition(middle)) to = middle

@@ -64,7 +64,8 @@ export function eventsOfRun(stream: number, revision: number, count: number, pla
   for (let [position, slot] = [0, 0]; events.length < count;) {
     position += reader.next()
     slot += reader.next()
-    const [offset, length] = [reader.next(), reader.next()]
+    const offset = reader.next()
+    const length = reader.next()
     if (Number.isNaN(length)) throw doesNotDecode(stream, revision)
     events.push({ revision: revision + events.length, position, slot, offset, length })
   }

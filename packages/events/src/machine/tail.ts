@@ -110,7 +110,8 @@ export class Tail {
 
 /** Returns an event of the slot. `event` is its index among the events of the slot. */
 export function eventOf({ slot, firstPosition, entry, streams, revisions, offsets, lengths }: SlotEvents, event: number): RecentEvent {
-  const [offset = 0, length = 0] = [offsets[event], lengths[event]]
+  const offset = offsets[event] ?? 0
+  const length = lengths[event] ?? 0
   const record = entry.subarray(offset, offset + length)
   return {
     stream: streams[event]?.name ?? '',

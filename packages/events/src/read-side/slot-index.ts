@@ -57,7 +57,8 @@ export class SlotIndexWriter {
     body.raw(version)
     let end = 0
     for (let event = 0; event < streams.length;) {
-      const [stream, first] = [streams[event]!, revisions[event]!]
+      const stream = streams[event]!
+      const first = revisions[event]!
       let next = event + 1
       while (streams[next] === stream && revisions[next] === first + next - event) next++
       body.room(24)
@@ -65,7 +66,8 @@ export class SlotIndexWriter {
       body.varint(first)
       body.varint(next - event)
       for (; event < next; event++) {
-        const [offset, length] = [offsets[event]!, lengths[event]!]
+        const offset = offsets[event]!
+        const length = lengths[event]!
         body.room(32)
         body.varint(offset - end)
         body.varint(length)
@@ -105,7 +107,9 @@ export function decodeSlotIndex(row: SlotRow): SlotIndex {
   const reader = new VarintReader(body, 1)
   let [event, end] = [0, 0]
   while (event < count) {
-    const [stream, first, events] = [reader.next(), reader.next(), reader.next()]
+    const stream = reader.next()
+    const first = reader.next()
+    const events = reader.next()
     if (events === 0 || event + events > count) throw damaged(`it does not have ${count} events`)
     for (let at = 0; at < events; at++, event++) {
       const offset = end + reader.next()
