@@ -23,6 +23,7 @@ import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { encodeEntry } from '../src/entries/entry-codec.ts'
 import { isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { LogPageHashes } from '../src/snapshot/log-page-hashes.ts'
+import { decodeRequest } from '../src/snapshot/snapshot-messages.ts'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
@@ -846,6 +847,80 @@ it('a snapshot is refused if it has slots that were discarded when the epoch was
   await store.write([{ op: 'meta', epoch: 0, key: 'chain', value: chain.encode() }])
   await store.close()
   await expect(install(on, asking(sourceOf(abandoned)), { failuresMax: 0 })).rejects.toThrow(/another branch of the log/)
+})
+
+/**
+ * Returns two peers whose logs share the first 60 slots. One peer has continued the first epoch, whose entries are in
+ * `sequencer`. The other has ended the epoch by force, which added the slots from 61 up to the seal in slot 120.
+ */
+async function splitLog(): Promise<{ continued: SnapshotSource; forced: SnapshotSource; sequencer: Sequencer; node: TestNode }> {
+  const sequencer = new Sequencer()
+  const node = await start(sequencer, disks())
+  await propose(node, 144)
+  const other = new Sequencer()
+  other.entries.push(...sequencer.entries.slice(0, 60))
+  const survivor = await start(other, disks())
+  await propose(survivor, 60)
+  const next = { ...genesis.configuration, epoch: 2 }
+  const chain = EpochChain.begin(genesis.configuration).sealed(120, next, { from: 61, digests: new Map() })
+  return { continued: sourceOf(node), forced: sourceOf(survivor, { chain: () => chain }), sequencer, node }
+}
+
+/** Returns how far the first epoch is decided on these disks. */
+async function decidedOn(on: NodeDisks): Promise<number> {
+  const { epochs } = await memoryLogStore(on.log).open('n1')
+  return epochs.find(({ epoch }) => epoch === 1)?.decidedThrough ?? 0
+}
+
+/** Returns the disks of a node whose installation was interrupted as soon as it had this many slots. */
+async function interruptedAt(slot: number, source: SnapshotSource): Promise<NodeDisks> {
+  const on = disks()
+  while ((await decidedOn(on)) < slot) {
+    const controller = new AbortController()
+    const onProgress = (): void => controller.abort(new Error('power cut'))
+    await expect(install(on, asking(source), { signal: controller.signal, onProgress })).rejects.toThrow('power cut')
+  }
+  return on
+}
+
+it.each([61, 120])('a node that has installed %i slots of a forced branch refuses a snapshot of the other branch', async (slot) => {
+  const { continued, forced } = await splitLog()
+  const on = await interruptedAt(slot, forced)
+  const refused = { code: 'wrong_cluster', message: expect.stringContaining('has already installed') as string }
+  await expect(install(on, asking(continued), { failuresMax: 0 })).rejects.toMatchObject(refused)
+  expect(isInstalling(await install(on, asking(forced)))).toBe(false)
+})
+
+it.each([61, 130])('a node that has installed %i slots notices that a forced end has replaced some of them', async (slot) => {
+  const { continued, forced } = await splitLog()
+  await expect(install(await interruptedAt(slot, continued), asking(forced))).rejects.toMatchObject(differs)
+})
+
+it('a node notices that a forced end has replaced installed slots, if it switches peers without a restart', async () => {
+  const { continued, forced } = await splitLog()
+  let source = continued
+  const installing = install(disks(), (request) => {
+    if (source === forced || decodeRequest(request).kind !== 'machine') return asking(source)(request)
+    source = forced
+    return Promise.reject(new Error('no answer'))
+  })
+  await expect(installing).rejects.toMatchObject(differs)
+})
+
+it('a node that has installed only slots before a forced end can continue with either branch', async () => {
+  const { continued, forced, sequencer, node } = await splitLog()
+  expect(isInstalling(await install(await interruptedAt(30, continued), asking(forced)))).toBe(false)
+  const on = await interruptedAt(30, forced)
+  await install(on, asking(continued))
+  await expectSame(sequencer, on, node)
+})
+
+it('a node continues after a forced end that has kept the slots that the node has installed', async () => {
+  const { continued, node } = await splitLog()
+  const next = { ...genesis.configuration, epoch: 2 }
+  const chain = EpochChain.begin(genesis.configuration).sealed(144, next, { from: 61, digests: new Map() })
+  const on = await interruptedAt(80, continued)
+  expect(isInstalling(await install(on, asking(sourceOf(node, { chain: () => chain }))))).toBe(false)
 })
 
 it('a node that has reclaimed slots takes no snapshot while the saved state of its log is missing', async () => {

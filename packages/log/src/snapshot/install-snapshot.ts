@@ -1,9 +1,9 @@
 /**
  * Installs a peer's snapshot before this node's state machine and loglet are opened. The first step installs the
- * decided slots that this node lacks. These slots are the same on every node, so they may come from several peers. The
- * second step installs the machine's pages, which must all belong to one snapshot. Until the installation is complete,
- * the store has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation.
- * This node's promises and votes are left unchanged, and so is every slot after the snapshot.
+ * decided slots that this node lacks. These slots may come from several peers, as long as the peers are on the same
+ * branch of the log. The second step installs the machine's pages, which must all belong to one snapshot. Until the
+ * installation is complete, the store has a value under the key `installing`. If the node restarts in the meantime, it
+ * resumes the installation. This node's promises and votes are left unchanged, and so is every slot after the snapshot.
  */
 import { bytesEqual, bytesToHex, hasAt, unlessMalformed, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
@@ -12,7 +12,7 @@ import { noopEntry } from '../entries/entry-codec.ts'
 import { LogState } from '../entries/log-state.ts'
 import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type StoredSlot, type StoreOperation } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
-import { chainKey, installingKey, logValue, snapshotNeeded, stateKey } from '../store/log-values.ts'
+import { chainKey, installingChainKey, installingKey, logValue, snapshotNeeded, stateKey } from '../store/log-values.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'
@@ -157,9 +157,10 @@ class Installation {
       await this.#writeMeta(new Map([[installingKey, this.#options.mark ?? Uint8Array.of(1)]]))
       this.hasBegun = true
     }
+    await this.#followBranch(peer, manifest)
     await this.#installLog(peer, manifest)
     await this.#installMachine(peer, manifest)
-    await this.#writeMeta(new Map([...this.#meta(manifest), [installingKey, new Uint8Array(0)]]))
+    await this.#writeMeta(new Map([...this.#meta(manifest), [installingKey, new Uint8Array(0)], [installingChainKey, new Uint8Array(0)]]))
     return true
   }
 
@@ -188,6 +189,48 @@ class Installation {
           `a peer sent a snapshot of slot ${slot} that requires the slots of epoch ${epoch} starting at ${wholeFrom}, but this node has reclaimed its slots up to ${reclaimedThrough}: it needs a newer snapshot`,
         )
     }
+  }
+
+  /**
+   * Ensures that the snapshot continues the slots that earlier attempts have installed, and saves its chain for later
+   * attempts. Throws like `#check` if these slots belong to a branch that the snapshot lacks. Throws like `#compareLog`
+   * if the snapshot has a forced end that has replaced some of them.
+   */
+  async #followBranch(peer: PeerSnapshot, manifest: Manifest): Promise<void> {
+    const [, given] = this.#chains(manifest.meta)
+    if (given === undefined) return
+    const installed = this.#installed()
+    if (installed !== undefined) {
+      const { chain, slot } = installed
+      // @fault snapshots-of-two-branches
+      if (!chain.isOnSameBranchAs(given) || chain.lastForced > given.lastForced)
+        throw new SnapshotError(
+          'wrong_cluster',
+          'a peer sent a snapshot that does not continue the slots that this node has already installed, because an epoch was ended by force: run synod status, and if the branch of these slots was discarded, empty the store of this node',
+        )
+      // @fault installed-slots-outlive-a-forced-end
+      if (given.discards(chain, slot)) await this.#compareLog(peer, manifest)
+      if (chain.current.configuration.epoch > given.current.configuration.epoch) return
+    }
+    await this.#writeMeta(new Map([[installingChainKey, given.encode()]]))
+  }
+
+  /**
+   * Returns the last decided slot in the store, and the part of the saved chain that the slots up to there belong to.
+   * Returns undefined if no earlier attempt has saved a chain.
+   */
+  #installed(): { readonly chain: EpochChain; readonly slot: Slot } | undefined {
+    const saved = logValue(this.recovered(), installingChainKey)
+    if (saved === undefined) return undefined
+    const chain = EpochChain.decode(saved)
+    let slot = 0
+    for (const { epoch, base, to } of chain.ranges(1, Infinity)) {
+      const { decidedThrough } = this.#epoch(epoch)
+      slot = base + Math.min(decidedThrough, to)
+      if (decidedThrough < to) break
+    }
+    // The slots that a forced end has added belong to its branch, even if its seal is not installed yet.
+    return { chain: chain.asOf(chain.forcedSealAfter(slot) ?? slot), slot }
   }
 
   /**

@@ -11,6 +11,8 @@ export const chainKey = 'chain'
 export const stateKey = 'log'
 /** This key has a value while a snapshot is being installed. */
 export const installingKey = 'installing'
+/** While a snapshot is being installed, the chain of epochs that the installed slots belong to. */
+export const installingChainKey = 'installing_chain'
 /** The value of `installingKey` from the moment when a snapshot is needed until its installation begins. */
 export const snapshotNeeded: Bytes = Uint8Array.of(0)
 
