@@ -7,7 +7,7 @@ import { hash } from 'node:crypto'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { EpochChain, noopEntry, SnapshotError, type KeptSlot, type OrderedLog, type Piece, type Recovered } from '@synod/log'
+import { EpochChain, noopEntry, SnapshotError, type KeptSlot, type LogStore, type OrderedLog, type Piece, type Recovered } from '@synod/log'
 import {
   BackupFolder,
   installSnapshot,
@@ -849,78 +849,145 @@ it('a snapshot is refused if it has slots that were discarded when the epoch was
   await expect(install(on, asking(sourceOf(abandoned)), { failuresMax: 0 })).rejects.toThrow(/another branch of the log/)
 })
 
-/**
- * Returns two peers whose logs share the first 60 slots. One peer has continued the first epoch, whose entries are in
- * `sequencer`. The other has ended the epoch by force, which added the slots from 61 up to the seal in slot 120.
- */
-async function splitLog(): Promise<{ continued: SnapshotSource; forced: SnapshotSource; sequencer: Sequencer; node: TestNode }> {
-  const sequencer = new Sequencer()
-  const node = await start(sequencer, disks())
-  await propose(node, 144)
-  const other = new Sequencer()
-  other.entries.push(...sequencer.entries.slice(0, 60))
-  const survivor = await start(other, disks())
-  await propose(survivor, 60)
-  const next = { ...genesis.configuration, epoch: 2 }
-  const chain = EpochChain.begin(genesis.configuration).sealed(120, next, { from: 61, digests: new Map() })
-  return { continued: sourceOf(node), forced: sourceOf(survivor, { chain: () => chain }), sequencer, node }
+const firstChain = EpochChain.begin(genesis.configuration)
+
+/** Returns the chain after a forced end of its last epoch. The forced end has added the slots from the index `from`. */
+function forcedAt(chain: EpochChain, from: number, seal: number): EpochChain {
+  const next = { ...genesis.configuration, epoch: chain.current.configuration.epoch + 1 }
+  return chain.sealed(seal, next, { from, digests: new Map() })
 }
 
-/** Returns how far the first epoch is decided on these disks. */
-async function decidedOn(on: NodeDisks): Promise<number> {
-  const { epochs } = await memoryLogStore(on.log).open('n1')
-  return epochs.find(({ epoch }) => epoch === 1)?.decidedThrough ?? 0
+/** Starts a node whose log has these entries, followed by `count` entries of its own. */
+async function startAfter(entries: readonly Bytes[], count: number): Promise<TestNode & { readonly sequencer: Sequencer }> {
+  const sequencer = new Sequencer()
+  sequencer.entries.push(...entries)
+  const node = await start(sequencer, disks())
+  await propose(node, count)
+  return { ...node, sequencer }
+}
+
+/**
+ * Returns two peers whose logs share the first 60 slots. One has continued the first epoch. The other has ended it by
+ * force, which added the slots from 61 up to the seal in slot 120. `old` is a snapshot from before the log split.
+ */
+async function splitLog() {
+  const node = await startAfter([], 144)
+  const { entries } = node.sequencer
+  const survivor = await startAfter(entries.slice(0, 60), 60)
+  const forced = sourceOf(survivor, { chain: () => forcedAt(firstChain, 61, 120) })
+  const lagging = await startAfter(entries.slice(0, 24), 0)
+  await lagging.log.read()
+  lagging.machine.flush()
+  return { node, survivor, continued: sourceOf(node), forced, old: sourceOf(lagging) }
 }
 
 /** Returns the disks of a node whose installation was interrupted as soon as it had this many slots. */
 async function interruptedAt(slot: number, source: SnapshotSource): Promise<NodeDisks> {
   const on = disks()
-  while ((await decidedOn(on)) < slot) {
+  for (let installed = 0; installed < slot;) {
     const controller = new AbortController()
     const onProgress = (): void => controller.abort(new Error('power cut'))
     await expect(install(on, asking(source), { signal: controller.signal, onProgress })).rejects.toThrow('power cut')
+    installed = (await memoryLogStore(on.log).open('n1')).epochs.at(-1)!.decidedThrough
   }
   return on
 }
 
-it.each([61, 120])('a node that has installed %i slots of a forced branch refuses a snapshot of the other branch', async (slot) => {
+/** Installs the log of a snapshot, but none of the machine's pages. */
+async function installLogOnly(on: NodeDisks, source: SnapshotSource): Promise<void> {
+  const ask: Ask = (request) => (decodeRequest(request).kind === 'machine' ? Promise.reject(new Error('gone')) : asking(source)(request))
+  await expect(install(on, ask, { failuresMax: 0 })).rejects.toMatchObject({ code: 'unavailable' })
+}
+
+async function expectOtherBranch(on: NodeDisks, source: SnapshotSource): Promise<void> {
+  await expect(install(on, asking(source), { failuresMax: 0 })).rejects.toMatchObject({
+    code: 'wrong_cluster',
+    message: expect.stringContaining('has already installed') as string,
+  })
+}
+
+it.each([61, 120])('a node refuses the other branch once it has installed %i slots of a forced branch', async (slot) => {
   const { continued, forced } = await splitLog()
   const on = await interruptedAt(slot, forced)
-  const refused = { code: 'wrong_cluster', message: expect.stringContaining('has already installed') as string }
-  await expect(install(on, asking(continued), { failuresMax: 0 })).rejects.toMatchObject(refused)
+  await expectOtherBranch(on, continued)
   expect(isInstalling(await install(on, asking(forced)))).toBe(false)
 })
 
-it.each([61, 130])('a node that has installed %i slots notices that a forced end has replaced some of them', async (slot) => {
-  const { continued, forced } = await splitLog()
-  await expect(install(await interruptedAt(slot, continued), asking(forced))).rejects.toMatchObject(differs)
+it.each([61, 130])('a node refuses a forced branch once it has installed %i slots of the continued epoch', async (slot) => {
+  const { node, continued, forced } = await splitLog()
+  const on = await interruptedAt(slot, continued)
+  await expectOtherBranch(on, forced)
+  await install(on, asking(continued))
+  await expectSame(node.sequencer, on, node)
 })
 
-it('a node notices that a forced end has replaced installed slots, if it switches peers without a restart', async () => {
-  const { continued, forced } = await splitLog()
-  let source = continued
-  const installing = install(disks(), (request) => {
-    if (source === forced || decodeRequest(request).kind !== 'machine') return asking(source)(request)
-    source = forced
-    return Promise.reject(new Error('no answer'))
-  })
-  await expect(installing).rejects.toMatchObject(differs)
+it.each(['node', 'survivor'] as const)(
+  'a node refuses a forced branch, even if the %s has reclaimed the slots that differ',
+  async (peer) => {
+    const split = await splitLog()
+    const { space } = split[peer].log
+    for (const piece of space.pieces(90)) await space.reclaim(piece, (async function* () {})())
+    await expectOtherBranch(await interruptedAt(70, split.continued), split.forced)
+  },
+)
+
+it('a node refuses the other branch if it switches peers without a restart', async () => {
+  const { node, continued, forced } = await splitLog()
+  const on = disks()
+  let turn = 0
+  const ask: Ask = (request) =>
+    turn === 0 && decodeRequest(request).kind === 'machine'
+      ? Promise.reject(new Error('no answer'))
+      : asking(turn === 1 ? forced : continued)(request)
+  await install(on, ask, { onRefused: () => void turn++ })
+  await expectSame(node.sequencer, on, node)
 })
 
 it('a node that has installed only slots before a forced end can continue with either branch', async () => {
-  const { continued, forced, sequencer, node } = await splitLog()
+  const { node, continued, forced } = await splitLog()
   expect(isInstalling(await install(await interruptedAt(30, continued), asking(forced)))).toBe(false)
   const on = await interruptedAt(30, forced)
   await install(on, asking(continued))
-  await expectSame(sequencer, on, node)
+  await expectSame(node.sequencer, on, node)
 })
 
-it('a node continues after a forced end that has kept the slots that the node has installed', async () => {
-  const { continued, node } = await splitLog()
-  const next = { ...genesis.configuration, epoch: 2 }
-  const chain = EpochChain.begin(genesis.configuration).sealed(144, next, { from: 61, digests: new Map() })
-  const on = await interruptedAt(80, continued)
-  expect(isInstalling(await install(on, asking(sourceOf(node, { chain: () => chain }))))).toBe(false)
+it('a snapshot from before a forced end is outdated if the node has installed only part of that forced end', async () => {
+  const { forced, old } = await splitLog()
+  await expect(install(await interruptedAt(70, forced), asking(old), { failuresMax: 0 })).rejects.toMatchObject({ code: 'outdated' })
+  expect(isInstalling(await install(await interruptedAt(120, forced), asking(old)))).toBe(false)
+})
+
+it('an attempt with an old snapshot does not make a node forget the branch of its installed slots', async () => {
+  const { continued, forced, old } = await splitLog()
+  const on = await interruptedAt(120, forced)
+  await installLogOnly(on, old)
+  await expectOtherBranch(on, continued)
+})
+
+it("a forced end is noticed if it has replaced a node's own slots in an epoch that the first snapshot lacked", async () => {
+  const { node, survivor, old } = await splitLog()
+  const second = firstChain.sealed(60, { ...genesis.configuration, epoch: 2 })
+  /** Stores the first 60 entries as epoch 1, and the others as epoch 2. */
+  const storeWith = async (on: NodeDisks, entries: readonly Bytes[], chain: EpochChain): Promise<LogStore> => {
+    const store = memoryLogStore(on.log)
+    await store.writeGenesis(genesis)
+    await store.open('n1')
+    for (const { epoch, base, to } of second.ranges(1, entries.length))
+      await store.write([
+        ...entries
+          .slice(base, base + to)
+          .map((entry, at) => ({ op: 'slot', epoch, index: at + 1, header: Uint8Array.of(7), entry }) as const),
+        { op: 'decidedThrough', epoch, index: to },
+        { op: 'meta', epoch: 0, key: 'chain', value: chain.encode() },
+      ])
+    return store
+  }
+  const on = disks()
+  await (await storeWith(on, node.sequencer.entries.slice(0, 80), second)).close()
+  await installLogOnly(on, old)
+  const third = forcedAt(second, 1, 120)
+  const store = await storeWith(disks(), survivor.sequencer.entries, third)
+  await expectOtherBranch(on, sourceOf(survivor, { store, chain: () => third }))
 })
 
 it('a node that has reclaimed slots takes no snapshot while the saved state of its log is missing', async () => {

@@ -1,9 +1,9 @@
 /**
  * Installs a peer's snapshot before this node's state machine and loglet are opened. The first step installs the
- * decided slots that this node lacks. These slots may come from several peers, as long as the peers are on the same
- * branch of the log. The second step installs the machine's pages, which must all belong to one snapshot. Until the
- * installation is complete, the store has a value under the key `installing`. If the node restarts in the meantime, it
- * resumes the installation. This node's promises and votes are left unchanged, and so is every slot after the snapshot.
+ * decided slots that this node lacks. These slots may come from several peers (installed-slots.ts). The second step
+ * installs the machine's pages, which must all belong to one snapshot. Until the installation is complete, the store
+ * has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation. This
+ * node's promises and votes are left unchanged, and so is every slot after the snapshot.
  */
 import { bytesEqual, bytesToHex, hasAt, unlessMalformed, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
@@ -14,6 +14,7 @@ import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type Stor
 import { LogError } from '../ordered-log.ts'
 import { chainKey, installingChainKey, installingKey, logValue, snapshotNeeded, stateKey } from '../store/log-values.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
+import { installedSlots, requireContinuation } from './installed-slots.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'
 import type { LogPageDigest, Manifest } from './manifest.ts'
@@ -25,6 +26,8 @@ import { SnapshotError } from './snapshot-error.ts'
  * the peers may be unable to create a snapshot at all.
  */
 const optionalFailuresMax = 5
+/** Writing this value clears a key (log-values.ts). */
+const noValue = new Uint8Array(0)
 
 export interface InstallProgress {
   readonly slot: Slot
@@ -151,16 +154,17 @@ class Installation {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
+    const values = new Map([[installingChainKey, this.#checkInstalled(manifest)]])
     if (!this.hasBegun) {
       await this.#compareLog(peer, manifest)
       // @fault half-a-snapshot-served
-      await this.#writeMeta(new Map([[installingKey, this.#options.mark ?? Uint8Array.of(1)]]))
-      this.hasBegun = true
+      values.set(installingKey, this.#options.mark ?? Uint8Array.of(1))
     }
-    await this.#followBranch(peer, manifest)
+    await this.#writeMeta(values)
+    this.hasBegun = true
     await this.#installLog(peer, manifest)
     await this.#installMachine(peer, manifest)
-    await this.#writeMeta(new Map([...this.#meta(manifest), [installingKey, new Uint8Array(0)], [installingChainKey, new Uint8Array(0)]]))
+    await this.#writeMeta(new Map([...this.#meta(manifest), [installingKey, noValue], [installingChainKey, noValue]]))
     return true
   }
 
@@ -192,45 +196,18 @@ class Installation {
   }
 
   /**
-   * Ensures that the snapshot continues the slots that earlier attempts have installed, and saves its chain for later
-   * attempts. Throws like `#check` if these slots belong to a branch that the snapshot lacks. Throws like `#compareLog`
-   * if the snapshot has a forced end that has replaced some of them.
+   * Throws a SnapshotError if the snapshot may not continue the slots that earlier attempts have installed. Otherwise,
+   * returns the value to save for the next attempt's check: a chain of epochs that covers both the snapshot and the
+   * slots that the store already has.
    */
-  async #followBranch(peer: PeerSnapshot, manifest: Manifest): Promise<void> {
-    const [, given] = this.#chains(manifest.meta)
-    if (given === undefined) return
-    const installed = this.#installed()
-    if (installed !== undefined) {
-      const { chain, slot } = installed
-      // @fault snapshots-of-two-branches
-      if (!chain.isOnSameBranchAs(given) || chain.lastForced > given.lastForced)
-        throw new SnapshotError(
-          'wrong_cluster',
-          'a peer sent a snapshot that does not continue the slots that this node has already installed, because an epoch was ended by force: run synod status, and if the branch of these slots was discarded, empty the store of this node',
-        )
-      // @fault installed-slots-outlive-a-forced-end
-      if (given.discards(chain, slot)) await this.#compareLog(peer, manifest)
-      if (chain.current.configuration.epoch > given.current.configuration.epoch) return
-    }
-    await this.#writeMeta(new Map([[installingChainKey, given.encode()]]))
-  }
-
-  /**
-   * Returns the last decided slot in the store, and the part of the saved chain that the slots up to there belong to.
-   * Returns undefined if no earlier attempt has saved a chain.
-   */
-  #installed(): { readonly chain: EpochChain; readonly slot: Slot } | undefined {
+  #checkInstalled({ meta, slot }: Manifest): Bytes {
+    const [own, given] = this.#chains(meta)
+    if (given === undefined) return noValue
     const saved = logValue(this.recovered(), installingChainKey)
-    if (saved === undefined) return undefined
-    const chain = EpochChain.decode(saved)
-    let slot = 0
-    for (const { epoch, base, to } of chain.ranges(1, Infinity)) {
-      const { decidedThrough } = this.#epoch(epoch)
-      slot = base + Math.min(decidedThrough, to)
-      if (decidedThrough < to) break
-    }
-    // The slots that a forced end has added belong to its branch, even if its seal is not installed yet.
-    return { chain: chain.asOf(chain.forcedSealAfter(slot) ?? slot), slot }
+    const installed = saved && installedSlots(EpochChain.decode(saved), (epoch) => this.#epoch(epoch).decidedThrough)
+    if (installed !== undefined) requireContinuation(installed, { chain: given, slot })
+    const known = installed?.chain ?? own
+    return (known?.isLongerThan(given) === true ? known : given).encode()
   }
 
   /**
@@ -333,8 +310,7 @@ class Installation {
   #meta({ meta }: Manifest): ReadonlyMap<string, Bytes> {
     const [own, given] = this.#chains(meta)
     if (own === undefined || given === undefined || !this.#holds(own)) return meta
-    const isLonger = own.current.configuration.epoch > given.current.configuration.epoch
-    return isLonger ? new Map([...meta].filter(([key]) => key !== chainKey)) : meta
+    return own.isLongerThan(given) ? new Map([...meta].filter(([key]) => key !== chainKey)) : meta
   }
 
   /** Returns two chains of epochs: this node's own, and the snapshot's. */

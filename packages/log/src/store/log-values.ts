@@ -11,10 +11,10 @@ export const chainKey = 'chain'
 export const stateKey = 'log'
 /** This key has a value while a snapshot is being installed. */
 export const installingKey = 'installing'
-/** While a snapshot is being installed, the chain of epochs that the installed slots belong to. */
-export const installingChainKey = 'installing_chain'
 /** The value of `installingKey` from the moment when a snapshot is needed until its installation begins. */
 export const snapshotNeeded: Bytes = Uint8Array.of(0)
+/** During an installation, this key has a chain of epochs that covers the slots in the store (installed-slots.ts). */
+export const installingChainKey = 'installing_chain'
 
 /** Returns the value that a key had when the store was opened, or undefined if it had none or an empty one. */
 export function logValue({ epochs }: Recovered, key: string): Bytes | undefined {
