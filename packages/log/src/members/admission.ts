@@ -47,7 +47,7 @@ function addressesIn(change: Admission): Pick<Voter, 'address' | 'url'> {
   return change.kind === 'add' ? { address: change.address, url: change.url } : {}
 }
 
-/** Handles a request to admit this node itself. It is serving, so it is already a voter, unless it was just removed. */
+/** Handles a request to admit this node itself. A serving node is already a voter, unless it has just been removed. */
 function admitSelf({ self, addresses }: AdmissionOptions, change: Admission, former: Voter | undefined): Voter {
   if (former === undefined) throw removedError(self)
   // Refuse a new address that is not in this node's config. This node cannot test its own address, and a wrong address

@@ -352,9 +352,8 @@ export class PeerNetwork {
   }
 
   /**
-   * Warns the operator that two processes both claim to be the same peer. Except in epoch 0, only frames from the first
-   * process are accepted. This node does not tell either process to stop. If it did, an attacker could shut down a
-   * member by forging a single frame.
+   * Warns the operator that two processes both claim to be the same peer. This node does not tell either process to
+   * stop. If it did, an attacker could shut down a member by forging a single frame.
    */
   #reportCopy(from: NodeId, peer: Peer): void {
     if (peer.isCopyReported) return
