@@ -24,6 +24,7 @@ import { encodeEntry } from '../src/entries/entry-codec.ts'
 import { isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { LogPageHashes } from '../src/snapshot/log-page-hashes.ts'
 import { decodeRequest } from '../src/snapshot/snapshot-messages.ts'
+import { chainKey, logValue } from '../src/store/log-values.ts'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
@@ -902,7 +903,7 @@ async function installLogOnly(on: NodeDisks, source: SnapshotSource): Promise<vo
 async function expectOtherBranch(on: NodeDisks, source: SnapshotSource): Promise<void> {
   await expect(install(on, asking(source), { failuresMax: 0 })).rejects.toMatchObject({
     code: 'wrong_cluster',
-    message: expect.stringContaining('has already installed') as string,
+    message: expect.stringContaining('that this node already has') as string,
   })
 }
 
@@ -954,7 +955,22 @@ it('a node that has installed only slots before a forced end can continue with e
 it('a snapshot from before a forced end is outdated if the node has installed only part of that forced end', async () => {
   const { forced, old } = await splitLog()
   await expect(install(await interruptedAt(70, forced), asking(old), { failuresMax: 0 })).rejects.toMatchObject({ code: 'outdated' })
-  expect(isInstalling(await install(await interruptedAt(120, forced), asking(old)))).toBe(false)
+})
+
+it('a node that has installed a whole forced end keeps it in its chain, even if it finishes with an older snapshot', async () => {
+  const { forced, old } = await splitLog()
+  const recovered = await install(await interruptedAt(120, forced), asking(old))
+  expect(isInstalling(recovered)).toBe(false)
+  expect(logValue(recovered, chainKey)).toEqual(forcedAt(firstChain, 61, 120).encode())
+})
+
+it.each(['applied', 'installed'])('a node refuses a forced branch that has reclaimed the slots that the node %s earlier', async (how) => {
+  const { node, survivor, continued, forced, old } = await splitLog()
+  const on = how === 'applied' ? await disksWith(node.sequencer.entries.slice(0, 70)) : await interruptedAt(70, continued)
+  if (how === 'installed') await install(on, asking(old))
+  const { space } = survivor.log
+  for (const piece of space.pieces(95)) await space.reclaim(piece, (async function* () {})())
+  await expectOtherBranch(on, forced)
 })
 
 it('an attempt with an old snapshot does not make a node forget the branch of its installed slots', async () => {

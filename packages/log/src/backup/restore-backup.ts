@@ -13,11 +13,11 @@ import { StoreError, type LogStore } from '../log-store.ts'
 import { encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
 import { installSnapshot, type InstallProgress } from '../snapshot/install-snapshot.ts'
 import type { MachineSnapshots } from '../snapshot/machine-snapshots.ts'
-import { digestOf, encodeManifest, nameOf, type Manifest } from '../snapshot/manifest.ts'
+import { chainOf, digestOf, encodeManifest, nameOf, type Manifest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
 import { decodeRequest, encodeReply, manifestPart, type SnapshotReply, type SnapshotRequest } from '../snapshot/snapshot-messages.ts'
 import type { BackupFolder } from './backup-folder.ts'
-import { chainOf, type RestorePoint } from './restore-point.ts'
+import type { RestorePoint } from './restore-point.ts'
 
 export interface RestoreBackupOptions {
   readonly folder: BackupFolder

@@ -6,12 +6,10 @@
 import type { Bytes } from '@synod/codec'
 import { chainStart } from '../history/chain-hash.ts'
 import { decodeEntry, encodeEntry } from '../entries/entry-codec.ts'
-import { EpochChain } from '../epochs/epoch-chain.ts'
 import { chainKey } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { decodeLogPage, encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
-import { digestOf, type LogPageDigest, type Manifest } from '../snapshot/manifest.ts'
-import { SnapshotError } from '../snapshot/snapshot-error.ts'
+import { chainOf, digestOf, type LogPageDigest, type Manifest } from '../snapshot/manifest.ts'
 import { epochsOf } from '../snapshot/snapshot-source.ts'
 import type { BackupFolder } from './backup-folder.ts'
 
@@ -59,13 +57,6 @@ export class ReclaimedError extends Error {
 export function emptyBackup({ logIdentity, meta }: Manifest, header: Bytes): Manifest {
   const chain = new Map([...meta].filter(([key]) => key === chainKey))
   return { logIdentity, slot: 0, saved: { slot: 0, hash: chainStart }, meta: chain, epochs: [], header, logPages: [], machinePages: [] }
-}
-
-/** Returns the chain of epochs in a backup. Throws a SnapshotError `damaged` if there is none. */
-export function chainOf({ meta }: Manifest): EpochChain {
-  const chain = meta.get(chainKey)
-  if (chain === undefined) throw new SnapshotError('damaged', 'the backup has no chain of epochs')
-  return EpochChain.decode(chain)
 }
 
 /** Returns the id of the cluster that a backup was taken from. */

@@ -108,10 +108,6 @@ export class EpochChain {
     return this.#records.some(({ configuration }) => configuration.voters.some((voter) => voter.node === node))
   }
 
-  isLongerThan(other: EpochChain): boolean {
-    return this.current.configuration.epoch > other.current.configuration.epoch
-  }
-
   /** Whether one of the two chains is a prefix of the other. */
   isOnSameBranchAs(other: EpochChain): boolean {
     const last = Math.min(this.current.configuration.epoch, other.current.configuration.epoch)

@@ -1,6 +1,6 @@
 /**
  * Installs a peer's snapshot before this node's state machine and loglet are opened. The first step installs the
- * decided slots that this node lacks. These slots may come from several peers (installed-slots.ts). The second step
+ * decided slots that this node lacks. These slots may come from several peers (stored-slots.ts). The second step
  * installs the machine's pages, which must all belong to one snapshot. Until the installation is complete, the store
  * has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation. This
  * node's promises and votes are left unchanged, and so is every slot after the snapshot.
@@ -14,10 +14,10 @@ import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type Stor
 import { LogError } from '../ordered-log.ts'
 import { chainKey, installingChainKey, installingKey, logValue, snapshotNeeded, stateKey } from '../store/log-values.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
-import { installedSlots, requireContinuation } from './installed-slots.ts'
+import { requireContinuation, storedSlots } from './stored-slots.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'
-import type { LogPageDigest, Manifest } from './manifest.ts'
+import { chainOf, type LogPageDigest, type Manifest } from './manifest.ts'
 import { withPrefetch, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
@@ -154,7 +154,8 @@ class Installation {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
-    const values = new Map([[installingChainKey, this.#checkInstalled(manifest)]])
+    const chain = this.#chainFor(manifest)
+    const values = new Map([[installingChainKey, chain]])
     if (!this.hasBegun) {
       await this.#compareLog(peer, manifest)
       // @fault half-a-snapshot-served
@@ -164,7 +165,7 @@ class Installation {
     this.hasBegun = true
     await this.#installLog(peer, manifest)
     await this.#installMachine(peer, manifest)
-    await this.#writeMeta(new Map([...this.#meta(manifest), [installingKey, noValue], [installingChainKey, noValue]]))
+    await this.#writeMeta(new Map([...manifest.meta, [chainKey, chain], [installingKey, noValue], [installingChainKey, noValue]]))
     return true
   }
 
@@ -172,14 +173,16 @@ class Installation {
     return this.#epochs.get(epoch) ?? { epoch, meta: new Map(), decidedThrough: 0, window: [] }
   }
 
-  #check({ logIdentity, epochs, slot, meta }: Manifest): void {
+  #check(manifest: Manifest): void {
+    const { logIdentity, epochs, slot } = manifest
     if (logIdentity !== this.#options.logIdentity)
       throw new SnapshotError(
         'wrong_cluster',
         `a peer sent a snapshot of another cluster's log (its identity is ${logIdentity}, not ${this.#options.logIdentity}): correct the addresses`,
       )
-    const [own, given] = this.#chains(meta)
-    if (own !== undefined && given !== undefined && (!own.isOnSameBranchAs(given) || own.discards(given, slot)))
+    const own = this.#savedChain(chainKey)
+    const given = chainOf(manifest)
+    if (own !== undefined && (!own.isOnSameBranchAs(given) || own.discards(given, slot)))
       throw new SnapshotError(
         'wrong_cluster',
         'a peer sent a snapshot of another branch of the log, which began when an epoch was ended by force: run synod status there',
@@ -196,18 +199,16 @@ class Installation {
   }
 
   /**
-   * Throws a SnapshotError if the snapshot may not continue the slots that earlier attempts have installed. Otherwise,
-   * returns the value to save for the next attempt's check: a chain of epochs that covers both the snapshot and the
-   * slots that the store already has.
+   * Throws a SnapshotError if the snapshot may not continue the slots that the store already has. Otherwise, returns an
+   * encoded chain of epochs that covers both these slots and the snapshot.
    */
-  #checkInstalled({ meta, slot }: Manifest): Bytes {
-    const [own, given] = this.#chains(meta)
-    if (given === undefined) return noValue
-    const saved = logValue(this.recovered(), installingChainKey)
-    const installed = saved && installedSlots(EpochChain.decode(saved), (epoch) => this.#epoch(epoch).decidedThrough)
-    if (installed !== undefined) requireContinuation(installed, { chain: given, slot })
-    const known = installed?.chain ?? own
-    return (known?.isLongerThan(given) === true ? known : given).encode()
+  #chainFor(manifest: Manifest): Bytes {
+    const given = chainOf(manifest)
+    // A store that has no chain yet is in the first epoch.
+    const known = this.#savedChain(installingChainKey) ?? this.#savedChain(chainKey) ?? given.asOf(0)
+    const stored = storedSlots(known, (epoch) => this.#epoch(epoch).decidedThrough)
+    requireContinuation(stored, { chain: given, slot: manifest.slot })
+    return (stored.chain.current.configuration.epoch > given.current.configuration.epoch ? stored.chain : given).encode()
   }
 
   /**
@@ -218,17 +219,18 @@ class Installation {
    * The comparison goes backward from the newest page. It stops at the first matching entry that is at or before the
    * slot of the log's saved state. It assumes that two histories that share such an entry also share all earlier ones.
    */
-  async #compareLog(peer: PeerSnapshot, { slot, meta, logPages }: Manifest): Promise<void> {
+  async #compareLog(peer: PeerSnapshot, manifest: Manifest): Promise<void> {
+    const { slot, logPages } = manifest
     const { store, recovered, signal } = this.#options
     const saved = logValue(recovered, stateKey)
     const savedSlot = Math.min(slot, saved === undefined ? 0 : LogState.decode(saved).slot)
-    const [own, chain] = this.#chains(meta)
+    const chain = chainOf(manifest)
     // In the snapshot, the last epoch has no seal up to `slot`. If this node has sealed that epoch at or before `slot`,
     // the logs differ, even if the peer has kept nothing of the seal's slot.
-    const sealSlot = chain && own?.endOf(chain.current.configuration.epoch)
+    const sealSlot = this.#savedChain(chainKey)?.endOf(chain.current.configuration.epoch)
     if (sealSlot !== undefined && sealSlot <= slot) throw differenceAt(sealSlot)
     for (const [pageNumber, digest] of [...logPages.entries()].toReversed()) {
-      const { base = 0 } = chain?.of(digest.epoch) ?? {}
+      const { base = 0 } = chain.of(digest.epoch) ?? {}
       const { decidedThrough, reclaimedThrough = 0 } = this.#epoch(digest.epoch)
       const [from, to] = [Math.max(digest.from, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
       const compared = `${bytesToHex(digest.sha256)} ${to}`
@@ -302,24 +304,9 @@ class Installation {
     this.#options.onProgress?.({ slot, pages: logPages.length + machinePages.length, pagesInstalled })
   }
 
-  /**
-   * Returns the log values (log-values.ts) to save. Usually, these are all the values in the snapshot. The exception is
-   * the chain of epochs. This node keeps its own chain if two conditions hold: the chain is longer than the snapshot's,
-   * and the node has every slot that the chain requires. `#check` has ensured that one chain is a prefix of the other.
-   */
-  #meta({ meta }: Manifest): ReadonlyMap<string, Bytes> {
-    const [own, given] = this.#chains(meta)
-    if (own === undefined || given === undefined || !this.#holds(own)) return meta
-    return own.isLongerThan(given) ? new Map([...meta].filter(([key]) => key !== chainKey)) : meta
-  }
-
-  /** Returns two chains of epochs: this node's own, and the snapshot's. */
-  #chains(meta: Manifest['meta']): readonly (EpochChain | undefined)[] {
-    return [this.#epoch(0).meta.get(chainKey), meta.get(chainKey)].map((chain) => chain && EpochChain.decode(chain))
-  }
-
-  #holds(chain: EpochChain): boolean {
-    return [...chain.ranges(1, chain.current.base)].every(({ epoch, to }) => this.#epoch(epoch).decidedThrough >= to)
+  #savedChain(key: string): EpochChain | undefined {
+    const saved = logValue(this.recovered(), key)
+    return saved && EpochChain.decode(saved)
   }
 
   async #writeMeta(values: ReadonlyMap<string, Bytes>): Promise<void> {

@@ -112,6 +112,13 @@ export function decodeManifest(encoded: Bytes): Manifest {
   return manifest
 }
 
+/** Returns the chain of epochs in a snapshot or a backup. Throws a SnapshotError `damaged` if there is none. */
+export function chainOf({ meta }: Manifest): EpochChain {
+  const chain = meta.get(chainKey)
+  if (chain === undefined) throw new SnapshotError('damaged', 'the manifest has no chain of epochs')
+  return EpochChain.decode(chain)
+}
+
 function checkCoverage({ epochs, logPages, meta }: Manifest): void {
   const chain = meta.get(chainKey)
   if (chain !== undefined) EpochChain.decode(chain)

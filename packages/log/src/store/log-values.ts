@@ -13,7 +13,7 @@ export const stateKey = 'log'
 export const installingKey = 'installing'
 /** The value of `installingKey` from the moment when a snapshot is needed until its installation begins. */
 export const snapshotNeeded: Bytes = Uint8Array.of(0)
-/** During an installation, this key has a chain of epochs that covers the slots in the store (installed-slots.ts). */
+/** During an installation, this key has a chain of epochs that covers the slots in the store (stored-slots.ts). */
 export const installingChainKey = 'installing_chain'
 
 /** Returns the value that a key had when the store was opened, or undefined if it had none or an empty one. */

@@ -1,7 +1,8 @@
 /**
- * An installation may take its slots from the snapshots of several peers. After a forced end, two peers can have
- * different entries in one slot. The entries cannot always be compared, because a peer may have reclaimed them. So the
- * node compares chains of epochs instead, and refuses every snapshot that might not continue the slots that it has.
+ * An installation keeps the decided slots that the store already has, whether the node has applied them or has got them
+ * from an earlier snapshot. After a forced end, a peer can have different entries in these slots. The entries cannot
+ * always be compared, because either node may have reclaimed them. So the node compares chains of epochs, and refuses
+ * every snapshot that might not continue its slots.
  */
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
@@ -17,7 +18,7 @@ interface LogPrefix {
  * Returns how much of a chain's log is in a store. `decidedThrough` returns the store's last decided index in an epoch.
  * If the store has only some of the slots that a forced end added, the returned chain still includes that forced end.
  */
-export function installedSlots(chain: EpochChain, decidedThrough: (epoch: Epoch) => Index): LogPrefix {
+export function storedSlots(chain: EpochChain, decidedThrough: (epoch: Epoch) => Index): LogPrefix {
   let slot = 0
   for (const { epoch, base, to } of chain.ranges(1, Infinity)) {
     slot = base + Math.min(decidedThrough(epoch), to)
@@ -37,15 +38,15 @@ function mayHaveSplit(one: LogPrefix, other: LogPrefix): boolean {
   )
 }
 
-/** Throws a SnapshotError unless an installation that has these slots can be completed with this snapshot. */
-export function requireContinuation(installed: LogPrefix, snapshot: LogPrefix): void {
-  if (mayHaveSplit(installed, snapshot))
+/** Throws a SnapshotError unless this snapshot can be installed on top of the stored slots. */
+export function requireContinuation(stored: LogPrefix, snapshot: LogPrefix): void {
+  if (mayHaveSplit(stored, snapshot))
     throw new SnapshotError(
       'wrong_cluster',
-      "a peer's snapshot may not match the slots that this node has already installed, because an epoch was ended by force: run synod status. If these slots came from a lost node or a discarded branch, empty this node's store",
+      "a peer's snapshot may not match the slots that this node already has, because an epoch was ended by force: run synod status on the peers. If they are on the branch that you want to keep, empty this node's store, and replace the node",
     )
   // A node must get either all or none of the slots that a forced end has added (decision 0032).
-  if (installed.slot < installed.chain.current.base && snapshot.chain.lastForced < installed.chain.lastForced)
+  if (stored.slot < stored.chain.current.base && snapshot.chain.lastForced < stored.chain.lastForced)
     throw new SnapshotError(
       'outdated',
       `a peer sent a snapshot of slot ${snapshot.slot}, but this node has installed part of a later forced end: it needs a newer snapshot`,
