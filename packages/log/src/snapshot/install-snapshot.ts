@@ -154,13 +154,12 @@ class Installation {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
+    // Compare the entries first. If they differ, the node can stop at once instead of trying other peers.
+    if (!this.hasBegun) await this.#compareLog(peer, manifest)
     const chain = this.#chainFor(manifest)
     const values = new Map([[installingChainKey, chain]])
-    if (!this.hasBegun) {
-      await this.#compareLog(peer, manifest)
-      // @fault half-a-snapshot-served
-      values.set(installingKey, this.#options.mark ?? Uint8Array.of(1))
-    }
+    // @fault half-a-snapshot-served
+    if (!this.hasBegun) values.set(installingKey, this.#options.mark ?? Uint8Array.of(1))
     await this.#writeMeta(values)
     this.hasBegun = true
     await this.#installLog(peer, manifest)
