@@ -7,7 +7,7 @@ import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
 import { beginIncarnation, nextIncarnation, currentIncarnation, trustedIncarnation } from './members/incarnation.ts'
 import { openLogPeers } from './peers/log-peers.ts'
 import { StoreError, type LogStore, type Recovered } from './log-store.ts'
-import { chainKey, installAtNextStart, logValue } from './store/log-values.ts'
+import { installAtNextStart, savedChain } from './store/log-values.ts'
 import { machinePeers } from './peers/machine-peers.ts'
 import { LogError, type OrderedLog } from './ordered-log.ts'
 import { answerJoin, answerPrepare } from './members/admission.ts'
@@ -136,11 +136,6 @@ function historyAdvice(reclaimed: Slot): string {
   return reclaimed === 0
     ? 'to keep its history, drop its read side (the schema synod_events), and start it with --keep-history again'
     : `use --keep-history on another node, or restore this node's log and read side from the same copy. Do not drop its read side: slots up to ${reclaimed} were reclaimed, so it cannot be rebuilt`
-}
-
-function savedChain(recovered: Recovered): EpochChain | undefined {
-  const saved = logValue(recovered, chainKey)
-  return saved && EpochChain.decode(saved)
 }
 
 async function openStore<O>({ store, self, cluster }: VirtualLogOptions<O>): Promise<Recovered | StoreError> {

@@ -7,12 +7,11 @@
  */
 import { bytesEqual, bytesToHex, hasAt, unlessMalformed, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
-import { EpochChain } from '../epochs/epoch-chain.ts'
 import { noopEntry } from '../entries/entry-codec.ts'
 import { LogState } from '../entries/log-state.ts'
 import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type StoredSlot, type StoreOperation } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
-import { chainKey, installingChainKey, installingKey, logValue, snapshotNeeded, stateKey } from '../store/log-values.ts'
+import { chainKey, installingChainKey, installingKey, logValue, savedChain, snapshotNeeded, stateKey } from '../store/log-values.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { requireContinuation, storedSlots } from './stored-slots.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
@@ -179,7 +178,7 @@ class Installation {
         'wrong_cluster',
         `a peer sent a snapshot of another cluster's log (its identity is ${logIdentity}, not ${this.#options.logIdentity}): correct the addresses`,
       )
-    const own = this.#savedChain(chainKey)
+    const own = savedChain(this.recovered())
     const given = chainOf(manifest)
     if (own !== undefined && (!own.isOnSameBranchAs(given) || own.discards(given, slot)))
       throw new SnapshotError(
@@ -204,7 +203,7 @@ class Installation {
   #chainFor(manifest: Manifest): Bytes {
     const given = chainOf(manifest)
     // A store that has no chain yet is in the first epoch.
-    const known = this.#savedChain(installingChainKey) ?? this.#savedChain(chainKey) ?? given.asOf(0)
+    const known = savedChain(this.recovered(), installingChainKey) ?? savedChain(this.recovered()) ?? given.asOf(0)
     const stored = storedSlots(known, (epoch) => this.#epoch(epoch).decidedThrough)
     requireContinuation(stored, { chain: given, slot: manifest.slot })
     return (stored.chain.current.configuration.epoch > given.current.configuration.epoch ? stored.chain : given).encode()
@@ -226,7 +225,7 @@ class Installation {
     const chain = chainOf(manifest)
     // In the snapshot, the last epoch has no seal up to `slot`. If this node has sealed that epoch at or before `slot`,
     // the logs differ, even if the peer has kept nothing of the seal's slot.
-    const sealSlot = this.#savedChain(chainKey)?.endOf(chain.current.configuration.epoch)
+    const sealSlot = savedChain(this.recovered())?.endOf(chain.current.configuration.epoch)
     if (sealSlot !== undefined && sealSlot <= slot) throw differenceAt(sealSlot)
     for (const [pageNumber, digest] of [...logPages.entries()].toReversed()) {
       const { base = 0 } = chain.of(digest.epoch) ?? {}
@@ -301,11 +300,6 @@ class Installation {
 
   #report({ slot, logPages, machinePages }: Manifest, pagesInstalled: number): void {
     this.#options.onProgress?.({ slot, pages: logPages.length + machinePages.length, pagesInstalled })
-  }
-
-  #savedChain(key: string): EpochChain | undefined {
-    const saved = logValue(this.recovered(), key)
-    return saved && EpochChain.decode(saved)
   }
 
   async #writeMeta(values: ReadonlyMap<string, Bytes>): Promise<void> {

@@ -3,6 +3,7 @@
  * epoch 0.
  */
 import type { Bytes } from '@synod/codec'
+import { EpochChain } from '../epochs/epoch-chain.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
 
 /** The chain of epochs (epoch-chain.ts). */
@@ -20,6 +21,12 @@ export const installingChainKey = 'installing_chain'
 export function logValue({ epochs }: Recovered, key: string): Bytes | undefined {
   const value = epochs.find(({ epoch }) => epoch === 0)?.meta.get(key)
   return value === undefined || value.length === 0 ? undefined : value
+}
+
+/** Returns the chain of epochs that a key had when the store was opened. Throws a MalformedError if it is invalid. */
+export function savedChain(recovered: Recovered, key = chainKey): EpochChain | undefined {
+  const saved = logValue(recovered, key)
+  return saved && EpochChain.decode(saved)
 }
 
 /** Saves a value, and resolves when it is durable. A store cannot delete values, so an empty value means "not set". */
