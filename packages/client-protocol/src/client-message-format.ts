@@ -72,7 +72,7 @@ export const clientMessages = messageFormat<ClientMessage>(
     credit: [4, record({ bytes: u32 })],
     cancel: [5, record({})],
     ping: [6, record({})],
-    consume: [7, record({ group: string, consumer: optional(string), creditBytes: u32 })],
+    consume: [7, record({ group: string, consumer: optional(string), filter: optional(filter), creditBytes: u32 })],
     begin: [8, deliveries],
     acknowledge: [9, deliveries],
     reject: [10, record({ generation: u53, position: u53, rejection: choice(...rejections), reason: string })],

@@ -34,9 +34,7 @@ export function messageFormat(
   kinds: Readonly<Record<string, readonly [number, Shape<object>]>>,
   entriesMax?: number,
 ): MessageFormat<Message> {
-  const byNumber = new Map(
-    Object.entries(kinds).map(([kind, [number, body]]) => [number, { kind, body, isOfConnection: connectionKinds.includes(kind) }]),
-  )
+  const byNumber = new Map(Object.entries(kinds).map(([kind, [number, body]]) => [number, { kind, body }]))
   return {
     write(writer, message) {
       const [number, body] = kinds[message.kind]!
@@ -52,7 +50,8 @@ export function messageFormat(
       const rest = new ByteReader(reader.bytes(), entriesMax)
       const format = byNumber.get(number)
       if (format === undefined) throw new MalformedError(`unknown kind of ${sender} message: ${number}`)
-      const { kind, body, isOfConnection } = format
+      const { kind, body } = format
+      const isOfConnection = connectionKinds.includes(kind)
       if (isOfConnection !== (request === 0)) throw new MalformedError(`${kind} has request number ${request}; 0 stands for the connection`)
       // Add `kind` and `request` to the decoded body in place, because copying the object would take longer than
       // decoding it.

@@ -89,6 +89,8 @@ export type ClientMessage =
       readonly group: string
       /** The consumer's name in the group's status. If absent, the node chooses one. */
       readonly consumer?: string | undefined
+      /** The filter that the client expects the group to have. If the group has another one, the node refuses. */
+      readonly filter?: EventFilter | undefined
       readonly creditBytes: number
     }
   /**

@@ -79,7 +79,7 @@ const clientMessage: fc.Arbitrary<ClientMessage> = fc.oneof(
     .map(([from, atLeast, head, rest]) => ({ ...from, ...atLeast, ...head, ...rest })),
   fc.record({ kind: kind('subscribe'), request, filter, start: starts, creditBytes: u32 }),
   fc
-    .tuple(optional('consumer', text), fc.record({ kind: kind('consume'), request, group: text, creditBytes: u32 }))
+    .tuple(optional('consumer', text), fc.record({ kind: kind('consume'), request, group: text, filter, creditBytes: u32 }))
     .map(([consumer, rest]) => ({ ...consumer, ...rest })),
   fc.record({ kind: kind('begin'), request, generation: number, positions: numbers }),
   fc.record({ kind: kind('acknowledge'), request, generation: number, positions: numbers }),

@@ -66,7 +66,7 @@ export class CallRequest extends PendingRequest<string> {
       JSON.parse(answer.result)
       this.settle(answer.result)
     } catch (cause) {
-      this.fail(new ProtocolViolationError(`a node answered ${this.#call.method} with something that is not JSON`, { cause }))
+      this.fail(new ProtocolViolationError(`a node answered ${this.#call.method} with invalid JSON`, { cause }))
     }
     return true
   }

@@ -182,8 +182,7 @@ export class EventCodec {
   #check(what: string, type: string, data: unknown, at: SchemaError['at']): unknown {
     const schema = this.#schemas !== undefined && Object.hasOwn(this.#schemas, type) ? this.#schemas[type] : undefined
     if (schema === undefined) {
-      const advice =
-        at === undefined ? 'add it to events' : `add it to events, say in upcast what it is today, or connect with undeclared: 'skip'`
+      const advice = at === undefined ? 'add it to events' : `add it to events or to upcast, or connect with undeclared: 'skip'`
       throw new SchemaError(`${what} is of type ${JSON.stringify(type)}, which is not declared: ${advice}`, type, [], at)
     }
     const finish = (result: StandardSchemaV1.Result<unknown>): unknown => {

@@ -30,7 +30,7 @@ export class EventUpcasting {
           throw wrongArgument(`upcast.${stored}.${type}`, 'a function that returns the current data', toData)
         if (schemas !== undefined && !Object.hasOwn(schemas, type))
           throw new InvalidArgumentError(
-            `upcast.${stored} leads to the type ${JSON.stringify(type)}, which is not declared: add it to events`,
+            `upcast.${stored} returns the type ${JSON.stringify(type)}, which is not declared: add it to events`,
           )
         this.#sources.set(type, [...(this.#sources.get(type) ?? []), stored])
       }

@@ -38,7 +38,7 @@ export class GroupClient implements ConsumerGroups {
   /**
    * The filters of the groups for which this client has called `put`. A node can filter only by the types under which
    * events are stored. So if a delivered event is upcast to several events, the client uses the filter to select the
-   * ones that the consumer wants.
+   * ones that the consumer wants. A client that upcasts nothing keeps no filters.
    */
   readonly #filters = new Map<string, EventFilter | undefined>()
 
@@ -52,10 +52,11 @@ export class GroupClient implements ConsumerGroups {
     const { from, ...rest } = toObject(definition, 'definition', '{ filter, partitionBy }')
     const filter = toFilter(rest['filter'])
     const start = from === 'end' ? from : toPlace(from, 'from')
-    if (filter !== undefined) this.#codec.upcasting.requireCurrentTypes(filter)
-    const given = { ...rest, filter: filter && this.#codec.upcasting.widen(filter), from: start }
+    const { upcasting } = this.#codec
+    if (filter !== undefined) upcasting.requireCurrentTypes(filter)
+    const given = { ...rest, filter: filter && upcasting.widen(filter), from: start }
     const status = await this.#askGroup('putGroup', group, { definition: given }, 'repeatable', signal)
-    this.#filters.set(group, filter)
+    if (!upcasting.isEmpty) this.#filters.set(group, filter)
     return toStatus(JSON.parse(status) as shared.GroupStatus)
   }
 
@@ -72,8 +73,8 @@ export class GroupClient implements ConsumerGroups {
 
   async delete(group: string, options: SignalOption = {}): Promise<void> {
     const { signal } = toOptions(options)
-    // Forget the filter even if the call fails, because the group may have been deleted anyway. An outdated filter
-    // would make the client skip events of a new group with the same name.
+    // Forget the filter even if the call fails, because the group may have been deleted anyway. With an outdated
+    // filter, this client could not join a new group with the same name.
     this.#filters.delete(group)
     await this.#askGroup('deleteGroup', group, {}, 'once', signal)
   }

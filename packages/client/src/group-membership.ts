@@ -26,6 +26,10 @@ import type { EventFilter } from './vocabulary.ts'
 export interface MembershipOptions extends SignalOption {
   readonly group: string
   readonly consumer: string | undefined
+  /**
+   * Selects the upcast events that the consumer gets. The node checks that this is still the group's filter, because
+   * the events that it leaves out are acknowledged.
+   */
   readonly filter: EventFilter | undefined
 }
 
@@ -110,8 +114,8 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
   }
 
   protected message(request: number, creditBytes: number): ClientMessage {
-    const { group, consumer } = this.#options
-    return { kind: 'consume', request, group, consumer, creditBytes }
+    const { group, consumer, filter } = this.#options
+    return { kind: 'consume', request, group, consumer, filter: filter && this.#codec.upcasting.widen(filter), creditBytes }
   }
 
   protected onMessage(answer: AnswerMessage): void {

@@ -369,7 +369,7 @@ describe('events of older releases', () => {
       () => connect({ nodes, upcast: { '\ud800': {} } }),
     ]
     expect(wrong.map((connecting) => messageOf(connecting))).toEqual([
-      'upcast.Registered leads to the type "Enroled", which is not declared: add it to events',
+      'upcast.Registered returns the type "Enroled", which is not declared: add it to events',
       'upcast.Registered must be an object such as { NewType: ({ name }) => ({ student: name }) }, not a function',
       'upcast.Registered.StudentEnrolled must be a function that returns the current data, not "student"',
       'upcast must be an object such as { OldType: { NewType: ({ name }) => ({ student: name }) } }, not null',

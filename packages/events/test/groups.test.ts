@@ -678,6 +678,16 @@ describe('a consumer', () => {
     expect(await reader.next()).toMatchObject({ kind: 'events' })
   })
 
+  test('that expects another filter gets nothing, and leaves its partitions to the others', async () => {
+    const { store } = await open({ filter: { items: [{ types: ['A', 'x'] }, { tags: ['t'] }] } })
+    await append(store, 'a')
+    const mistaken = new Reader(store, { filter: { items: [{ types: ['A', 'x'] }] } })
+    await expect(mistaken.next()).rejects.toMatchObject({ code: 'group_exists' })
+    const reader = new Reader(store, { filter: { items: [{ tags: ['t'], types: [] }, { types: ['x', 'A', 'x'] }], prefixes: [] } })
+    expect(await reader.assigned(4)).toEqual([0, 1, 2, 3])
+    expect(await reader.event()).toMatchObject({ position: 1, attempt: 1 })
+  })
+
   test('ends if the group is deleted directly after it has joined', async () => {
     const { store, log } = await open()
     const slots = log.slots.length

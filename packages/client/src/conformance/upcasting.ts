@@ -1,5 +1,5 @@
 import { describe, expect, vi } from 'vitest'
-import { ConditionFailedError, type Client, type GroupDelivery, type RecordedEvent, type Upcasters } from '../index.ts'
+import { ConditionFailedError, GroupExistsError, type Client, type GroupDelivery, type RecordedEvent, type Upcasters } from '../index.ts'
 import { all, takeEvents, type ClientTest } from './client-test.ts'
 
 /** The event types of the current release. */
@@ -188,6 +188,27 @@ export function upcastingConformance(test: ClientTest): void {
         [0, 'CourseOpened', 2, 1],
         [0, 'TeacherAssigned', 'emmy', 1],
       ])
+    })
+
+    test("are not skipped after another client has changed the group's filter", async ({ client: old, open, own }) => {
+      await old.append(own, past(own))
+      const [client, other] = [open({ upcast }), open({ upcast })]
+      const only = (type: string) => ({ filter: { items: [{ types: [type], tags: [own] }] }, partitions: 1 })
+      await client.groups.put(own, only('CourseOpened'))
+      await other.groups.delete(own)
+      await other.groups.put(own, only('TeacherAssigned'))
+      await expect(client.groups.consume(own)[Symbol.asyncIterator]().next()).rejects.toThrow(GroupExistsError)
+      await client.groups.put(own, only('TeacherAssigned'))
+      expect(await handle(client, own, 1)).toEqual([[0, 'TeacherAssigned', 'emmy', 1]])
+    })
+
+    test('are delivered by the new filter of a group, if the client upcasts nothing', async ({ client, open, own }) => {
+      await client.append(own, past(own))
+      await client.groups.put(own, { filter: { items: [{ types: ['CourseOpened'], tags: [own] }] } })
+      const other = open()
+      await other.groups.delete(own)
+      await other.groups.put(own, { filter: { items: [{ types: ['Registered'], tags: [own] }] } })
+      expect(await handle(client, own, 1)).toEqual([[1, 'Registered', 'ada', 1]])
     })
 
     test("cannot be selected by their old types in a group's filter", async ({ open, own }) => {

@@ -5,6 +5,7 @@
  */
 import type {
   Consistency,
+  EventFilter,
   GroupDefinition,
   GroupNotice,
   GroupRecord,
@@ -22,6 +23,11 @@ export type GroupMessage = GroupNotice | { readonly kind: 'events'; readonly gen
 export interface ConsumeOptions extends Pick<SubscribeOptions, 'room' | 'releaseRoom'> {
   /** The consumer's name, as shown in the group's status. If omitted, a name is generated. */
   readonly consumer?: string
+  /**
+   * The filter that the caller expects the group to have. If the group has another one, the consumer ends with
+   * `group_exists` before it gets any event.
+   */
+  readonly filter?: EventFilter
   /**
    * Aborting this signal ends the consumer. Any unanswered event whose handler has begun then counts as failed. The
    * exception is an abort with an EventStoreError as its reason, which is how the node itself ends a consumer. In that

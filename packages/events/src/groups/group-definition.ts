@@ -49,6 +49,11 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
   return { fixed: JSON.stringify(fixed), ackDeadlineMs, attemptsMax, parkedMax }
 }
 
+/** Returns true if a group has this filter, which must be a result of `checkFilter`. */
+export function hasFilter(definition: Required<GroupDefinition>, filter: EventFilter): boolean {
+  return JSON.stringify(definition.filter) === JSON.stringify(normalise(filter))
+}
+
 /**
  * Normalises a filter, so that its JSON can be compared. Puts the fields, the items and their lists into a fixed order.
  * Leaves out repeated items and empty lists, which do not change the filter.

@@ -20,6 +20,7 @@ import { EventStoreError } from '../event-store-error.ts'
 import type { ConsumeOptions } from './consumer-groups.ts'
 import { DeliveryDeadlines } from './delivery-deadlines.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
+import { hasFilter } from './group-definition.ts'
 import { LocalGroup, type LocalPartition } from './local-group.ts'
 import type { GroupPages } from './group-pages.ts'
 import { GroupScan } from './group-scan.ts'
@@ -225,6 +226,7 @@ export class GroupDispatcher {
     if (this.#local === undefined && ![...this.#consumers].some(({ state }) => state === 'joined')) return
     // If the view is a different object, the group was deleted and then created again with the same name.
     if (view === undefined || view !== (this.#local?.view ?? view)) return this.#onDeleted(view !== undefined)
+    for (const consumer of this.#consumers) this.#checkFilter(consumer, view)
     if (view.generation !== this.#local?.generation) {
       this.#local?.end()
       for (const consumer of this.#consumers) consumer.clear()
@@ -235,6 +237,14 @@ export class GroupDispatcher {
     this.#local.resumeStopped()
     this.#deadlines.update()
     this.#pump()
+  }
+
+  /** Ends a consumer that has just joined, if it expects the group to have another filter. */
+  #checkFilter(consumer: LocalConsumer, { name, definition }: GroupView): void {
+    const { filter, state, assignedGeneration } = consumer
+    if (filter === undefined || state !== 'joined' || assignedGeneration !== undefined || hasFilter(definition, filter)) return
+    const what = `group ${JSON.stringify(name)} was created again with a different filter`
+    this.remove(consumer, new EventStoreError('group_exists', `${what}: call put with the new definition, and then consume again`))
   }
 
   /**

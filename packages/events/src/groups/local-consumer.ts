@@ -4,7 +4,7 @@
  * is bounded by the number of delivered events, except that any answer can cause a `stale` notice.
  */
 import { asError } from '@synod/codec'
-import type { GroupNotice } from '@synod/event-record'
+import type { EventFilter, GroupNotice } from '@synod/event-record'
 import type { EventStoreError } from '../event-store-error.ts'
 import type { ConsumeOptions, GroupMessage } from './consumer-groups.ts'
 import type { GroupDispatcher } from './group-dispatcher.ts'
@@ -25,6 +25,8 @@ const windowFirst = 8
 
 export class LocalConsumer {
   readonly name: string
+  /** See `ConsumeOptions.filter`. */
+  readonly filter: EventFilter | undefined
   /**
    * The consumer's number within its instance, or 0 until its join is proposed. It changes if the consumer has to join
    * again.
@@ -67,10 +69,11 @@ export class LocalConsumer {
 
   constructor(
     name: string,
-    { room = () => 1, releaseRoom }: ConsumeOptions,
+    { filter, room = () => 1, releaseRoom }: ConsumeOptions,
     { joinBy, windowMax }: { readonly joinBy: number; readonly windowMax: number },
   ) {
     this.name = name
+    this.filter = filter
     this.joinBy = joinBy
     this.window = Math.min(windowFirst, windowMax)
     this.#windowMax = windowMax

@@ -9,7 +9,9 @@ import { EventStoreError, invalid, failRead, shuttingDown } from '../event-store
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
+import { clusterLimitsMax } from '../limits/event-limits.ts'
 import type { StoreParts } from '../open-event-store.ts'
+import { checkFilter } from '../read/event-filter.ts'
 import { checkDefinition } from './group-definition.ts'
 import { checkGroupName, groupFormat, shortReason } from './group-format.ts'
 import type { ConsumeOptions, ConsumerGroups, GroupConsumer, GroupMessage, ParkedEvent } from './consumer-groups.ts'
@@ -184,13 +186,15 @@ export class StoreGroups implements ConsumerGroups {
     const number = ++this.#number
     const name = options.consumer ?? `${this.#options.node}-${this.#options.instance.slice(0, 8)}-${number}`
     checkText('consumer', name, groupFormat.consumerBytesMax)
+    // Use the highest possible limits, because the limits may have been lowered since the group was created.
+    const filter = options.filter && checkFilter(options.filter, { ...this.#options.limits, ...clusterLimitsMax })
     let joined: JoinedConsumer | undefined
     let isAsked = false
     return {
       messages: () => {
         if (isAsked) throw invalid('the messages of a consumer can only be read once: call consume again')
         isAsked = true
-        const messages = this.#messages(group, name, options, (added) => (joined = added))
+        const messages = this.#messages(group, name, { ...options, ...(filter && { filter }) }, (added) => (joined = added))
         return interruptible(messages, () => joined?.dispatcher.remove(joined.consumer))
       },
       begin: (generation, positions) => joined?.dispatcher.begin(joined.consumer, generation, positions),

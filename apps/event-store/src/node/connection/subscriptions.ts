@@ -49,7 +49,7 @@ export class Subscriptions {
       requests.requireRoom()
       if (this.#open.size >= connectionSubscriptionsMax)
         throw busy(`${connectionSubscriptionsMax} subscriptions are open on this connection: open another connection, or end some`)
-      if (message.kind === 'subscribe') checkSelection(message)
+      checkSelection(message)
       const store = message.kind === 'consume' ? servingStore(this.#parts) : subscribedStore(this.#parts)
       if (message.kind !== 'consume' && message.start.kind === 'afterPosition') checkCheckpoint(message.start, node.log)
       const controller = subscriptions.open()
@@ -143,8 +143,8 @@ class Feed implements OpenRequest {
   #open(store: EventStore): AsyncIterable<SubscriptionMessage | GroupMessage> {
     const options = { room: () => this.room.ask(), releaseRoom: () => this.room.release(), signal: this.#controller.signal }
     if (this.#message.kind === 'subscribe') return store.subscribe({ ...subscribeOptions(this.#message), ...options })
-    const { group, consumer } = this.#message
-    this.#consumer = store.groups.consume(group, { ...options, ...(consumer !== undefined && { consumer }) })
+    const { group, consumer, filter } = this.#message
+    this.#consumer = store.groups.consume(group, { ...options, ...(consumer !== undefined && { consumer }), ...(filter && { filter }) })
     return this.#consumer.messages()
   }
 
