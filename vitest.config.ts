@@ -6,19 +6,28 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { loadJoinedModules } from './vitest.processes.ts'
 
 /**
- * Returns the rank of a test file in the start order. The simulation test and the installation test start first,
- * because both take minutes. The simulation keeps every core busy at a low priority, while the installation test mostly
- * waits. Next come the cluster tests, which also take a long time. All other files are short, and fill the gaps at the
- * end.
+ * Patterns for the test files that start first, in order. All other files are short, and fill the gaps at the end.
+ *
+ * The simulation test uses any idle processor time, at a low priority. So the files that mostly wait should run while
+ * it lasts.
  */
-function placeOf({ moduleId }: TestSpecification): number {
-  if (/\/(simulation|install)\.long\.test\.ts$/.test(moduleId)) return 0
-  return /\/apps\/event-store\/test\/(client|command-line|console|demo|e2e|operations)\//.test(moduleId) ? 1 : 2
+const startOrder = [
+  // These files take a minute or more. All except the simulation spend much of that time waiting.
+  /\/(simulation|install|chaos|bench|shell-blocks|consensus-jetstream\/test\/jetstream)\.long\.test\.ts$/,
+  // These tests wait for database servers, or for the timeouts of connections.
+  /\/packages\/(log-postgres|events-postgres|local-servers|transport-\w+)\/test\/.*\.long\.test\.ts$/,
+  // Tests of clusters take long too, but they keep the cores busy.
+  /\/apps\/event-store\/test\/(client|command-line|console|demo|docs|e2e|operations|store|supervisor)\//,
+]
+
+function rankOf({ moduleId }: TestSpecification): number {
+  const rank = startOrder.findIndex((pattern) => pattern.test(moduleId))
+  return rank < 0 ? startOrder.length : rank
 }
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return (await super.sort(files)).toSorted((a, b) => placeOf(a) - placeOf(b))
+    return (await super.sort(files)).toSorted((a, b) => rankOf(a) - rankOf(b))
   }
 }
 
