@@ -15,9 +15,7 @@ import type { Parked } from './partition-state.ts'
 interface OpenEvent {
   readonly event: { readonly position: number }
   readonly key: string
-  /**
-   * Each replay starts a new generation of the group. This is its number, or undefined if the event was not replayed.
-   */
+  /** The generation of the group that began when the event was replayed, or undefined if it was not replayed. */
   readonly replayedIn: number | undefined
 }
 

@@ -2,9 +2,9 @@ import { bytesEqual, type Bytes } from '@synod/codec'
 import type { KeyRow } from '../read-side/read-side.ts'
 
 /**
- * Remembers the answers for the last `keysMax` idempotency keys in log order. An answer is looked up by principal and
- * key. Using a key again does not extend its life. So the remembered keys are always those with the highest sequence
- * numbers, even after a restart.
+ * Remembers the answers for the newest `keysMax` idempotency keys. An answer is looked up by principal and key. Each
+ * key gets a sequence number when the log first uses it, and keeps that number if it is used again. So the remembered
+ * keys are always those with the highest numbers, even after a restart.
  */
 export class IdempotencyKeys {
   readonly #max: number
