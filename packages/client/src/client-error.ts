@@ -115,8 +115,8 @@ export class GroupNotFoundError extends ClientError {
 }
 
 /**
- * The group already exists, and differs in settings that cannot be changed. Delete the group first, or use another
- * name.
+ * The group exists, but its fixed settings differ from those given to `groups.put`. Call `put` with the group's own
+ * settings, use another name, or delete the group.
  */
 export class GroupExistsError extends ClientError {
   readonly code = 'group_exists'

@@ -119,7 +119,7 @@ export interface ConsumerGroups<E extends EventType = EventType> {
    * Joins the group when you iterate and leaves it when you leave the loop. If its node goes away, the consumer joins
    * again at another node, and events that were not settled are delivered again.
    * @throws GroupNotFoundError if the group does not exist or is deleted while you consume; GroupExistsError if this
-   * client upcasts events, and the group no longer has the filter that this client gave to `put`;
+   * client upcasts events and gave `put` a filter, but the group has a different one when the consumer joins;
    * ProtocolViolationError, ClientClosedError; UnavailableError if no node could be reached at the start
    */
   consume(group: string, options?: ConsumeOptions): GroupConsumption<E>
