@@ -27,8 +27,8 @@ export interface MembershipOptions extends SignalOption {
   readonly group: string
   readonly consumer: string | undefined
   /**
-   * Selects the upcast events that the consumer gets. The node checks that this is still the group's filter, because
-   * the events that it leaves out are acknowledged.
+   * Selects the upcast events that the consumer gets. All others are acknowledged without being handled. So the filter
+   * is also sent to the node, which checks that the group still has it.
    */
   readonly filter: EventFilter | undefined
 }

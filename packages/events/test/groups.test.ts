@@ -688,6 +688,14 @@ describe('a consumer', () => {
     expect(await reader.event()).toMatchObject({ position: 1, attempt: 1 })
   })
 
+  test('may expect a filter that exceeds a limit, if the limit was lowered after the group was created', async () => {
+    const filter = { items: [{ tags: ['t'.repeat(100)] }] }
+    const { store } = await open({ filter })
+    await store.limits.set({ tagBytesMax: 99 })
+    await expect(store.groups.put('g', { filter })).rejects.toMatchObject({ code: 'too_large' })
+    expect(await new Reader(store, { filter }).next()).toMatchObject({ kind: 'assigned' })
+  })
+
   test('ends if the group is deleted directly after it has joined', async () => {
     const { store, log } = await open()
     const slots = log.slots.length

@@ -40,7 +40,8 @@ export interface GroupConsumer {
   /**
    * Returns the consumer's messages. May only be called once. The iteration ends when the signal aborts. It throws an
    * EventStoreError if the store closes or this node can no longer serve the group (`unavailable`), if the group does
-   * not exist or is deleted (`group_not_found`), or if the group or this node has too many consumers (`busy`).
+   * not exist or is deleted (`group_not_found`), if it does not have the expected filter (`group_exists`), or if the
+   * group or this node has too many consumers (`busy`).
    */
   messages(): AsyncIterable<GroupMessage>
   /**

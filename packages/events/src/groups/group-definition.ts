@@ -49,7 +49,7 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
   return { fixed: JSON.stringify(fixed), ackDeadlineMs, attemptsMax, parkedMax }
 }
 
-/** Returns true if a group has this filter, which must be a result of `checkFilter`. */
+/** Returns true if a group has this filter. The caller must have passed the filter through `checkFilter`. */
 export function hasFilter(definition: Required<GroupDefinition>, filter: EventFilter): boolean {
   return JSON.stringify(definition.filter) === JSON.stringify(normalise(filter))
 }
