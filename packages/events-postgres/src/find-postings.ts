@@ -4,9 +4,9 @@
  * unanswered questions, and asks for about as many rows as are still missing. So a reader that wants ten positions of a
  * common term does not read all rows of that term.
  */
-import type { PostingsQuestion } from '@synod/events'
+import { termBytes, type PostingsQuestion } from '@synod/events'
 import { arrayLiteral } from '@synod/postgres-schema'
-import { doesNotDecode, positionsOf, termBytes, type PostingRow } from './posting-rows.ts'
+import { doesNotDecode, positionsOf, type PostingRow } from './posting-rows.ts'
 import type { ReadPool } from './read-pool.ts'
 import { bytes, wrongRow } from './row.ts'
 

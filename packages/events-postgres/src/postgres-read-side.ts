@@ -19,6 +19,7 @@ import {
   type SlotRow,
   type StreamName,
   type StreamRow,
+  type Term,
 } from '@synod/events'
 import type { MachineRestoration, MachineSnapshot, Slot } from '@synod/log'
 import { inTransaction, migrate } from '@synod/postgres-schema'
@@ -26,6 +27,7 @@ import { endOfPrefix } from './cell-rows.ts'
 import { findPostings } from './find-postings.ts'
 import { form, slotsIn } from './copy-pages.ts'
 import { FlushConnection } from './flush-connection.ts'
+import { listTerms } from './list-terms.ts'
 import { claim, markColumns, markOf, type OwnedMark } from './mark.ts'
 import { migrations } from './migrations.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
@@ -295,6 +297,10 @@ class PostgresReadSide implements ReadSide {
 
   postingsOf(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
     return findPostings(questions, this.#settings.schema, this.#reads)
+  }
+
+  terms(after: string): Promise<readonly Term[]> {
+    return listTerms(after, this.#settings.schema, this.#reads)
   }
 
   async cellsNamed(keys: readonly string[]): Promise<readonly Cell[]> {

@@ -10,13 +10,11 @@
  * position from `first` to `last`, nothing follows the version.
  */
 import { VarintReader, varintBytesMax, writeVarint } from '@synod/codec'
-import type { Postings, ReadSideError, Term } from '@synod/events'
+import { termBytes, type Postings, type ReadSideError, type Term } from '@synod/events'
 import { CopyBuffer } from './copy-buffer.ts'
 import { damaged } from './row.ts'
 
 const version = 1
-/** Every term has this length (terms.ts in @synod/events). */
-export const termBytes = 16
 /**
  * The maximum number of positions in a row. A position usually takes one to three bytes, so a row fits into one
  * Postgres page. The limit also keeps reads small when only a few positions are needed.

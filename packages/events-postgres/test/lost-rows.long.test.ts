@@ -156,6 +156,12 @@ test('looking up a lost term does not return the positions of the term that has 
   await expect(positionsOf(side, term, everything)).rejects.toMatchObject(damageIn('postings'))
 })
 
+test('a list of terms is refused if a row has a term of the wrong length', async () => {
+  const { side, sql } = await filled()
+  await sql(`insert into synod_events.postings values (1, 1, 1, '\\x00', '\\x01')`)
+  await expect(side.terms('')).rejects.toMatchObject(damageIn('postings'))
+})
+
 test.for([
   ['replaced', Uint8Array.of(9)],
   ['removed', null],

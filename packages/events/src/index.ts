@@ -50,7 +50,7 @@ export {
   type StreamRow,
 } from './read-side/read-side.ts'
 export { checkSnapshotHeader, incomplete, readSnapshotHeader, snapshotHeader } from './read-side/snapshot-header.ts'
-export { termOf, type Term } from './read-side/terms.ts'
+export { termBytes, termOf, type Term } from './read-side/terms.ts'
 
 // The simulator's checks need the formats of commands and keys, and how long a node waits for keys.
 export { readAppendCommand, type AppendCommand } from './append/append-command.ts'

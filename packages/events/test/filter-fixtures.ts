@@ -59,9 +59,17 @@ export function oddReadSide(readSide: ReadSide, turns: readonly number[]): ReadS
       if (typeof value !== 'function') return value
       const call = value.bind(target) as (...args: unknown[]) => unknown
       if (
-        !['postingsOf', 'slotsAt', 'slotsHolding', 'streamEvents', 'streamsNumbered', 'streamsWith', 'lastEvents', 'flush'].includes(
-          String(name),
-        )
+        ![
+          'postingsOf',
+          'terms',
+          'slotsAt',
+          'slotsHolding',
+          'streamEvents',
+          'streamsNumbered',
+          'streamsWith',
+          'lastEvents',
+          'flush',
+        ].includes(String(name))
       )
         return call
       return async (...args: unknown[]) => {

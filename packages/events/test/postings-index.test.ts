@@ -30,7 +30,7 @@ const step = fc.oneof(
 test('every added posting is either flushed or in memory, exactly once', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 80, size: 'max' }), async (steps) => {
-      const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5))
+      const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5), 100)
       // Each stream remembers where the postings of its category are. To test this, several streams share a category.
       const streams = Array.from({ length: 6 }, (_, at) => new StreamState(`s${at % 2}-${at}`))
       const added: { readonly position: number; readonly terms: ReadonlySet<Term> }[] = []
@@ -97,7 +97,7 @@ test('lookups that arrive while two calls to the read side are running share the
     await gate.promise
     return questions.map(() => [])
   }
-  const index = new PostingsIndex({ postingsOf } as ReadSide, new ConditionWindow(5))
+  const index = new PostingsIndex({ postingsOf } as ReadSide, new ConditionWindow(5), 100)
   index.restart(10)
   const answers: Promise<unknown>[] = []
   for (let turn = 0; turn < 6; turn++) {
@@ -110,7 +110,7 @@ test('lookups that arrive while two calls to the read side are running share the
 })
 
 test('a lookup copies no more positions from memory than it needs', async () => {
-  const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5))
+  const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5), 100)
   const record = encodeRecord({ type: 'A', data: Uint8Array.of(1) }, drawUuid(), 0)
   for (let position = 1; position <= 9; position++) index.addEvent(position, new StreamState('s'), record, recordTagsAt(record))
   const questions = [false, true].map((backward) => ({ term: termOf('type', 'A'), from: 2, to: 8, backward, limit: 2 }))

@@ -15,7 +15,7 @@
  * tags that all land in one bucket. The choice does not affect the result of a check.
  */
 import { doubled } from '../machine/doubled.ts'
-import type { Term } from '../read-side/terms.ts'
+import { wordOf, type Term } from '../read-side/terms.ts'
 
 interface HashedItem {
   readonly types: readonly number[]
@@ -23,7 +23,7 @@ interface HashedItem {
 }
 
 export function shortHashOf(term: Term): number {
-  return ((term.charCodeAt(0) << 24) | (term.charCodeAt(1) << 16) | (term.charCodeAt(2) << 8) | term.charCodeAt(3)) >>> 0
+  return wordOf(term, 0)
 }
 
 /**

@@ -2,7 +2,7 @@ import { seededIntegers } from '@synod/codec'
 import { categoryOf } from '@synod/event-record'
 import { expect, test } from 'vitest'
 import type { PostingsQuestion, ReadSide } from '../read-side/read-side.ts'
-import { termOf, type Term } from '../read-side/terms.ts'
+import { termBytes, termOf, type Term } from '../read-side/terms.ts'
 import { positionsOf, type SideUnderTest } from './side-under-test.ts'
 
 const all = termOf('category', categoryOf('all-1'))
@@ -109,6 +109,21 @@ export function postingsConformance(use: SideUnderTest): void {
     await use.flush([[1]])
     await use.flush([Array.from({ length: 150_000 }, () => 1)])
     await check(use.side, all, { ...everywhere, backward: true, limit: 10 })
+  })
+
+  test('the pages of terms list each term once, in ascending order', async () => {
+    expect(await use.side.terms('')).toEqual([])
+    for (let flush = 0; flush < 3; flush++) await use.flush([[1, 1, 1]])
+    const flush = use.samples.next([[1]])
+    const terms = [
+      '\0'.repeat(termBytes),
+      '\xff'.repeat(termBytes),
+      ...Array.from({ length: 10_000 }, (_, at) => termOf('tag', `own ${at}`)),
+    ]
+    await use.side.flush({ ...flush, postings: [...flush.postings, ...terms.map((term) => ({ term, positions: [flush.to.position] }))] })
+    const listed: Term[] = []
+    for (let page = await use.side.terms(''); page.length > 0; page = await use.side.terms(page.at(-1)!)) listed.push(...page)
+    expect(listed).toEqual([...use.samples.postings.keys(), ...terms].sort())
   })
 
   test('postings survive a restart, and a fenced flush adds none', async () => {

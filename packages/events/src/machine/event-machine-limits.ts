@@ -23,6 +23,11 @@ export interface EventMachineLimits {
    */
   readonly knownStreamsMax: number
   /**
+   * How many types, tags and categories the Bloom filter is sized for (known-terms.ts). If the store has more, a lookup
+   * of an unused tag is more likely to need the read side. Each term takes one byte of memory.
+   */
+  readonly knownTermsMax: number
+  /**
    * How many streams are cached in addition to those that have events in the tail. The cache has two generations of
    * this size (stream-table.ts), so it may hold about twice as many. The least recently used streams are dropped.
    */
@@ -56,6 +61,7 @@ export const eventMachineLimits: EventMachineLimits = {
   keysMax: 100_000,
   conditionWindow: 65_536,
   knownStreamsMax: 1_000_000,
+  knownTermsMax: 8_000_000,
   streamCacheMax: 65_536,
   tailBytesMax: 16 * 1024 * 1024,
   unflushedEventsMax: 200_000,
@@ -72,8 +78,8 @@ export function checkEventMachineLimits(limits: EventMachineLimits): EventMachin
   }
   if (limits.conditionWindow > 2 ** 20)
     throw new RangeError(`limit conditionWindow may be at most ${2 ** 20}, not ${limits.conditionWindow}`)
-  // These limits set the sizes of ring buffers, which use 32-bit indexes.
-  for (const name of ['idWindow', 'knownStreamsMax'] as const)
+  // These limits set the sizes of arrays that use 32-bit indexes.
+  for (const name of ['idWindow', 'knownStreamsMax', 'knownTermsMax'] as const)
     if (limits[name] > 2 ** 28) throw new RangeError(`limit ${name} may be at most ${2 ** 28}, not ${limits[name]}`)
   return limits
 }

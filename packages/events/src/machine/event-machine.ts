@@ -145,7 +145,7 @@ class Machine implements EventMachine {
     this.#window = new ConditionWindow(this.#limits.conditionWindow)
     const builder = new SlotBuilder(tail, this.#window)
     this.#builder = builder
-    const postings = new PostingsIndex(readSide, this.#window)
+    const postings = new PostingsIndex(readSide, this.#window, this.#limits.knownTermsMax)
     this.ticks = new RetentionClock(readSide, builder)
     const wakeups = new Wakeups(scheduler)
     const visibility = new RetentionJudge(streams, this.ticks, readSide, builder, (stream) => wakeups.onTombstoned(stream))

@@ -202,6 +202,13 @@ class MemoryReadSide implements ReadSide {
     return questions.map((question) => selectPositions(this.#storage.postings.get(question.term) ?? [], question))
   }
 
+  async terms(after: string): Promise<readonly Term[]> {
+    await this.#turn()
+    const remaining = [...this.#storage.postings.keys()].filter((term) => term > after).sort()
+    // Return half of the remaining terms, because with a fixed page size a large store would be sorted very often.
+    return remaining.slice(0, Math.ceil(remaining.length / 2))
+  }
+
   async cellsNamed(keys: readonly string[]): Promise<readonly Cell[]> {
     await this.#turn()
     return keys.flatMap((key) => this.#storage.cells.get(key) ?? [])

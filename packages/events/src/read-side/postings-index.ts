@@ -12,6 +12,7 @@
 import { firstWhere, fnv1a, u32At, type Bytes } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'
 import { shortHashOf, type ConditionWindow } from '../append/condition-window.ts'
+import { KnownTerms } from './known-terms.ts'
 import { questionsMax, type Postings, type PostingsQuestion, type ReadSide } from './read-side.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { termOf, termOfBytes, type Term, type TermKind } from './terms.ts'
@@ -58,6 +59,7 @@ export class RecentTerm {
 export class PostingsIndex {
   readonly #readSide: ReadSide
   readonly #window: ConditionWindow
+  readonly #known: KnownTerms
   /** The lookups (`PostingsQuestion`) that are waiting for the next call to the read side. */
   readonly #asked: Asked[] = []
   #calls = 0
@@ -68,8 +70,9 @@ export class PostingsIndex {
   #flushed = 0
   #listed = 0
 
-  constructor(readSide: ReadSide, window: ConditionWindow) {
+  constructor(readSide: ReadSide, window: ConditionWindow, knownTermsMax: number) {
     this.#readSide = readSide
+    this.#known = new KnownTerms(readSide, knownTermsMax)
     this.#window = window
   }
 
@@ -112,6 +115,12 @@ export class PostingsIndex {
     return this.#termOf(kind, text).term
   }
 
+  /** Returns false if no applied event has the tag. If the result is true, the tag may still be unused. */
+  mayHaveTag(tag: string): boolean {
+    const term = this.termOf('tag', tag)
+    return /* @fault unflushed-tag-counts-as-unused */ this.#recent.has(term) || this.#known.mayHave(term)
+  }
+
   #termOf(kind: TermKind, text: string): RecentTerm {
     if (text.length * 3 > scratch.length) return this.#term(termOf(kind, text))
     return this.#terms.get(kind, scratch, 0, encoder.encodeInto(text, scratch).written)
@@ -131,7 +140,10 @@ export class PostingsIndex {
   flushed(position: number): void {
     for (const term of this.#due(position)) {
       const count = countUpTo(term.positions, position)
-      if (count > 0) term.positions = term.positions.slice(count)
+      if (count === 0) continue
+      // @fault flushed-term-stays-unknown
+      this.#known.add(term.term)
+      term.positions = term.positions.slice(count)
       if (term.positions.length > 0) continue
       term.listedAt = 0
       this.#recent.delete(term.term)
@@ -147,7 +159,7 @@ export class PostingsIndex {
     const asked: PostingsQuestion[] = []
     const askedAt = questions.map((question, at) => {
       const limit = question.backward ? question.limit - above[at]!.length : question.limit
-      if (limit <= 0 || question.from > cut) return undefined
+      if (limit <= 0 || question.from > cut || !this.#known.mayHave(question.term)) return undefined
       return asked.push({ ...question, to: Math.min(question.to, /* @fault postings-skip-the-last-flushed */ cut), limit }) - 1
     })
     if (asked.length === 0) return above

@@ -199,6 +199,12 @@ export interface ReadSide {
    * has at least `limit` positions, or all of them if there are fewer.
    */
   postingsOf(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]>
+  /**
+   * Returns the next page of the terms that have postings, in ascending order and without duplicates. The page begins
+   * with the first term that sorts after `after`. The read side chooses the size of a page, but a page is empty only if
+   * no term is left.
+   */
+  terms(after: string): Promise<readonly Term[]>
   /** Looks up cells by key, and returns them in any order. Cells that do not exist are left out. */
   cellsNamed(keys: readonly string[]): Promise<readonly Cell[]>
   /**

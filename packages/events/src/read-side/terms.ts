@@ -9,6 +9,8 @@ import type { Bytes } from '@synod/codec'
 
 export type Term = string
 
+export const termBytes = 16
+
 export type TermKind = 'type' | 'category' | 'tag'
 
 const kindBytes: Readonly<Record<TermKind, number>> = { type: 1, category: 2, tag: 3 }
@@ -28,5 +30,10 @@ export function termOfBytes(kind: TermKind, bytes: Bytes, from: number, length: 
   const hashed = length < scratch.length ? scratch.subarray(0, 1 + length) : Buffer.alloc(1 + length)
   hashed[0] = kindBytes[kind]
   hashed.set(bytes.subarray(from, from + length), 1)
-  return hash('sha256', hashed, 'binary').slice(0, 16)
+  return hash('sha256', hashed, 'binary').slice(0, termBytes)
+}
+
+/** Returns the four bytes of a term that begin at the offset `at`, as an unsigned integer. */
+export function wordOf(term: Term, at: number): number {
+  return ((term.charCodeAt(at) << 24) | (term.charCodeAt(at + 1) << 16) | (term.charCodeAt(at + 2) << 8) | term.charCodeAt(at + 3)) >>> 0
 }

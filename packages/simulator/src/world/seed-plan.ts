@@ -247,6 +247,7 @@ function drawMachineLimits(random: Random): Partial<EventMachineLimits> {
   return {
     streamCacheMax,
     knownStreamsMax: streamCacheMax,
+    knownTermsMax: streamCacheMax,
     tailBytesMax: random.chance(0.6) ? random.integer(1, 4_000) : 16 * 1024 * 1024,
     flushEventsMax: random.chance(0.4) ? random.integer(1, 32) : 8_192,
     flushDelayMs: random.integer(0, 200),
