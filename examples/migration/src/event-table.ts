@@ -86,7 +86,10 @@ async function requireUniquePositions(database: Client, query: string, from: str
   if (row !== undefined) throw new Error(`several events have the position ${row.position}: give each its own in the query`)
 }
 
-/** The copy follows the positions, so it would reorder a stream whose revisions do not grow with them. */
+/**
+ * Throws if a stream's revisions are not in the same order as its positions. Events are copied in order of position, so
+ * such a stream would be reordered.
+ */
 async function requireOrderedStreams(database: Client, query: string, from: string, end: string): Promise<void> {
   const reversed = `SELECT * FROM (
       SELECT stream, revision, lag(revision) OVER (PARTITION BY stream ORDER BY position) AS previous

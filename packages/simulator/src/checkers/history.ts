@@ -115,9 +115,8 @@ export interface Acknowledged extends Pick<Operation, 'call' | 'returned'> {
 /** An event of the final log. */
 export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
   /**
-   * The position at which the log ended when the event was hidden. Present if the event is hidden at the end of the
-   * run. Readers that have seen a later position must not see the event. The hidden events of a stream are always its
-   * oldest ones.
+   * The log's last position at the moment the event was hidden. Absent if the event was never hidden. Readers that have
+   * seen a later position must not see the event. The hidden events of a stream are always its oldest ones.
    */
   readonly hiddenAfter?: number
   /** The time at which the first node hid the event. -Infinity if this is unknown. */
