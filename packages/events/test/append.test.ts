@@ -168,7 +168,8 @@ describe('a condition', () => {
     await machine.flush()
     const both = { failIfEventsMatch: { items: [{ tags: ['x', 'y'] }] } }
     expect(await refusal(store, { writes: [write('a')], condition: both })).toMatchObject({ code: 'condition_too_broad' })
-    expect(await store.append(toRequest({ writes: [write('a')], condition: { ...both, after: 398 } }))).toMatchObject({ position: 401 })
+    const withRareTag = toRequest({ writes: [write('a', {}, ['z'])], condition: { ...both, after: 398 } })
+    expect(await store.append(withRareTag)).toMatchObject({ position: 401 })
     const rare = { failIfEventsMatch: { items: [{ types: ['A'], tags: ['z'] }] } }
     expect(await store.append(toRequest({ writes: [write('a')], condition: rare }))).toMatchObject({ position: 402 })
     const found = { failIfEventsMatch: { items: [{ types: ['A'] }, ...both.failIfEventsMatch.items] } }
@@ -196,7 +197,9 @@ describe('a condition', () => {
   test('waits while 256 others are looked up', async () => {
     const readSide = memoryReadSide({ storage: memoryReadSideStorage() })
     const { store, machine } = await openNode({ readSide })
-    await appendEvents(store, { stream: 's', events: [event('A')] })
+    // The tags are in use, so each lookup has to ask the read side.
+    const tagged = Array.from({ length: 1000 }, (_, at) => event('A', 0, { tags: [`t${at}`] }))
+    await appendEvents(store, { stream: 's', events: tagged })
     await machine.flush()
     const isAnswering = Promise.withResolvers<void>()
     const find = readSide.postingsOf.bind(readSide)
@@ -207,13 +210,13 @@ describe('a condition', () => {
       return find(questions)
     }
     const appends = Array.from({ length: 1000 }, (_, at) => {
-      const condition = { failIfEventsMatch: { items: [{ tags: [`t${at}`] }] } }
+      const condition = { failIfEventsMatch: { items: [{ tags: [`t${at}`] }] }, after: at + 1 }
       return store.append(toRequest({ writes: [write(`a${at}`)], condition }))
     })
     await vi.waitFor(() => expect(asked).toBe(256), 30_000)
     isAnswering.resolve()
     await Promise.all(appends)
-    expect(store.position()).toBe(1001)
+    expect(store.position()).toBe(2000)
   })
 
   test('ignores hidden events, but not later ones', async () => {

@@ -104,6 +104,7 @@ const limits = fc.record({
 const sizes = fc.record({
   streamCacheMax: fc.constantFrom(1, 3, 100),
   knownStreamsMax: fc.constantFrom(1, 3, 100),
+  knownTermsMax: fc.constantFrom(1, 3, 100),
   tailBytesMax: fc.constantFrom(1, 2000, 100_000),
 })
 

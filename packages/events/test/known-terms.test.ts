@@ -11,9 +11,9 @@ const stored = tags('stored', 1000).sort()
 const unused = tags('unused', 1000)
 const pageTerms = 100
 
-/** Returns a filter of the terms in `stored`, and the function that serves their pages. */
-function filterOfStored(termsMax: number) {
-  const terms = vi.fn(async (after: string): Promise<readonly Term[]> => stored.filter((term) => term > after).slice(0, pageTerms))
+/** Returns a filter of the terms in `sorted`, and the function that serves their pages. */
+function filterOfStored(termsMax: number, sorted: readonly Term[] = stored) {
+  const terms = vi.fn(async (after: string): Promise<readonly Term[]> => sorted.filter((term) => term > after).slice(0, pageTerms))
   const known = new KnownTerms({ terms }, termsMax)
   return { known, terms, ruledOut: (among: readonly Term[]) => among.filter((term) => !known.mayHave(term)) }
 }
@@ -55,13 +55,29 @@ describe('the filter', () => {
   })
 
   test('stops loading at its limit, and then rules out terms only in the loaded range', async () => {
-    const { terms, ruledOut } = filterOfStored(300)
+    const { terms, ruledOut } = filterOfStored(250)
     ruledOut(unused)
     await setImmediate()
     expect(ruledOut(stored)).toEqual([])
     expect(ruledOut(unused).length).toBeGreaterThan(200)
     expect(ruledOut(unused).filter((term) => term > stored[299]!)).toEqual([])
     expect(terms).toHaveBeenCalledTimes(3)
+  })
+
+  test('stays useful and rules out no stored term while the store grows to ten times its limit', async () => {
+    const growing: Term[] = []
+    const { known, ruledOut } = filterOfStored(1000, growing)
+    for (let flush = 0; flush < 100; flush++) {
+      const flushed = tags(`flush ${flush} `, 100)
+      growing.push(...flushed)
+      growing.sort()
+      for (const term of flushed) known.add(term)
+      expect(ruledOut(growing)).toEqual([])
+      await setImmediate()
+      expect(ruledOut(growing)).toEqual([])
+    }
+    // A filter that had taken all 10,000 terms would rule out less than 3 %.
+    expect(ruledOut(unused).length / unused.length).toBeGreaterThan(0.1)
   })
 
   test.each([
@@ -73,6 +89,7 @@ describe('the filter', () => {
     known.mayHave(unused[0]!)
     await setImmediate()
     expect(terms).toHaveBeenCalledTimes(1)
+    expect(known.counters()).toMatchObject({ knownTermsLoadsFailed: 1 })
     expect(ruledOut(stored)).toEqual([])
     await setImmediate()
     expect(ruledOut(stored)).toEqual([])
@@ -113,7 +130,7 @@ describe('a store', () => {
     expect(postingsOf).not.toHaveBeenCalled()
   })
 
-  test('finds a tag from before its start, whether or not the terms have been loaded', async () => {
+  test('finds a tag that was used before the node started, whether or not the terms have been loaded', async () => {
     const { node } = await restarted()
     await expect(reserve(node, 'old')).rejects.toMatchObject({ code: 'condition_failed', position: 1 })
     await setImmediate()
@@ -129,7 +146,7 @@ describe('a store', () => {
     await expect(reserve(node, 'new')).rejects.toMatchObject({ code: 'condition_failed', position: 2 })
   })
 
-  test('still searches for a condition if only some of its items need an unused tag', async () => {
+  test('still searches for a condition if only some of its items name an unused tag', async () => {
     const { node } = await restarted()
     await reserve(node, 'first')
     await setImmediate()

@@ -97,7 +97,8 @@ test('lookups that arrive while two calls to the read side are running share the
     await gate.promise
     return questions.map(() => [])
   }
-  const index = new PostingsIndex({ postingsOf } as ReadSide, new ConditionWindow(5), 100)
+  const terms: ReadSide['terms'] = async (after) => [termOf('tag', 't')].filter((term) => term > after)
+  const index = new PostingsIndex({ postingsOf, terms } as ReadSide, new ConditionWindow(5), 100)
   index.restart(10)
   const answers: Promise<unknown>[] = []
   for (let turn = 0; turn < 6; turn++) {

@@ -53,7 +53,7 @@ export class ConditionLookup {
     const shortScanMax = Math.min(scanMax, terms * shortStepsPerTerm)
     try {
       if (terms <= shortTermsMax) {
-        if (this.#needsUnusedTag(condition)) return { ...condition, through: this.#parts.machine.position(), found: undefined }
+        if (this.#cannotMatch(condition)) return { ...condition, through: this.#parts.machine.position(), found: undefined }
         const result = await this.#short.run(() => this.#lookUp(condition, shortScanMax, signal), signal)
         if (result.found !== 'tooBroad' || shortScanMax === scanMax) return result
         // The lookup has turned out to be long, so it starts again with the full limit.
@@ -66,8 +66,8 @@ export class ConditionLookup {
     }
   }
 
-  /** Returns true if each item requires a tag that no event has. No search is needed in that case. */
-  #needsUnusedTag({ items }: Condition): boolean {
+  /** Returns true if each item names a tag that no event has. No search is needed in that case. */
+  #cannotMatch({ items }: Condition): boolean {
     const { postings } = this.#parts.machine.index
     return items.every(({ tags }) => tags.some((tag) => !postings.mayHaveTag(tag)))
   }

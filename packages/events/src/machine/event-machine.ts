@@ -210,6 +210,7 @@ class Machine implements EventMachine {
     return {
       ...this.#flusher.counters(),
       ...this.index.streams.counters(),
+      ...this.index.postings.counters(),
       ...this.ticks.counters(),
       ...this.index.readSide.counters(),
       ...this.#nodeKeys.counters(),

@@ -205,7 +205,7 @@ class MemoryReadSide implements ReadSide {
   async terms(after: string): Promise<readonly Term[]> {
     await this.#turn()
     const remaining = [...this.#storage.postings.keys()].filter((term) => term > after).sort()
-    // Return half of the remaining terms, because with a fixed page size a large store would be sorted very often.
+    // Each call sorts all remaining terms, so the pages are large in order to keep the number of calls low.
     return remaining.slice(0, Math.ceil(remaining.length / 2))
   }
 

@@ -80,6 +80,10 @@ export class PostingsIndex {
     this.#flushed = position
   }
 
+  counters(): Readonly<Record<string, number>> {
+    return this.#known.counters()
+  }
+
   /** The last flushed position. The postings above it are in memory. */
   get flushedPosition(): number {
     return this.#flushed
