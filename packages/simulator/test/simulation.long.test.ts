@@ -68,7 +68,8 @@ describe('simulation', () => {
         // The runs included multi-stream appends, filters and groups.
         for (const what of ['boundary appends appended', 'boundary appends refused', 'queries answered', 'group deliveries'])
           expect(of?.counts[what]).toBeGreaterThan(1_000)
-        expect(of?.counts['boundary appends repeated']).toBeGreaterThan(200)
+        for (const what of ['boundary appends repeated', 'reservations appended', 'reservations refused'])
+          expect(of?.counts[what]).toBeGreaterThan(200)
         // Clients changed retention, and nodes reclaimed space.
         for (const what of ['changes of retention answered', 'hidden events', 'pieces given back'])
           expect(of?.counts[what]).toBeGreaterThan(500)

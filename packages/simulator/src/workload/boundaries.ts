@@ -12,6 +12,17 @@ const types = ['opened', 'joined', 'left']
 const tags = ['a:1', 'a:2', 'b:1', 'b:2', 'b:3']
 const streams = ['desk-1', 'desk-2', 'room-1', 'room-2', 'room']
 
+/** How often a new name can be reserved. */
+const newNameEveryMs = 500
+
+/**
+ * Draws the tag of a name that clients compete for. It is one of the three newest names, so it is either unused or was
+ * reserved only recently.
+ */
+export function drawName(random: Random, nowMs: number): string {
+  return `name:${Math.floor(nowMs / newNameEveryMs) + random.integer(0, 2)}`
+}
+
 export function drawLabels(random: Random): Labels {
   return { type: random.pick(types), tags: random.shuffled(tags).slice(0, random.integer(0, 3)) }
 }

@@ -8,7 +8,7 @@ import type { QueryOptions } from '@synod/events'
 import type { BoundaryAppend } from '../checkers/boundary-appends.ts'
 import type { QueryOperation } from '../checkers/queries.ts'
 import type { Refusal } from '../checkers/refusals.ts'
-import { drawCondition, drawExpected, drawFilter, drawLabels, drawWrites } from './boundaries.ts'
+import { drawCondition, drawExpected, drawFilter, drawLabels, drawName, drawWrites } from './boundaries.ts'
 import { codeOf, isTemporary, type Reply } from './request.ts'
 import { retainedStreams } from './retention-client.ts'
 import { contentOf, idOf, seen, simEvent, toWrite, type SimWrite } from './sim-event.ts'
@@ -33,6 +33,7 @@ const refusals = [
 export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
   readonly #revisions = new Map<string, number>()
   readonly #retained = this.options.random.named('retained')
+  readonly #reservations = this.options.random.named('reservations')
   /** Events that the client has read. Some of the client's appends require these events to still be visible. */
   #read: readonly EventPlace[] = []
   #head = 0
@@ -50,14 +51,15 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
     const { checks } = drawn
     const writes =
       plan.retentionClients === 0 ? drawn.writes : drawn.writes.map((write, at) => (at === 0 ? this.#toRetained(write) : write))
-    const condition = drawCondition(random, this.#head)
+    const reserved = this.#drawReservation()
+    const condition = reserved === undefined ? drawCondition(random, this.#head) : { failIfEventsMatch: { items: [reserved] } }
     const identifiers = drawIdentifiers(random)
     const isRetried = mayTryAgain(plan, identifiers)
     let event = 0
     const drawnWrites = writes.map(({ stream, expected, count }, write): SimWrite => {
       const events = Array.from({ length: count }, (_, at) => {
         const id = identifiers.hasIds ? idOf(0xb000_0000 + number, this.#count, event++) : undefined
-        return simEvent(`${identity}/${write}`, at, random.integer(0, plan.paddingBytesMax), id, drawLabels(random))
+        return simEvent(`${identity}/${write}`, at, random.integer(0, plan.paddingBytesMax), id, { ...drawLabels(random), ...reserved })
       })
       return { stream, expected, events }
     })
@@ -82,6 +84,7 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
       else outcome = this.#outcomeOf(reply, identity)
     }
     tally.add(`boundary appends ${outcome.kind}`)
+    if (reserved !== undefined) tally.add(`reservations ${outcome.kind}`)
     trace.add(name, outcome.kind, identity)
     const returned = outcome.kind === 'unknown' ? Infinity : world.stamp()
     if (outcome.kind === 'refused' && reply.kind === 'error')
@@ -109,6 +112,12 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
     for (const [write, { stream }] of writes.entries()) this.#revisions.set(stream, outcome.revisions[write] ?? -1)
   }
 
+  /** Sometimes draws the tag of a name to reserve or to search for. */
+  #drawReservation(): { readonly tags: readonly string[] } | undefined {
+    const { world, plan } = this.options
+    return this.#reservations.chance(plan.reservationShare) ? { tags: [drawName(this.#reservations, world.now)] } : undefined
+  }
+
   /** Sometimes redirects the write to one of the streams whose retention the retention clients change. */
   #toRetained(write: BoundaryAppend['writes'][number]): BoundaryAppend['writes'][number] {
     const random = this.#retained
@@ -133,8 +142,9 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
     const { world, random, name, tally, trace, history } = this.options
     const direction = random.chance(0.7) ? 'forward' : 'backward'
     const from = direction === 'forward' || random.chance(0.5) ? random.integer(1, Math.max(1, this.#head)) : undefined
+    const reserved = this.#drawReservation()
     const asked: QueryOptions = {
-      filter: drawFilter(random),
+      filter: reserved === undefined ? drawFilter(random) : { items: [reserved] },
       direction,
       limit: random.integer(1, 20),
       consistency: this.drawConsistency(),

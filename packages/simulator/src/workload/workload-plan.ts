@@ -44,6 +44,11 @@ export interface WorkloadPlan {
    * successful append whose own events match its condition. Network faults alone rarely cause such a retry.
    */
   readonly repeatRate: number
+  /**
+   * The share of a boundary client's requests that reserve a name or search for one. Other requests use only a few
+   * tags, so without reservations, a tag would rarely be new.
+   */
+  readonly reservationShare: number
   readonly filteredSubscribers: number
   readonly consumers: number
   /**
@@ -118,6 +123,7 @@ export function drawWorkload(random: Random, forgets: Forgotten): Omit<WorkloadP
     readerThinkMsMean: readRandom.logUniform(20, 100),
     boundaryClients: hasBoundaries ? boundaries.integer(1, 4) : 0,
     repeatRate: random.named('repeats').chance(0.4) ? 0.5 : 0,
+    reservationShare: random.named('reservations').chance(0.3) ? 0.5 : 0,
     filteredSubscribers: hasBoundaries ? boundaries.integer(0, 3) : 0,
     consumers: hasGroup ? boundaries.integer(1, 4) : 0,
     retentionClients: hasRetention ? retention.integer(1, 2) : 0,
