@@ -44,8 +44,8 @@ const reportMs = 500
 const askMs = 100
 const aheadMax = 64
 /**
- * If `through` is stuck for this long, this node assumes that the other nodes cannot read the stream. The value is
- * longer than the default offer timeout (`offerMsMax`).
+ * If this node's entries wait this long for a majority without any progress, it assumes that too few voters can read
+ * the stream. This limit is longer than the default offer timeout (`offerMsMax`).
  */
 const stallMsMax = 5000
 

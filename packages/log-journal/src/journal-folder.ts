@@ -45,7 +45,7 @@ const segmentBytesDefault = 16 * 1024 * 1024
 const firstBytesMax = 4 * 1024 * 1024
 /**
  * The maximum number of spare files to keep. Each checkpoint of Postgres releases many segments at once. Reusing their
- * files saves time, because filling a new file costs as much as writing its records.
+ * files saves time, because a new file must first be filled with zeros, which costs as much as writing the records.
  */
 const sparesMax = 16
 

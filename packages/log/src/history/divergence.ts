@@ -18,7 +18,7 @@ export function markDiverged(store: LogStore, what: string): Promise<void> {
 
 /**
  * Returns the reason why this node must not take part in the cluster, or undefined if it may. `keepsHistory` means that
- * an operator has confirmed the history of this node.
+ * an operator has confirmed the history of this node. The saved reason is then erased.
  */
 export async function divergence(store: LogStore, recovered: Recovered, keepsHistory: boolean): Promise<string | undefined> {
   const saved = logValue(recovered, divergedKey)

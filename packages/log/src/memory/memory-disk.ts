@@ -171,7 +171,7 @@ export class MemoryDisk {
     return this.#epochs.get(epoch)?.pieces.through(through) ?? []
   }
 
-  /** Like `LogStore.reclaim`, but synchronous. Throws the errors that `LogStore.reclaim` rejects with. */
+  /** Like `LogStore.reclaim`, but synchronous. The caller must check that a slot after the piece is decided. */
   reclaim(boot: number, epoch: Epoch, piece: Piece, keep: readonly KeptSlot[]): void {
     this.#refuseUnwritable(boot)
     const records = this.#epoch(epoch)

@@ -55,8 +55,8 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     const askedAt = scheduler.now()
     const answers = await Promise.all(
       peers().map(async (peer) => {
-        // The peer's last answer may still be in transit on a slow link, and further copies of the entry would saturate
-        // that link. So a silent peer has to answer a probe first. The probe asks for an empty range, as in
+        // A silent peer may still be sending the entry over a slow link. Asking again would make it send another copy,
+        // and saturate the link. So that peer has to answer a probe first. The probe asks for an empty range, as in
         // catch-up.ts.
         if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch, epochHash }, 1, 0))) === undefined) return undefined
         const answer = await ask(peer, encodeEntriesQuestion({ epoch, epochHash }, index, index))
