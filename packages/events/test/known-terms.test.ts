@@ -80,6 +80,38 @@ describe('the filter', () => {
     expect(ruledOut(unused).length / unused.length).toBeGreaterThan(0.1)
   })
 
+  test('rules out no stored term if flushes overfill it while a page is being read', async () => {
+    const { known, terms, ruledOut } = filterOfStored(250)
+    const page = Promise.withResolvers<readonly Term[]>()
+    terms.mockReturnValueOnce(page.promise)
+    known.mayHave(unused[0]!)
+    const flushed = tags('flushed', 1000)
+    for (const term of flushed) known.add(term)
+    known.mayHave(unused[0]!)
+    page.resolve(stored.slice(0, pageTerms))
+    await setImmediate()
+    expect(ruledOut([...stored, ...flushed])).toEqual([])
+  })
+
+  test('counts a term only once, however often it is flushed', async () => {
+    const { known, ruledOut } = filterOfStored(10_000)
+    ruledOut(unused)
+    await setImmediate()
+    for (let flush = 0; flush < 30; flush++) for (const term of stored) known.add(term)
+    expect(known.counters()).toMatchObject({ knownTerms: stored.length })
+  })
+
+  test.each(['unavailable', 'damaged'] as const)('keeps a term that is flushed after the second page has failed as %s', async (code) => {
+    const { known, terms, ruledOut } = filterOfStored(10_000)
+    terms.mockResolvedValueOnce(stored.slice(0, pageTerms)).mockRejectedValueOnce(new ReadSideError(code, 'planted by the test'))
+    const first = unused.toSorted()[0]!
+    known.mayHave(first)
+    await setImmediate()
+    known.add(first)
+    const inFirstPage = unused.filter((term) => term < stored[pageTerms - 1]!)
+    expect(ruledOut(inFirstPage)).toEqual(inFirstPage.filter((term) => term !== first))
+  })
+
   test.each([
     ['unavailable', 'the next lookup resumes the loading', unused],
     ['damaged', 'the loading ends', []],

@@ -49,6 +49,8 @@ export class KnownTerms {
   add(term: Term): void {
     // If there is no filter yet, the loading will find the term.
     if (this.#bits === undefined) return
+    // Until the loading has ended, keep every term, because its page may already have been read. Do not drop the filter
+    // either, because a running load would go on filling the old one.
     if (this.#loading !== 'ended') return this.#insert(this.#bits, term)
     if (term <= this.#loadedThrough) this.#insert(this.#bits, term)
     // An overfull filter rules out few terms. So drop it, and let the next lookup load one that covers a smaller range.
@@ -78,7 +80,7 @@ export class KnownTerms {
       }
       this.#loading = 'ended'
     } catch (error) {
-      // The node keeps running, because it can still look up the remaining terms in the read side.
+      // There is no need to stop the node, because it can still look up the remaining terms in the read side.
       this.#loadsFailed++
       this.#loading = error instanceof ReadSideError && error.code === 'unavailable' ? 'due' : 'ended'
     }
