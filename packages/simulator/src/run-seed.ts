@@ -191,6 +191,7 @@ function createRun(options: SeedOptions): Run {
     latest: { configuration, former: configuration },
     onViolation,
     onOpened: (node) => readEarly(node),
+    onElected: (node) => injector.onElected(node),
     onDown: (node) => injector.onDown(node),
   }
   const nodes = members.map((id) => new SimNode(id, members, environment, random.named(id)))

@@ -13,10 +13,15 @@ export interface FaultInjectorOptions extends Pick<NodeEnvironment, 'world' | 'p
   readonly nodes: readonly SimNode[]
 }
 
+/** A deposed leader is reconnected after this time, because the others may be unable to elect a new one without it. */
+const deposedMsMax = 5_000
+
 export class FaultInjector {
   readonly #options: FaultInjectorOptions
   /** The processes that were already running when a node moved. */
   readonly #withOldConfig = new Set<SimProcess>()
+  /** The former leader that `#depose` is keeping away from the other nodes. */
+  #deposed: SimNode | undefined
   #isOver = false
 
   constructor(options: FaultInjectorOptions) {
@@ -61,6 +66,15 @@ export class FaultInjector {
     const { random, plan } = this.#options
     if (this.#isOver) return
     this.#after(random.exponential(plan.downMsMean), () => node.start())
+  }
+
+  /** Called when a node becomes a leader. In some seeds, deposes it, usually during its first two rounds of voting. */
+  onElected(node: SimNode): void {
+    const { random, plan, nodes } = this.#options
+    if (!plan.deposesLeaders || nodes.length === 1) return
+    const { network, disk } = plan
+    const roundMs = 2 * (network.delayMsMin + network.delayMsMean) + disk.syncMsMin + disk.syncMsMean
+    this.#after(random.chance(0.7) ? random.between(0, 2 * roundMs) : random.exponential(500), () => this.#depose(node, roundMs))
   }
 
   /** Schedules a fault that always takes effect, and counts it. */
@@ -283,6 +297,35 @@ export class FaultInjector {
       })
     })
     this.#after(600 + random.exponential(plan.partitionMsMean), () => this.#setLinks(absent, others, 'reconnect'))
+  }
+
+  /**
+   * Cuts a leader off, and reconnects the previous one. The next election may then find different values for the same
+   * slot, as in figure 8 of the Raft paper (extended version). The leader still receives votes for `roundMs`, so it can
+   * decide entries without being able to tell anyone.
+   */
+  #depose(leader: SimNode, roundMs: number): void {
+    const { network, tally } = this.#options
+    tally.add('leadersDeposed')
+    this.#trace('depose', leader.id)
+    this.#reconnectDeposed()
+    this.#deposed = leader
+    for (const { id } of this.#peersOf(leader)) network.cut(leader.id, id)
+    this.#after(roundMs, () => {
+      if (this.#deposed === leader) this.#setLinks([leader], this.#peersOf(leader), 'cut')
+    })
+    this.#after(deposedMsMax, () => {
+      if (this.#deposed === leader) this.#reconnectDeposed()
+    })
+  }
+
+  #reconnectDeposed(): void {
+    if (this.#deposed !== undefined) this.#setLinks([this.#deposed], this.#peersOf(this.#deposed), 'reconnect')
+    this.#deposed = undefined
+  }
+
+  #peersOf(node: SimNode): readonly SimNode[] {
+    return this.#options.nodes.filter((other) => other !== node)
   }
 
   /** Cuts or reconnects all links between two groups of nodes, in both directions. */

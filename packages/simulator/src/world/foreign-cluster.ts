@@ -43,6 +43,7 @@ export function startForeignCluster(environment: NodeEnvironment, random: Random
     latest: { configuration, former: configuration },
     onViolation: ({ kind, message }) => onViolation({ kind, message: `in the foreign cluster: ${message}` }),
     onOpened: () => {},
+    onElected: () => {},
     onDown: (node) => void world.after(1_000, () => node.start()),
   }
   for (const { node, incarnation } of voters) {

@@ -32,5 +32,7 @@ export interface NodeEnvironment {
   readonly onViolation: (violation: Violation) => void
   /** Called when a process of a node begins to answer requests. */
   readonly onOpened: (node: SimNode) => void
+  /** Called when a node becomes a leader. */
+  readonly onElected: (node: SimNode) => void
   readonly onDown: (node: SimNode) => void
 }

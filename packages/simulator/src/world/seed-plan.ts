@@ -60,6 +60,8 @@ export interface SeedPlan {
   readonly disk: DiskRates
   readonly readDisk: ReadDiskRates
   readonly faults: FaultRates
+  /** True if each new leader is cut off from the other nodes, usually right after its election. */
+  readonly deposesLeaders: boolean
   readonly downMsMean: number
   readonly pauseMsMean: number
   readonly partitionMsMean: number
@@ -179,6 +181,7 @@ export function drawPlan(random: Random, mode: Mode): SeedPlan {
       lag: faultRandom.chance(0.4) ? faultRandom.logUniform(0.1, 1) : 0,
       move: drawRareRate(random.named('moves'), 0.1),
     },
+    deposesLeaders: random.named('deposed leaders').chance(0.15),
     downMsMean: isHarsh ? random.logUniform(20, 500) : random.logUniform(50, 5_000),
     pauseMsMean: random.logUniform(20, 4_000),
     partitionMsMean: random.logUniform(200, 6_000),
@@ -188,9 +191,7 @@ export function drawPlan(random: Random, mode: Mode): SeedPlan {
     eventLimits: drawEventLimits(random),
     workload: { ...drawWorkload(random, bounds.forgets), largeRate: bytesPerSecond > 0 ? 0.03 : 0 },
     changeRate,
-    // Only the mode `basic` has competing changes. Adding them to other modes would change runs that regression tests
-    // rely on.
-    changesAtOnce: mode === 'basic' && random.named('competing changes').chance(0.15) ? 3 : 1,
+    changesAtOnce: random.named('competing changes').chance(0.3) ? 3 : 1,
     mistypesAddresses: changeRate > 0 && random.named('typos').chance(0.25),
     upgrades: changeRate > 0 && random.named('upgrades').chance(0.4),
     hasForeignCluster: random.named('strangers').chance(0.05),

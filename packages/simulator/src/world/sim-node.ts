@@ -261,6 +261,7 @@ export class SimNode {
   #watchStatus(log: OrderedLog<Verdict>, simProcess: SimProcess): void {
     const { latest } = this.#environment
     let role = ''
+    let wasLeader = false
     log.onStatus(() => {
       const configuration = log.configuration()
       if (configuration !== undefined && configuration.epoch > latest.configuration.epoch)
@@ -269,6 +270,8 @@ export class SimNode {
       const text = `${now}${leader === undefined ? '' : ` of ${leader}`} ${state}`
       if (text !== role && simProcess.isAlive) this.#trace('role', text)
       role = text
+      if (now === 'leader' && !wasLeader && simProcess.isAlive) this.#environment.onElected(this)
+      wasLeader = now === 'leader'
     })
   }
 
