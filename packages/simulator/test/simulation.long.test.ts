@@ -74,7 +74,7 @@ describe('simulation', () => {
         for (const what of ['changes of retention answered', 'hidden events', 'pieces given back'])
           expect(of?.counts[what]).toBeGreaterThan(500)
         expect(of?.counts['changes after the healing']).toBeGreaterThan(150)
-        if (mode === 'multi' || mode === 'raft') expect(of?.counts['leadersDeposed']).toBeGreaterThan(100)
+        if (mode === 'multi' || mode === 'raft') expect(of?.counts['leadersIsolated']).toBeGreaterThan(100)
         expect(of?.counts['movesAnnounced']).toBeGreaterThan(3)
         expect(of?.counts['mistypedAddresses']).toBeGreaterThan(100)
         expect(of?.counts['upgrades finished']).toBeGreaterThan(20)

@@ -49,7 +49,7 @@ export class KnownTerms {
   add(term: Term): void {
     // If there is no filter yet, the loading will find the term.
     if (this.#bits === undefined) return
-    // Until the loading has ended, keep every term, because its page may already have been read. Do not drop the filter
+    // Until the loading has ended, keep every term, because the load may already have passed it. Do not drop the filter
     // either, because a running load would go on filling the old one.
     if (this.#loading !== 'ended') return this.#insert(this.#bits, term)
     if (term <= this.#loadedThrough) this.#insert(this.#bits, term)

@@ -63,7 +63,7 @@ const faults = {
   damage: 'damaged disks',
   partition: 'partitions',
   strike: 'partitions around a crash',
-  leadersDeposed: 'leaders cut off',
+  leadersIsolated: 'isolated leaders',
   swizzle: 'nodes disconnected link by link',
   lag: 'nodes that lag',
   move: 'machines with new addresses',

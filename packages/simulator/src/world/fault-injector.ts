@@ -13,15 +13,15 @@ export interface FaultInjectorOptions extends Pick<NodeEnvironment, 'world' | 'p
   readonly nodes: readonly SimNode[]
 }
 
-/** A deposed leader is reconnected after this time, because the others may be unable to elect a new one without it. */
-const deposedMsMax = 5_000
+/** An isolated leader is reconnected after this time, because the others may be unable to elect a new one without it. */
+const isolationMsMax = 5_000
 
 export class FaultInjector {
   readonly #options: FaultInjectorOptions
   /** The processes that were already running when a node moved. */
   readonly #withOldConfig = new Set<SimProcess>()
-  /** The former leader that `#depose` is keeping away from the other nodes. */
-  #deposed: SimNode | undefined
+  /** The leader that is currently isolated, and the nodes that it cannot reach. */
+  #isolation: { readonly leader: SimNode; readonly others: readonly SimNode[] } | undefined
   #isOver = false
 
   constructor(options: FaultInjectorOptions) {
@@ -68,13 +68,13 @@ export class FaultInjector {
     this.#after(random.exponential(plan.downMsMean), () => node.start())
   }
 
-  /** Called when a node becomes a leader. In some seeds, deposes it, usually during its first two rounds of voting. */
+  /** Called when a node becomes a leader. Some seeds then isolate it, usually in its first two rounds of voting. */
   onElected(node: SimNode): void {
     const { random, plan, nodes } = this.#options
-    if (!plan.deposesLeaders || nodes.length === 1) return
+    if (!plan.isolatesLeaders || nodes.length === 1) return
     const { network, disk } = plan
     const roundMs = 2 * (network.delayMsMin + network.delayMsMean) + disk.syncMsMin + disk.syncMsMean
-    this.#after(random.chance(0.7) ? random.between(0, 2 * roundMs) : random.exponential(500), () => this.#depose(node, roundMs))
+    this.#after(random.chance(0.7) ? random.between(0, 2 * roundMs) : random.exponential(500), () => this.#isolateLeader(node, roundMs))
   }
 
   /** Schedules a fault that always takes effect, and counts it. */
@@ -300,32 +300,32 @@ export class FaultInjector {
   }
 
   /**
-   * Cuts a leader off, and reconnects the previous one. The next election may then find different values for the same
+   * Isolates a leader, and reconnects the previous one. The next election may then find different values for the same
    * slot, as in figure 8 of the Raft paper (extended version). The leader still receives votes for `roundMs`, so it can
    * decide entries without being able to tell anyone.
    */
-  #depose(leader: SimNode, roundMs: number): void {
-    const { network, tally } = this.#options
-    tally.add('leadersDeposed')
-    this.#trace('depose', leader.id)
-    this.#reconnectDeposed()
-    this.#deposed = leader
-    for (const { id } of this.#peersOf(leader)) network.cut(leader.id, id)
+  #isolateLeader(leader: SimNode, roundMs: number): void {
+    const { network, nodes, tally } = this.#options
+    if (leader.serving?.log.status().role !== 'leader') return
+    this.#endIsolation()
+    tally.add('leadersIsolated')
+    this.#trace('isolate', leader.id)
+    const isolation = { leader, others: nodes.filter((node) => node !== leader) }
+    this.#isolation = isolation
+    for (const { id } of isolation.others) network.cut(leader.id, id)
     this.#after(roundMs, () => {
-      if (this.#deposed === leader) this.#setLinks([leader], this.#peersOf(leader), 'cut')
+      if (this.#isolation === isolation) this.#setLinks([leader], isolation.others, 'cut')
     })
-    this.#after(deposedMsMax, () => {
-      if (this.#deposed === leader) this.#reconnectDeposed()
+    this.#after(isolationMsMax, () => {
+      if (this.#isolation === isolation) this.#endIsolation()
     })
   }
 
-  #reconnectDeposed(): void {
-    if (this.#deposed !== undefined) this.#setLinks([this.#deposed], this.#peersOf(this.#deposed), 'reconnect')
-    this.#deposed = undefined
-  }
-
-  #peersOf(node: SimNode): readonly SimNode[] {
-    return this.#options.nodes.filter((other) => other !== node)
+  #endIsolation(): void {
+    if (this.#isolation === undefined) return
+    this.#trace('reconnect', '')
+    this.#setLinks([this.#isolation.leader], this.#isolation.others, 'reconnect')
+    this.#isolation = undefined
   }
 
   /** Cuts or reconnects all links between two groups of nodes, in both directions. */

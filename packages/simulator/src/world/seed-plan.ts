@@ -61,7 +61,7 @@ export interface SeedPlan {
   readonly readDisk: ReadDiskRates
   readonly faults: FaultRates
   /** True if each new leader is cut off from the other nodes, usually right after its election. */
-  readonly deposesLeaders: boolean
+  readonly isolatesLeaders: boolean
   readonly downMsMean: number
   readonly pauseMsMean: number
   readonly partitionMsMean: number
@@ -181,7 +181,7 @@ export function drawPlan(random: Random, mode: Mode): SeedPlan {
       lag: faultRandom.chance(0.4) ? faultRandom.logUniform(0.1, 1) : 0,
       move: drawRareRate(random.named('moves'), 0.1),
     },
-    deposesLeaders: random.named('deposed leaders').chance(0.15),
+    isolatesLeaders: random.named('isolated leaders').chance(0.15),
     downMsMean: isHarsh ? random.logUniform(20, 500) : random.logUniform(50, 5_000),
     pauseMsMean: random.logUniform(20, 4_000),
     partitionMsMean: random.logUniform(200, 6_000),
