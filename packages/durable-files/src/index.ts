@@ -4,8 +4,9 @@ import { mkdir, open, realpath, rename, rm, stat, type FileHandle } from 'node:f
 import { dirname } from 'node:path'
 
 /**
- * These error codes mean that a folder cannot be synced. A service is often not allowed to read the folders above its
- * own, and some network file systems do not support the call.
+ * These error codes mean that a folder cannot be synced. Syncing a folder requires permission to read it, and a service
+ * often lacks that permission for the folders above its own. Also, some network file systems do not support fsync on a
+ * folder.
  */
 const cannotSync = ['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP']
 

@@ -104,8 +104,9 @@ async function dropPrimaryKey(client: ClientBase, table: string, key: string): P
 }
 
 /**
- * Deletes the rows from `from` to `to` that fail their checksum, in a table that `salvagePiece` has just filled.
- * The caller must deal with any votes that are missing afterwards.
+ * Deletes the rows with a bad checksum from a table that `salvagePiece` has just filled. Only the indexes `from`
+ * through `to` are checked. The row of an undecided slot is one of this node's votes. If such a row is deleted, the
+ * caller must either record the loss or abandon the repair.
  */
 export async function deleteDamagedRows(client: ClientBase, table: string, epoch: Epoch, from: Index, to?: Index): Promise<void> {
   const { rows } = await client.query<SlotRow>(

@@ -19,8 +19,9 @@ import type { PieceDirectory } from './piece-directory.ts'
 import { slotColumns, slotValues } from './piece-tables.ts'
 
 /**
- * Replaces the header of an existing slot. If the table's index points to the wrong row (slot-reader.ts), the checksum
- * becomes null, so that the statement fails instead of overwriting that row.
+ * Replaces the header of an existing slot. After disk damage, the primary key can point to another slot's row (see
+ * slot-reader.ts). The `case` then yields null. That violates the NOT NULL constraint on `checksum`, so the statement
+ * fails instead of overwriting that row.
  */
 const replaceHeader = `on conflict (epoch, index) do update
   set checksum = case when former.index = excluded.index then excluded.checksum end, header = excluded.header`

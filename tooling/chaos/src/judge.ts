@@ -88,8 +88,8 @@ function firstDifference(one: readonly SeenEvent[], other: readonly SeenEvent[])
 
 /**
  * Returns the complete log of a node. Reads do not return hidden events, so those are reconstructed from the answers to
- * their appends. Any other missing event is reported as lost. Lost events are reconstructed too, so that the checkers
- * do not report them a second time.
+ * their appends. Any other acknowledged event that is missing is reported as lost. Lost events are reconstructed too,
+ * so that the checkers do not report them a second time. The remaining gaps are filled with placeholders.
  */
 function logOf(node: string, visible: readonly SeenEvent[], { appends, hidden }: History): { witness: WitnessEvent[]; wrong: Violation[] } {
   const witness: WitnessEvent[] = []

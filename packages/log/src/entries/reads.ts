@@ -67,7 +67,7 @@ export class Reads {
     for (const { wake } of this.#waiters) wake()
   }
 
-  /** Rejects the reads that wait for a slot, now or later. */
+  /** Rejects every read that is waiting for a slot. A later read is also rejected if it would have to wait. */
   close(error: Error): void {
     this.#closed = error
     for (const { wake } of this.#waiters) wake()
