@@ -19,7 +19,11 @@ export function clientName(cluster: string, client: string): string {
 export function clientNameIn(alternativeNames: string | undefined, cluster: string): string | undefined {
   const start = `URI:${clientName(cluster, '')}`
   const name = (alternativeNames ?? '').split(', ').find((one) => one.startsWith(start))
-  return name === undefined ? undefined : decodeURIComponent(name.slice(start.length))
+  try {
+    return name === undefined ? undefined : decodeURIComponent(name.slice(start.length))
+  } catch {
+    return undefined // the operator's own authority has issued a name that is not correctly percent-encoded
+  }
 }
 
 export function nodeName(cluster: string, node: NodeId): string {

@@ -196,6 +196,10 @@ test.each(['orders', "Ann's shop", 'a, "b" \\ é/%41 (c)*!~'])('the certificate 
   expect(clientNameIn(subjectAltName, cluster)).toBe(client)
 })
 
+test.each(['100%', '%ff'])('a certificate names no client if its name is not correctly percent-encoded: %j', (name) => {
+  expect(clientNameIn(`URI:synod://${cluster}/client/${name}`, cluster)).toBeUndefined()
+})
+
 test('clients with long names get their own files, although a file name has at most 255 bytes', async () => {
   const clients = ['я'.repeat(64), `${'я'.repeat(63)}ю`, '𠀀'.repeat(64), 'я'.repeat(40)]
   const paths = await Promise.all(clients.map((client) => certificates.issueToClient(client, 1)))

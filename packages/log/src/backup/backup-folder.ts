@@ -7,6 +7,7 @@
  */
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { unescape } from 'node:querystring'
 import { setImmediate } from 'node:timers/promises'
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { makeFolder, syncFolder, writeWhole } from '@synod/durable-files'
@@ -52,10 +53,12 @@ export class BackupFolder {
       throw error
     })
     // On some file systems and in archives, macOS keeps the attributes of a file in a second file, `._<name>`.
-    return files
-      .filter((file) => file.endsWith(extension) && !file.startsWith('._') && (!skipsRenamed || fileForm.test(file)))
-      .toSorted()
-      .map(parseFile)
+    const names = files.filter((file) => file.endsWith(extension) && !file.startsWith('._'))
+    return names.toSorted().flatMap((file) => {
+      const backup = parseFile(file)
+      if (backup !== undefined || skipsRenamed) return backup ?? []
+      throw new SnapshotError('damaged', `${file} is not a valid name for a backup: was it renamed?`)
+    })
   }
 
   /** Rejects with a SnapshotError: `damaged` if the file has changed, or `unknown_version`. */
@@ -194,7 +197,7 @@ export function pagePath({ sha256 }: PageDigest): string {
 
 export function backupOf(manifest: Bytes, node: string, takenAt: Date): Backup {
   const time = takenAt.toISOString().replaceAll(':', '-')
-  return parseFile(`${time}_${encodeURIComponent(node)}_${nameOf(manifest)}${extension}`)
+  return parseFile(`${time}_${encodeURIComponent(node)}_${nameOf(manifest)}${extension}`)!
 }
 
 /** Reads a file. A folder in its place counts as an empty file, which then fails the check of its hash. */
@@ -206,11 +209,12 @@ function pagesOf({ logPages, machinePages }: Manifest): readonly PageDigest[] {
   return [...logPages, ...machinePages]
 }
 
-function parseFile(file: string): Backup {
+/** Returns undefined if this is not a valid name for a backup. */
+function parseFile(file: string): Backup | undefined {
   const [, day, hour, minute, seconds, node = '', name = ''] = fileForm.exec(file) ?? []
   const takenAt = new Date(`${day}T${hour}:${minute}:${seconds}`)
-  if (Number.isNaN(takenAt.getTime())) throw new SnapshotError('damaged', `${file} is not a valid name for a backup: was it renamed?`)
-  return { file, takenAt, node: decodeURIComponent(node), name }
+  // Unlike `decodeURIComponent`, `unescape` does not throw if someone has put a stray `%` into the node's name.
+  return Number.isNaN(takenAt.getTime()) ? undefined : { file, takenAt, node: unescape(node), name }
 }
 
 /** Whether an error says that a file of a backup has the wrong contents, is missing, or cannot be read from disk. */
