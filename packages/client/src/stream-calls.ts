@@ -9,7 +9,7 @@ import { abortable } from './abortable.ts'
 import type { Call } from './call-request.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
-import { toChoice, toExpected, toLimit, toNonEmptyText, toOptions, toPlace, toStream, toStrictObject, toText } from './arguments.ts'
+import { toChoice, toCount, toExpected, toNonEmptyText, toOptions, toPlace, toStream, toStrictObject, toText } from './arguments.ts'
 import type { SignalOption } from './signal-option.ts'
 import type {
   DeleteStreamOptions,
@@ -54,7 +54,7 @@ export abstract class StreamCalls {
       prefix: prefix === undefined ? undefined : toText(prefix, 'prefix'),
       order: order === undefined ? undefined : toChoice(order, 'order', streamOrders),
       cursor: cursor === undefined ? undefined : toText(cursor, 'cursor'),
-      limit: toLimit(limit ?? listedStreamsDefault),
+      limit: toCount(limit ?? listedStreamsDefault, 'limit'),
       atLeast: toPlace(atLeast, 'atLeast'),
     }
     const { streams, ...rest } = JSON.parse(await this.#read('listStreams', argument, options)) as shared.StreamPage<string>

@@ -163,11 +163,11 @@ describe('calls', { concurrent: true }, () => {
       client.deleteStream('', {}),
       client.listStreams({ order: 'size' as never }),
       client.listStreams({ limit: 0 }),
-      client.listStreams({ limit: Infinity }),
       client.listStreams({ prefix: 7 as never }),
     ]
     for (const { reason } of (await Promise.allSettled(refused)) as PromiseRejectedResult[])
       expect(reason).toBeInstanceOf(InvalidArgumentError)
+    await expect(client.listStreams({ limit: Infinity })).rejects.toThrow(/^limit must be an integer/)
     expect(() => client.groups.consume('g', { consumer: '' })).toThrow(/the name of a consumer/)
     expect(nodes[0].received).toEqual([])
   })

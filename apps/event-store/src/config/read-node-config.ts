@@ -129,6 +129,7 @@ function keysAt(schema: unknown, path: readonly string[]): string[] {
   const [first, ...rest] = path
   if (bare instanceof z.ZodObject) return first === undefined ? Object.keys(bare.shape) : keysAt(bare.shape[first], rest)
   if (bare instanceof z.ZodRecord && first !== undefined) return keysAt(bare.valueType, rest)
+  if (bare instanceof z.ZodUnion) return bare.options.flatMap((option) => keysAt(option, path))
   return []
 }
 

@@ -101,6 +101,7 @@ describe('a node’s configuration', () => {
     ],
     [{ ...good, limits: { bodyBytes: 1 } }, /: limits\.bodyBytes: no such key; did you mean limits\.bodyBytesMax\?/],
     [{ ...good, zzzzzzzzzzzz: 1 }, /: zzzzzzzzzzzz: no such key; valid keys: id, cluster/],
+    [{ ...good, journal: { folder: 'j', size: 1 } }, /: journal\.size: no such key; valid keys: folder$/],
     [{ ...good, http: { port: 'x' } }, /: http\.port: /],
     [{ ...good, http: { port: 0 } }, /: http\.port: /],
     [{ ...good, id: 'N 1' }, /: id: must be 1 to 64 characters/],
