@@ -58,7 +58,7 @@ function entries(): string[] {
       const packageRoot = join(root, 'packages', name.slice('@synod/'.length))
       return Object.values(manifestOf(packageRoot).exports).map((file) => join(packageRoot, file))
     })
-  return [...['main.ts', 'index.ts', 'testing/index.ts', 'testing/cluster-process.ts'].map((file) => join(app, 'src', file)), ...exported]
+  return [...['main.ts', 'testing/index.ts', 'testing/cluster-process.ts'].map((file) => join(app, 'src', file)), ...exported]
 }
 
 function manifestOf(packageRoot: string): { dependencies: Record<string, string>; exports: Record<string, string> } {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { loadPackage } from 'synod'
+import { loadPackage } from '../../src/config/load-package.ts'
 import { loadLoglet } from '../../src/node/found-store.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-packages-'))

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { initStore, nodeConfigSchema } from 'synod'
 import { expect, test } from 'vitest'
+import { nodeConfigSchema } from '../../src/config/node-config.ts'
+import { initStore } from '../../src/node/found-store.ts'
 import { randomId, isPlaceholderId } from '../../src/config/random-id.ts'
 
 test.each(['0f0e0d0c0b0a09080706050403020100', '000102030405060708090a0b0c0d0e0f', '1'.repeat(32), 'ab'.repeat(16), '0'.repeat(32)])(

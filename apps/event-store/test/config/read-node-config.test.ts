@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { inspect } from 'node:util'
 import { afterAll, describe, expect, test } from 'vitest'
-import { ConfigError, readNodeConfig, type NodeConfig } from 'synod'
+import { ConfigError } from '../../src/config/config-error.ts'
+import type { NodeConfig } from '../../src/config/node-config.ts'
+import { readNodeConfig } from '../../src/config/read-node-config.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-config-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

@@ -2,7 +2,7 @@ import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { nodeConfigSchema, type NodeConfig } from 'synod'
+import { nodeConfigSchema, type NodeConfig } from '../../src/config/node-config.ts'
 import { explainUnprotected, unprotectedListeners } from '../../src/config/unprotected-listeners.ts'
 import { runSynod } from '../command-line/run-synod.ts'
 

@@ -2,7 +2,7 @@
  * Runs a solo node in its own process, so that its memory can be measured. The process reports its port at startup, and
  * its memory use on request. It takes one argument: the node's limits, as JSON.
  */
-import type { HttpLimits } from 'synod'
+import type { HttpLimits } from '../../src/config/node-config.ts'
 import { openSoloNode } from './solo-node.ts'
 
 export interface NodeMemory {

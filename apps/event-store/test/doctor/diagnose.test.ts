@@ -1,8 +1,8 @@
 /** Tests what `synod doctor` finds in the answers of nodes, and that docs/troubleshooting.md explains every finding. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { nodeEventLevels } from 'synod'
 import { describe, expect, test } from 'vitest'
+import { nodeEventLevels } from '../../src/node/node-log.ts'
 import type { NodeConfig } from '../../src/config/node-config.ts'
 import { diagnose } from '../../src/command-line/doctor/diagnose.ts'
 import { findingSeverities, type Finding } from '../../src/command-line/doctor/finding.ts'

@@ -20,7 +20,10 @@ import {
   type SubscribeOptions,
   type SubscriptionMessage,
 } from '@synod/events'
-import { NodeMetrics, nodeConfigSchema, openHttpServer, openOperatingServer, type ClusterConfiguration, type HttpLimits } from 'synod'
+import { nodeConfigSchema, type HttpLimits } from '../../src/config/node-config.ts'
+import { openHttpServer, openOperatingServer } from '../../src/node/http/http-server.ts'
+import type { ClusterConfiguration } from '../../src/node/http/json/cluster-json.ts'
+import { NodeMetrics } from '../../src/node/metrics/node-metrics.ts'
 import type { Access } from '../../src/node/access/access.ts'
 import type { Audit } from '../../src/node/access/audit.ts'
 import { askNode } from '../../src/node/ask-node.ts'

@@ -3,8 +3,8 @@
  * Postgres.
  */
 import { testDatabase } from '@synod/local-servers'
-import { version } from 'synod'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { version } from '../../src/version.ts'
 import { sampledMetrics } from '../../src/node/metrics/sampled-metrics.ts'
 import { adapters } from '../fixtures/solo-config.ts'
 import { openNode, type OneNode } from './one-node.ts'

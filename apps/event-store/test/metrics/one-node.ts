@@ -3,16 +3,13 @@
  * config names.
  */
 import { pino } from 'pino'
-import {
-  composeNode,
-  initStore,
-  measuredStore,
-  nodeConfigSchema,
-  NodeFacade,
-  NodeMetrics,
-  openHttpServer,
-  openOperatingServer,
-} from 'synod'
+import { nodeConfigSchema } from '../../src/config/node-config.ts'
+import { composeNode } from '../../src/node/compose-node.ts'
+import { initStore } from '../../src/node/found-store.ts'
+import { openHttpServer, openOperatingServer } from '../../src/node/http/http-server.ts'
+import { measuredStore } from '../../src/node/metrics/measured-store.ts'
+import { NodeMetrics } from '../../src/node/metrics/node-metrics.ts'
+import { NodeFacade } from '../../src/node/node-facade.ts'
 import { soloConfig } from '../fixtures/solo-config.ts'
 import { parseMetrics, type Family } from './prometheus-text.ts'
 

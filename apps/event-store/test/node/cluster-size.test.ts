@@ -8,7 +8,7 @@ import { reservePortBlock } from '@synod/local-servers'
 import { expect, onTestFinished, test } from 'vitest'
 import { soloConfig } from '../fixtures/solo-config.ts'
 
-const runNode = new URL('../../src/node/run-node.ts', import.meta.url).href
+const source = new URL('../../src', import.meta.url).href
 
 test('the warning about an even size counts the members, not the peers in the config file', { timeout: 60_000 }, async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-size-'))
@@ -30,8 +30,9 @@ test('the warning about an even size counts the members, not the peers in the co
   writeFileSync(configFile, JSON.stringify({ ...founded, peers: { n1, n2, n3 } }))
   // The store is in memory, so the node's own process has to found it.
   const script = `
-    import { initStore, nodeConfigSchema } from 'synod'
-    import { runNode } from '${runNode}'
+    import { nodeConfigSchema } from '${source}/config/node-config.ts'
+    import { initStore } from '${source}/node/found-store.ts'
+    import { runNode } from '${source}/node/run-node.ts'
     await initStore(nodeConfigSchema.parse(${JSON.stringify(founded)}), process.argv[1])
     process.exit(await runNode({ configFile: process.argv[1] }))`
   const node = spawn(process.execPath, ['--input-type=module', '-e', script, configFile], {

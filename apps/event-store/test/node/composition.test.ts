@@ -2,9 +2,10 @@
  * Tests what happens when a node's log asks to be reopened. The node's parts are scripted, because a real log rarely
  * asks for this.
  */
-import { Composition, type OpenNode } from 'synod'
 import { LogError, StoreError } from '@synod/log'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { Composition } from '../../src/node/composition.ts'
+import type { OpenNode } from '../../src/node/open-node.ts'
 
 const restart = new LogError('restart', 'n3 joins')
 

@@ -13,22 +13,19 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ByteWriter, hexToBytes } from '@synod/codec'
 import { hostileBytes } from '@synod/codec/fuzz'
-import {
-  composeNode,
-  initStore,
-  nodeConfigSchema,
-  NodeFacade,
-  NodeMetrics,
-  openHttpServer,
-  openOperatingServer,
-  type OpenNode,
-} from 'synod'
 import { logIdentity } from '@synod/log'
 import { freePort } from '@synod/local-servers'
 import type { Transport } from '@synod/transport'
 import { transport } from '@synod/transport-tcp'
 import { pino } from 'pino'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { nodeConfigSchema } from '../../src/config/node-config.ts'
+import { composeNode } from '../../src/node/compose-node.ts'
+import { initStore } from '../../src/node/found-store.ts'
+import { openHttpServer, openOperatingServer } from '../../src/node/http/http-server.ts'
+import { NodeMetrics } from '../../src/node/metrics/node-metrics.ts'
+import { NodeFacade } from '../../src/node/node-facade.ts'
+import type { OpenNode } from '../../src/node/open-node.ts'
 import { encode, FrameClient } from '../connection/frame-client.ts'
 import { append, call, query, read, record, subscribe } from '../connection/records.ts'
 import { waitUntilServing } from '../connection/wait-until-serving.ts'

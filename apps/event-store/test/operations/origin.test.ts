@@ -1,7 +1,7 @@
 /** Tests which requests a web page in a browser may send to a node that does not authenticate anyone. */
 import { request } from 'node:http'
-import { nodeConfigSchema } from 'synod'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { nodeConfigSchema } from '../../src/config/node-config.ts'
 import { serve, type Served } from '../http/served.ts'
 
 let served: Served

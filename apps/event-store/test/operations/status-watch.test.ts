@@ -1,6 +1,7 @@
 import { firstFormats } from '@synod/log'
-import { SlowCommits, StatusWatch } from 'synod'
 import { expect, test, vi } from 'vitest'
+import { SlowCommits } from '../../src/node/node-log.ts'
+import { StatusWatch } from '../../src/node/status-watch.ts'
 
 type Status = ReturnType<ConstructorParameters<typeof StatusWatch>[0]['status']>
 

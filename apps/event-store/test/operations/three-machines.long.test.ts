@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { nodeEventLevels } from 'synod'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { nodeEventLevels } from '../../src/node/node-log.ts'
 import { readAll } from '../e2e/client.ts'
 import { parseMetrics, valueOf } from '../metrics/prometheus-text.ts'
 import { queriedMetrics } from '../metrics/queried-metrics.ts'

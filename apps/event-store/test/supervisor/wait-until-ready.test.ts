@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { waitUntilReady, type AwaitedNode } from 'synod'
+import { waitUntilReady, type AwaitedNode } from '../../src/supervisor/wait-until-ready.ts'
 import { serve, type Served } from '../http/served.ts'
 
 type State = Served['state'] | 'over'
