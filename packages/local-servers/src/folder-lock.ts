@@ -1,5 +1,6 @@
 import { linkSync, rmSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { bootId, isAlive, startedAt } from './process-table.ts'
 import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
@@ -45,6 +46,25 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
     'data_folder_in_use',
     `several processes are trying to lock ${file} at the same time: try again. If it is a broken link, remove it`,
   )
+}
+
+/**
+ * Like `lockFolder`, but waits while another process holds the lock. If the lock is still held after `millisecondsMax`,
+ * rejects with `data_folder_in_use`.
+ */
+export async function waitForLock(file: string, millisecondsMax: number, signal?: AbortSignal): Promise<ReturnType<typeof lockFolder>> {
+  for (const deadline = performance.now() + millisecondsMax; ; await sleep(20)) {
+    signal?.throwIfAborted()
+    try {
+      return lockFolder(file)
+    } catch (error) {
+      if (!isInUse(error) || performance.now() >= deadline) throw error
+    }
+  }
+}
+
+export function isInUse(error: unknown): error is ServerError {
+  return error instanceof ServerError && error.code === 'data_folder_in_use'
 }
 
 /**

@@ -1,8 +1,6 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { lockFolder } from './folder-lock.ts'
-import { ServerError } from './server-error.ts'
+import { waitForLock } from './folder-lock.ts'
 
 /** The installations that this process is waiting for, by folder. */
 const running = new Map<string, Promise<void>>()
@@ -23,25 +21,13 @@ export function installOnce(folder: string, proof: string, install: () => Promis
 async function installLocked(folder: string, proof: string, install: () => Promise<void>, signal?: AbortSignal): Promise<void> {
   const isComplete = (): boolean => existsSync(join(folder, proof))
   mkdirSync(dirname(folder), { recursive: true })
-  for (; !isComplete(); await sleep(100)) {
-    signal?.throwIfAborted()
-    const lock = lockOrUndefined(`${folder}.lock`)
-    if (lock === undefined) continue
-    try {
-      if (isComplete()) return
-      rmSync(folder, { recursive: true, force: true })
-      return await install()
-    } finally {
-      lock.release()
-    }
-  }
-}
-
-function lockOrUndefined(file: string): { release(): void } | undefined {
+  if (isComplete()) return
+  const lock = await waitForLock(`${folder}.lock`, Infinity, signal)
   try {
-    return lockFolder(file)
-  } catch (error) {
-    if (error instanceof ServerError && error.code === 'data_folder_in_use') return undefined
-    throw error
+    if (isComplete()) return
+    rmSync(folder, { recursive: true, force: true })
+    await install()
+  } finally {
+    lock.release()
   }
 }

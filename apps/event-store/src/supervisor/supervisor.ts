@@ -6,8 +6,7 @@
  */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { lockFolder, ServerError, type PortReservation, type PostgresServer } from '@synod/local-servers'
+import { isInUse, lockFolder, waitForLock, type PortReservation, type PostgresServer, type ServerError } from '@synod/local-servers'
 import { makeFolder } from '@synod/durable-files'
 import { JobQueue } from '@synod/scheduler'
 import { NoNodeError } from '../command-line/command-errors.ts'
@@ -289,16 +288,13 @@ export class Supervisor {
     const deadline = performance.now() + leftoverMillisecondsMax
     for (const id of ids) {
       const file = join(this.#options.data, id, 'node.lock')
-      while (existsSync(file)) {
-        try {
-          lockFolder(file).release()
-        } catch (error) {
-          if (!(error instanceof ServerError) || error.code !== 'data_folder_in_use') throw error
-          if (performance.now() > deadline) {
-            throw new StartError(`a node from an earlier run is still running: ${error.message}`, { cause: error })
-          }
-          await sleep(50)
-        }
+      if (!existsSync(file)) continue
+      try {
+        const lock = await waitForLock(file, deadline - performance.now())
+        lock.release()
+      } catch (error) {
+        if (!isInUse(error)) throw error
+        throw new StartError(`a node from an earlier run is still running: ${error.message}`, { cause: error })
       }
     }
   }

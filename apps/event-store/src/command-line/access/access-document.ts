@@ -1,7 +1,6 @@
 import { readFileSync, realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { lockFolder, ServerError } from '@synod/local-servers'
+import { isInUse, waitForLock } from '@synod/local-servers'
 import { isMissing, writeWhole } from '@synod/durable-files'
 import type { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
@@ -93,15 +92,13 @@ export class AccessDocument {
  * could overwrite another command's change, and so bring back a revoked token.
  */
 export async function lockAccessFile(path: string): Promise<Disposable> {
-  for (const deadline = performance.now() + lockWaitMillisecondsMax; performance.now() < deadline; await sleep(20)) {
-    try {
-      const lock = lockFolder(`${path}.lock`)
-      return { [Symbol.dispose]: () => lock.release() }
-    } catch (error) {
-      if (!(error instanceof ServerError) || error.code !== 'data_folder_in_use') throw error
-    }
+  try {
+    const lock = await waitForLock(`${path}.lock`, lockWaitMillisecondsMax)
+    return { [Symbol.dispose]: () => lock.release() }
+  } catch (error) {
+    if (!isInUse(error)) throw error
+    throw new InputError(`another command is changing ${path}: try again when it has ended. Its process id is in ${path}.lock`)
   }
-  throw new InputError(`another command is changing ${path}: try again when it has ended. Its process id is in ${path}.lock`)
 }
 
 function read(path: string): string | undefined {
