@@ -8,7 +8,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
-import type { Bytes } from '@synod/codec'
+import { splitIntoBatches, type Bytes } from '@synod/codec'
 import {
   StoreError,
   type Epoch,
@@ -342,12 +342,7 @@ function merged(saved: readonly StoredSlot[], unsaved: readonly StoredSlot[]): r
   const through = saved.at(-1)?.index ?? Infinity
   const slots = new Map(saved.map((slot) => [slot.index, slot]))
   for (const slot of unsaved) if (slot.index <= through) slots.set(slot.index, slot)
-  let bytes = 0
-  const batch: StoredSlot[] = []
-  for (const slot of [...slots.values()].toSorted((one, other) => one.index - other.index)) {
-    bytes += slot.entry.length + slot.header.length
-    if (batch.length > 0 && bytes > readBatchBytesMax) break
-    batch.push(slot)
-  }
+  const sorted = [...slots.values()].toSorted((one, other) => one.index - other.index)
+  const [batch = []] = splitIntoBatches(sorted, Infinity, readBatchBytesMax, ({ entry, header }) => entry.length + header.length)
   return batch
 }

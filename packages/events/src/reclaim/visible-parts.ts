@@ -2,6 +2,7 @@
  * Finds the bytes in a range of slots that readers may still need: the records of visible events. The slots are
  * processed in small steps.
  */
+import { splitIntoBatches } from '@synod/codec'
 import type { KeptSlot, Slot } from '@synod/log'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { ReadSideError, rebuildHint, type SlotRow } from '../read-side/read-side.ts'
@@ -53,27 +54,13 @@ export async function* visibleParts(index: Index, from: Slot, to: Slot): AsyncIt
       if (firstPosition > lastPosition + 1) await checkJumpTo(firstPosition)
       lastPosition = firstPosition + count - 1
     }
-    for (const step of stepsOf(rows)) yield await partsOf(index, step)
+    for (const step of splitIntoBatches(rows, Infinity, stepEvents, ({ count }) => count)) yield await partsOf(index, step)
     if (rows.length < stepRows) break
     next = (rows.at(-1)?.slot ?? to) + 1
   }
   const [following] = await readSide.slots(to + 1, Number.MAX_SAFE_INTEGER, 1)
   const nextPosition = following?.firstPosition ?? flushedPosition + 1
   if (nextPosition > lastPosition + 1) await checkJumpTo(nextPosition)
-}
-
-function* stepsOf(rows: readonly SlotRow[]): Iterable<readonly SlotRow[]> {
-  let step: SlotRow[] = []
-  let events = 0
-  for (const row of rows) {
-    step.push(row)
-    events += row.count
-    if (events < stepEvents) continue
-    yield step
-    step = []
-    events = 0
-  }
-  if (step.length > 0) yield step
 }
 
 async function partsOf({ streams, visibility }: Index, rows: readonly SlotRow[]): Promise<VisibleSlots> {

@@ -3,7 +3,7 @@
  * state of the log is saved from time to time, so that the next start only has to apply the entries after the saved
  * state.
  */
-import { bytesEqual, type Bytes } from '@synod/codec'
+import { bytesEqual, splitIntoBatches, type Bytes } from '@synod/codec'
 import { nextTurn } from '@synod/scheduler'
 import { nextHash } from '../history/chain-hash.ts'
 import { decodeEntry } from './entry-codec.ts'
@@ -235,19 +235,9 @@ export class Applier<O> {
  * Decodes a batch of slots, and splits it into steps with at most `batchBlobsMax` blobs. A slot with more blobs than
  * that is a step of its own.
  */
-function* stepsOf(batch: readonly SlotEntry[]): Iterable<readonly AppliedEntry[]> {
-  let step: AppliedEntry[] = []
-  let blobs = 0
-  for (const { slot, entry: bytes } of batch) {
-    const entry = decodeEntry(bytes)
-    const count = entry.kind === 'commands' ? entry.commands.reduce((sum, command) => sum + command.blobs.length, 0) : 0
-    if (step.length > 0 && blobs + count > batchBlobsMax) {
-      yield step
-      step = []
-      blobs = 0
-    }
-    step.push({ slot, bytes, entry })
-    blobs += count
-  }
-  yield step
+function stepsOf(batch: readonly SlotEntry[]): Iterable<readonly AppliedEntry[]> {
+  const decoded = batch.values().map(({ slot, entry: bytes }) => ({ slot, bytes, entry: decodeEntry(bytes) }))
+  return splitIntoBatches(decoded, Infinity, batchBlobsMax, ({ entry }) =>
+    entry.kind === 'commands' ? entry.commands.reduce((sum, command) => sum + command.blobs.length, 0) : 0,
+  )
 }

@@ -2,6 +2,7 @@
  * Group commit: while a transaction is running, new writes wait. The waiting writes then share the next transaction, in
  * the order in which they were submitted. Every LogStore that writes to a disk can use this module.
  */
+import { splitIntoBatches } from '@synod/codec'
 import { StoreError, type StoreCommit, type StoreOperation } from '../log-store.ts'
 
 interface GroupCommitOptions<O> {
@@ -130,14 +131,8 @@ export class GroupCommit<O> {
   }
 
   #takeGroup(): readonly WaitingWrite<O>[] {
-    let bytes = 0
-    let count = 0
-    for (const write of this.#waiting) {
-      bytes += write.bytes
-      if (count > 0 && bytes > this.#options.transactionBytesMax) break
-      count++
-    }
-    return this.#waiting.splice(0, count)
+    const [group = []] = splitIntoBatches(this.#waiting, Infinity, this.#options.transactionBytesMax, ({ bytes }) => bytes)
+    return this.#waiting.splice(0, group.length)
   }
 
   async #commit(group: readonly WaitingWrite<O>[]): Promise<void> {
