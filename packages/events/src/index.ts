@@ -28,6 +28,7 @@ export { startTicking, type Ticking } from './retention/start-ticking.ts'
 export { keyFolder, memoryKeyStore, type KeyStore } from './subjects/key-store.ts'
 
 // Tools that read a log or a backup.
+export { readCommand, type CommandBodies } from './audit/read-command.ts'
 export { requestedActions, requestedChanges, type RequestedChange } from './audit/requested-changes.ts'
 export { findRestorePoint, RestorePointError, type RestoreUntil } from './restore/find-restore-point.ts'
 
@@ -52,11 +53,6 @@ export {
 export { checkSnapshotHeader, incomplete, readSnapshotHeader, snapshotHeader } from './read-side/snapshot-header.ts'
 export { termBytes, termOf, type Term } from './read-side/terms.ts'
 
-// The simulator's checks need the formats of commands and keys, and how long a node waits for keys.
-export { readAppendCommand, type AppendCommand } from './append/append-command.ts'
-export { commandKind, kindReader } from './machine/command-kinds.ts'
-export { readRetentionCommand, type RetentionCommand } from './retention/retention-command.ts'
-export { readTick, type Tick } from './retention/tick-command.ts'
+// The simulator's checks need the format of keys, and how long a node waits for keys.
 export { KeyTree, leafOf } from './subjects/key-tree.ts'
 export { fetchTimeoutMs as keyFetchTimeoutMs } from './subjects/node-keys.ts'
-export { readSubjectCommand, type SubjectCommand } from './subjects/subjects-part.ts'

@@ -1,5 +1,5 @@
 import type { Expected, StreamMetadata } from '@synod/event-record'
-import type { Tick } from '@synod/events'
+import type { Tick } from '../src/retention/tick-command.ts'
 
 export interface ModelStream {
   revision: number

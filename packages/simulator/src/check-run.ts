@@ -4,7 +4,7 @@
  */
 import { asError } from '@synod/codec'
 import type { StoredRecord } from '@synod/event-record'
-import { commandKind } from '@synod/events'
+import { readCommand } from '@synod/events'
 import { decodeEntry, StoreError, type Entry } from '@synod/log'
 import { checkAges } from './checkers/ages.ts'
 import { checkHistory } from './checkers/check-history.ts'
@@ -128,7 +128,7 @@ async function readAtSameSlot(
  * `readAtSameSlot` start over.
  */
 function mayChangeEvents({ entry }: LogSlot): boolean {
-  return entry.kind === 'commands' && entry.commands.some((command) => commandKind(toVersion1(command)) !== 'group')
+  return entry.kind === 'commands' && entry.commands.some((command) => readCommand(toVersion1(command))?.kind !== 'group')
 }
 
 interface SeenGroupEnd extends Omit<GroupEnd, 'wanted'> {

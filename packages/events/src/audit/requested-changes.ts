@@ -3,13 +3,8 @@
  * when it was applied, for example because a stream was not at its expected revision.
  */
 import { recordTimeOf } from '@synod/event-record'
-import type { AppliedEntry, Envelope, Slot } from '@synod/log'
-import { readAppendCommand } from '../append/append-command.ts'
-import { readGroupCommand } from '../groups/group-command.ts'
-import { commandKind, kindReader } from '../machine/command-kinds.ts'
-import { readRetentionCommand } from '../retention/retention-command.ts'
-import { readSubjectCommand } from '../subjects/subjects-part.ts'
-import { readTick } from '../retention/tick-command.ts'
+import type { AppliedEntry, Slot } from '@synod/log'
+import { readCommand, type DecodedCommand } from './read-command.ts'
 
 export const requestedActions = [
   'append',
@@ -46,45 +41,33 @@ export async function requestedChanges(entries: AsyncIterable<AppliedEntry>): Pr
     if (entry.kind === 'seal')
       changes.push({ slot, ...(time !== undefined && { time }), principal: '', action: 'changeCluster', names: [] })
     if (entry.kind !== 'commands') continue
-    for (const command of entry.commands) {
-      time = timeOf(command) ?? time
-      const change = changeOf(command)
-      if (change !== undefined) changes.push({ slot, ...(time !== undefined && { time }), principal: command.principal, ...change })
+    for (const envelope of entry.commands) {
+      const command = readCommand(envelope)
+      const [record] = envelope.blobs
+      if (record !== undefined) time = recordTimeOf(record)
+      else if (command?.kind === 'tick') time = command.body.wall
+      const change = command && changeOf(command)
+      if (change !== undefined) changes.push({ slot, ...(time !== undefined && { time }), principal: envelope.principal, ...change })
     }
   }
   return changes
 }
 
-function timeOf(command: Envelope): number | undefined {
-  const [record] = command.blobs
-  if (record !== undefined) return recordTimeOf(record)
-  return commandKind(command) === 'tick' ? readTick(kindReader(command)).wall : undefined
-}
-
-function changeOf(command: Envelope): Pick<RequestedChange, 'action' | 'names'> | undefined {
-  const reader = kindReader(command)
-  switch (commandKind(command)) {
-    case 'append': {
-      const { writes } = readAppendCommand(reader, command.blobs.length)
-      return { action: 'append', names: [...new Set(writes.map(({ stream }) => stream))] }
-    }
-    case 'retention': {
-      const { op, stream } = readRetentionCommand(reader)
-      return { action: op, names: [stream] }
-    }
-    case 'subject': {
-      const change = readSubjectCommand(reader)
-      return change.op === 'forget' ? { action: 'forget', names: [change.subject] } : undefined
-    }
+function changeOf({ kind, body }: DecodedCommand): Pick<RequestedChange, 'action' | 'names'> | undefined {
+  switch (kind) {
+    case 'append':
+      return { action: 'append', names: [...new Set(body.writes.map(({ stream }) => stream))] }
+    case 'retention':
+      return { action: body.op, names: [body.stream] }
+    case 'subject':
+      return body.op === 'forget' ? { action: 'forget', names: [body.subject] } : undefined
     case 'limits':
       return { action: 'setLimits', names: [] }
-    case 'group': {
-      const change = readGroupCommand(reader)
+    case 'group':
       // All other group commands are sent by the nodes themselves.
-      if (change.kind !== 'put' && change.kind !== 'delete' && change.kind !== 'replay') return undefined
-      return { action: `${change.kind}Group`, names: [change.group] }
-    }
-    default:
+      if (body.kind !== 'put' && body.kind !== 'delete' && body.kind !== 'replay') return undefined
+      return { action: `${body.kind}Group`, names: [body.group] }
+    case 'tick':
       return undefined
   }
 }

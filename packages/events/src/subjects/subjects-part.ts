@@ -54,6 +54,7 @@ export function encodeSubjectCommand(command: SubjectCommand): Bytes {
 }
 
 export class SubjectsPart implements CommandPart<SubjectCommand> {
+  readonly decode = readSubjectCommand
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
   readonly #keys: NodeKeys
@@ -93,12 +94,6 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
       this.#remember(key.slice(cellPrefix.length), decodeCell(key, value, subjectState.read))
     this.#tree = await readCell(this.#readSide, treeCell, treeId.read)
     await this.#keys.open(this.#tree)
-  }
-
-  decode(reader: ByteReader): SubjectCommand {
-    const command = readSubjectCommand(reader)
-    reader.end()
-    return command
   }
 
   /** Fetches the keys that a `use` command names, so that the node has them when it applies the command. */
@@ -165,6 +160,12 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
 
 /** Decodes a subject command. The reader must be positioned after the command's kind. Throws a MalformedError. */
 export function readSubjectCommand(reader: ByteReader): SubjectCommand {
+  const command = readChange(reader)
+  reader.end()
+  return command
+}
+
+function readChange(reader: ByteReader): SubjectCommand {
   const op = reader.u8()
   if (op === ops.use) return { op: 'use', tree: treeId.read(reader) }
   if (op !== ops.forget && op !== ops.renew) throw new MalformedError(`an unknown change of subjects: ${op}`)

@@ -5,16 +5,7 @@
  */
 import { bytesToHex } from '@synod/codec'
 import { decodeRecordBody, recordTagsAt, encryptedData, subjectFormOf } from '@synod/event-record'
-import {
-  commandKind,
-  kindReader,
-  readAppendCommand,
-  readRetentionCommand,
-  readSubjectCommand,
-  readTick,
-  type AppendCommand,
-  type Verdict,
-} from '@synod/events'
+import { readCommand, type CommandBodies, type Verdict } from '@synod/events'
 import type { Entry, EntryId, Envelope } from '@synod/log'
 import { toVersion1 } from '../world/next-build.ts'
 import { matchesItem } from './matching.ts'
@@ -33,6 +24,7 @@ export interface LogModelLimits {
  */
 export type ModelAnswer = string
 
+type AppendCommand = CommandBodies['append']
 type Condition = NonNullable<AppendCommand['condition']>
 
 /** Tracks which of one node's entries have been executed in the current epoch. */
@@ -137,25 +129,25 @@ export class LogModel {
     return true
   }
 
-  #execute(command: Envelope): ModelAnswer | undefined {
-    switch (commandKind(toVersion1(command))) {
+  #execute(envelope: Envelope): ModelAnswer | undefined {
+    const command = readCommand(toVersion1(envelope))
+    switch (command?.kind) {
       case 'append':
-        return this.#executeAppend(command)
+        return this.#executeAppend(envelope, command.body)
       case 'retention':
-        return this.#retention.change(readRetentionCommand(kindReader(command)), this.#head)
+        return this.#retention.change(command.body, this.#head)
       case 'tick':
-        this.#retention.tick(readTick(kindReader(command)), this.#head)
+        this.#retention.tick(command.body, this.#head)
         return 'retention ticked'
       case 'subject':
-        this.subjects.change(readSubjectCommand(kindReader(command)))
+        this.subjects.change(command.body)
         return `subjects ${this.#head}`
       default:
         return undefined
     }
   }
 
-  #executeAppend(command: Envelope): ModelAnswer {
-    const asked = readAppendCommand(kindReader(command), command.blobs.length)
+  #executeAppend(command: Envelope, asked: AppendCommand): ModelAnswer {
     const { key } = asked
     const events = command.blobs.map((blob) => {
       const { type, tags } = decodeRecordBody(blob)

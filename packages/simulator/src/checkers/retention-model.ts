@@ -5,7 +5,7 @@
  * Ages are exact for the first 2,048 seconds of retention time. After that, the production code merges older ticks to
  * save memory, but the model does not. The model also never adds time that was missed in an outage (`missed-time.ts`).
  */
-import type { RetentionCommand, Tick } from '@synod/events'
+import type { CommandBodies } from '@synod/events'
 import type { Expected } from '@synod/event-record'
 import { isAsExpected } from './history.ts'
 
@@ -26,6 +26,7 @@ export interface StreamEvent {
   appendedIn?: number
 }
 
+type RetentionCommand = CommandBodies['retention']
 type Metadata = Extract<RetentionCommand, { op: 'setMetadata' }>['metadata']
 
 /** The effect of a change on a stream. */
@@ -151,7 +152,7 @@ export class RetentionModel {
    * comparing the clock readings in two ticks from the same process. Retention time advances by the largest amount that
    * a majority of the voters have measured.
    */
-  tick({ node, nonce, clock, time, position, voters }: Tick, head: number): void {
+  tick({ node, nonce, clock, time, position, voters }: CommandBodies['tick'], head: number): void {
     const known = this.#lastTicks.get(node)
     const from = known?.nonce === nonce ? known.from : undefined
     this.#lastTicks.set(node, { nonce, time: clock, head: position, from: from ?? (time === this.#now.time ? clock : undefined) })

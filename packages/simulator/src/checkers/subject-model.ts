@@ -1,6 +1,6 @@
 /** How many times each person was forgotten, according to the log. */
 import type { EncryptedData } from '@synod/event-record'
-import type { SubjectCommand } from '@synod/events'
+import type { CommandBodies } from '@synod/events'
 
 /** The person that an event is about, and how many times that person had been forgotten before the event. */
 export type EventSubject = Pick<EncryptedData, 'subject' | 'keyVersion'>
@@ -17,7 +17,7 @@ export class SubjectModel {
     return [...this.#counts].flatMap(([subject, count]) => Array.from({ length: count }, (_, keyVersion) => ({ subject, keyVersion })))
   }
 
-  change(command: SubjectCommand): void {
+  change(command: CommandBodies['subject']): void {
     if (command.op === 'use') {
       this.tree ??= command.tree
       return
