@@ -1,8 +1,8 @@
-import type { DecidedEntry, Epoch, Index, LogStore, StoreOperation } from '@synod/log'
+import type { DecidedEntry, Epoch, Index, OpenedStore, StoreOperation } from '@synod/log'
 import type { Scheduler } from '@synod/scheduler'
 
 export interface EntryWriterOptions {
-  readonly store: LogStore
+  readonly store: OpenedStore
   readonly epoch: Epoch
   readonly scheduler: Scheduler
   /** The last index that is marked as decided in the store. */

@@ -33,6 +33,7 @@ export {
   type LogStore,
   type LogStoreFactory,
   type LogStoreOptions,
+  type OpenedStore,
   type Piece,
   type Recovered,
   type RecoveredEpoch,

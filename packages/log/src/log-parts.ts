@@ -5,7 +5,7 @@ import type { EpochChain } from './epochs/epoch-chain.ts'
 import type { Epochs } from './epochs/epochs.ts'
 import type { Formats } from './formats.ts'
 import type { RecentHashes } from './history/chain-hash.ts'
-import type { Recovered } from './log-store.ts'
+import type { OpenedStore, Recovered } from './log-store.ts'
 import type { Change } from './members/change.ts'
 import type { Configuration } from './members/configuration.ts'
 import type { LogPeers } from './peers/log-peers.ts'
@@ -28,10 +28,11 @@ export interface FoundInStore {
   readonly diverged: string | undefined
 }
 
-type SharedOptions = Pick<CompleteOptions<unknown>, 'self' | 'nonce' | 'store' | 'scheduler' | 'loadLoglet' | 'addresses' | 'warn'>
+type SharedOptions = Pick<CompleteOptions<unknown>, 'self' | 'nonce' | 'scheduler' | 'loadLoglet' | 'addresses' | 'warn'>
 
 /** The parts that are needed to run the epochs. */
 export interface NodeParts extends SharedOptions, FoundInStore, LogPeers {
+  readonly store: OpenedStore
   readonly incarnation: string
   readonly boot: number
   /** The formats that this build knows. */

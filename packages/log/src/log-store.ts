@@ -177,6 +177,9 @@ export interface LogStore {
   close(): Promise<void>
 }
 
+/** What a running log and its loglets may do with the store. Opening, restoring and repairing it are left out. */
+export type OpenedStore = Pick<LogStore, 'write' | 'read' | 'slices' | 'pieces' | 'reclaim' | 'meta' | 'readKept' | 'close'>
+
 export interface LogStoreOptions {
   /** The `options` of the store in the config file. */
   readonly options?: unknown

@@ -6,7 +6,7 @@
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import type { Configuration } from './members/configuration.ts'
-import type { LogStore, RecoveredEpoch } from './log-store.ts'
+import type { OpenedStore, RecoveredEpoch } from './log-store.ts'
 import type { PeerNetwork } from './peers/peer-network.ts'
 import type { Index } from './slot.ts'
 import type { SurvivorRules } from './forced-end/survivors.ts'
@@ -86,7 +86,7 @@ export interface Loglet {
 export interface LogletOptions {
   readonly self: NodeId
   readonly configuration: Configuration
-  readonly store: LogStore
+  readonly store: OpenedStore
   readonly boot: number
   readonly recovered: RecoveredEpoch
   readonly network: PeerNetwork

@@ -6,7 +6,7 @@ import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
 import { beginIncarnation, nextIncarnation, currentIncarnation, trustedIncarnation } from './members/incarnation.ts'
 import { openLogPeers } from './peers/log-peers.ts'
-import { StoreError, type LogStore, type Recovered } from './log-store.ts'
+import { StoreError, type OpenedStore, type Recovered } from './log-store.ts'
 import { installAtNextStart, savedChain } from './store/log-values.ts'
 import { machinePeers } from './peers/machine-peers.ts'
 import { LogError, type OrderedLog } from './ordered-log.ts'
@@ -101,7 +101,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
  * slot can never be repaired, this function returns the reason why the node must give up its vote. The check runs
  * before the log is opened, because the timeouts of an open log may be too short for a repair.
  */
-async function whyIrreparable(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
+async function whyIrreparable(store: OpenedStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
   const { base, configuration } = chain.current
   try {
     await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
@@ -118,7 +118,7 @@ async function whyIrreparable(store: LogStore, recovered: Recovered, chain: Epoc
  * installation began, but it may have been set back since then. Without the mark, every start would fail with the same
  * error.
  */
-async function continueAtNextStart(store: LogStore, error: unknown): Promise<never> {
+async function continueAtNextStart(store: OpenedStore, error: unknown): Promise<never> {
   if ((error as { readonly code?: unknown }).code === 'incomplete') await installAtNextStart(store)
   throw error
 }

@@ -59,7 +59,7 @@ interface Opened extends FoundInStore {
   readonly chain: EpochChain
 }
 
-type Options<O> = CompleteOptions<O> & { readonly store: RepairingLogStore }
+type Options<O> = Omit<CompleteOptions<O>, 'store'> & { readonly store: RepairingLogStore }
 
 export class VirtualLog<O> implements OrderedLog<O> {
   readonly identity: string

@@ -64,7 +64,7 @@ async function withoutHelp() {
   const warn = vi.fn<(message: string) => void>()
   const chain = EpochChain.begin(genesis.configuration)
   const repairing = new RepairingLogStore({ store, recovered: await store.open('n1'), chain, source: source as never, warn })
-  await repairing.writeKept(
+  await store.writeKept(
     1,
     { from: 1, to: 2 },
     [1, 2].map((index) => ({ index, parts: [{ offset: 0, bytes: Uint8Array.of(7) }] })),

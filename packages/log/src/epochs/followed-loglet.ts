@@ -18,7 +18,7 @@ import { encodeEntriesQuestion, entriesAnswerCodec, noNextEpoch, type EntriesAns
 import type { EpochRecord } from './epoch-chain.ts'
 import { askAboutEpoch } from './other-epochs.ts'
 import { markDiverged } from '../history/divergence.ts'
-import { isReclaimed, readSlot, type LogStore } from '../log-store.ts'
+import { isReclaimed, readSlot, type OpenedStore } from '../log-store.ts'
 import type { AnswerTimeout, LogExchange } from '../peers/log-exchange.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
@@ -28,7 +28,7 @@ interface FollowedLogletOptions extends Omit<RequestedEpoch, 'nextEpochHash'> {
   readonly base: Slot
   /** The next epoch, if a peer has proved it already. */
   readonly next?: EpochRecord | undefined
-  readonly store: LogStore
+  readonly store: OpenedStore
   readonly exchange: LogExchange
   readonly peers: () => readonly NodeId[]
   /** Whether the peer has compared its history with this node's, and no difference was found. */

@@ -1,4 +1,4 @@
-import { readSlot, type LogStore, type Recovered, type RecoveredEpoch } from '../log-store.ts'
+import { readSlot, type OpenedStore, type Recovered, type RecoveredEpoch } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 
 /** Returns what the store held of an epoch when it was opened. */
@@ -11,7 +11,7 @@ export function storedEpoch({ epochs }: Recovered, epoch: Epoch): RecoveredEpoch
  * machine has flushed count as decided, even if the store has not recorded that yet, because they have already been
  * applied.
  */
-export async function recoverEpoch(store: LogStore, recovered: Recovered, epoch: Epoch, flushed: Index = 0): Promise<RecoveredEpoch> {
+export async function recoverEpoch(store: OpenedStore, recovered: Recovered, epoch: Epoch, flushed: Index = 0): Promise<RecoveredEpoch> {
   // @fault acceptor-state-of-a-former-epoch
   const found = storedEpoch(recovered, epoch)
   const decidedThrough = Math.max(found.decidedThrough, flushed)

@@ -8,7 +8,7 @@ import { nextHash } from '../history/chain-hash.ts'
 import { isSeal, noopEntry } from '../entries/entry-codec.ts'
 import type { EpochRecord } from '../epochs/epoch-chain.ts'
 import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
-import type { LogStore, StoredSlot } from '../log-store.ts'
+import type { OpenedStore, StoredSlot } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { slotsShape } from '../snapshot/log-page.ts'
@@ -18,7 +18,7 @@ import { digestVotes, type VoterState } from './voter-state.ts'
 
 interface SurvivingLogOptions {
   readonly self: NodeId
-  readonly store: LogStore
+  readonly store: OpenedStore
   readonly exchange: LogExchange
   readonly record: EpochRecord
   readonly rules: SurvivorRules
@@ -180,7 +180,7 @@ export const slotsFromShape = record<{ readonly epoch: Epoch; readonly from: Ind
  * Answers with the requested slots, decided or not. Only a node that is ending an epoch by force may use entries that
  * are not decided.
  */
-export async function answerHeld(store: LogStore, question: Bytes): Promise<Bytes> {
+export async function answerHeld(store: OpenedStore, question: Bytes): Promise<Bytes> {
   const { epoch, from } = decode(slotsFromShape, question)
   const slots: StoredSlot[] = []
   let size = 0

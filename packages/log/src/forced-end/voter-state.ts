@@ -4,7 +4,7 @@
  */
 import { hash } from 'node:crypto'
 import { bool, bytes, list, record, u53, type Bytes, type NodeId, hex } from '@synod/codec'
-import type { LogStore } from '../log-store.ts'
+import type { OpenedStore } from '../log-store.ts'
 import { sha256Shape } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import type { StoredHeader, SurvivorRules } from './survivors.ts'
@@ -28,7 +28,7 @@ export const voterStateShape = record<VoterState>({
   stored: list(record<StoredHeader>({ index: u53, header: bytes }), 12),
 })
 
-export async function storedHeaders(store: LogStore, epoch: Epoch, from: Index): Promise<readonly StoredHeader[]> {
+export async function storedHeaders(store: OpenedStore, epoch: Epoch, from: Index): Promise<readonly StoredHeader[]> {
   const headers: StoredHeader[] = []
   for await (const batch of store.read(epoch, Math.max(1, from), Number.MAX_SAFE_INTEGER))
     for (const { index, header } of batch) headers.push({ index, header })

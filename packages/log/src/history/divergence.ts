@@ -3,7 +3,7 @@
  * the voters. A diverged node stays out of the cluster until an operator either empties its store or confirms that its
  * history is the right one. The node's entries can still be read, so that the histories can be compared.
  */
-import type { LogStore, Recovered } from '../log-store.ts'
+import type { OpenedStore, Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 
 /**
@@ -12,7 +12,7 @@ import { logValue, writeLogValue } from '../store/log-values.ts'
  */
 const divergedKey = 'diverged'
 
-export function markDiverged(store: LogStore, what: string): Promise<void> {
+export function markDiverged(store: OpenedStore, what: string): Promise<void> {
   return writeLogValue(store, divergedKey, new TextEncoder().encode(what))
 }
 
@@ -20,7 +20,7 @@ export function markDiverged(store: LogStore, what: string): Promise<void> {
  * Returns the reason why this node must not take part in the cluster, or undefined if it may. `keepsHistory` means that
  * an operator has confirmed the history of this node. The saved reason is then erased.
  */
-export async function divergence(store: LogStore, recovered: Recovered, keepsHistory: boolean): Promise<string | undefined> {
+export async function divergence(store: OpenedStore, recovered: Recovered, keepsHistory: boolean): Promise<string | undefined> {
   const saved = logValue(recovered, divergedKey)
   if (saved === undefined) return undefined
   if (keepsHistory) {

@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto'
 import { record, type NodeId, decode, encode, hex } from '@synod/codec'
 import type { Genesis, Voter } from './configuration.ts'
-import type { LogStore, Recovered } from '../log-store.ts'
+import type { OpenedStore, Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import { text } from '../shapes.ts'
 
@@ -35,7 +35,7 @@ const savedShape = record<{ readonly incarnation: string; readonly why: string }
  * `trusted`.
  */
 export async function currentIncarnation(
-  store: LogStore,
+  store: OpenedStore,
   genesis: Genesis,
   recovered: Recovered,
   nonce: number,
@@ -60,7 +60,7 @@ export async function currentIncarnation(
 }
 
 /** Saves a new incarnation. It takes effect the next time the store is opened. */
-export function beginIncarnation(store: LogStore, incarnation: string, setBack: string): Promise<void> {
+export function beginIncarnation(store: OpenedStore, incarnation: string, setBack: string): Promise<void> {
   return writeLogValue(store, incarnationKey, encode(savedShape, { incarnation, why: setBack }))
 }
 

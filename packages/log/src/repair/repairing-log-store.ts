@@ -1,10 +1,9 @@
 /**
- * A LogStore that repairs itself. If a decided slot is damaged or missing when it is read, the store fetches it from a
+ * A store that repairs itself. If a decided slot is damaged or missing when it is read, the store fetches it from a
  * peer, writes it again, and then returns it. For the reader, this is only a delay. If no peer has the slot, reading it
  * fails. The store never returns damaged data. This file finds the damage, and repairer.ts repairs it.
  */
 import type { Bytes, NodeId } from '@synod/codec'
-import type { Genesis } from '../members/configuration.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import {
   isDamage,
@@ -14,6 +13,7 @@ import {
   type KeptEntry,
   type KeptSlot,
   type LogStore,
+  type OpenedStore,
   type Piece,
   type Recovered,
   type Slice,
@@ -21,7 +21,7 @@ import {
   type StoreOperation,
 } from '../log-store.ts'
 import type { SlicesOptions } from '../ordered-log.ts'
-import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
+import type { Epoch, Index, Slot } from '../slot.ts'
 import { DamageRecord } from './damage-record.ts'
 import { readThrough, Repairer } from './repairer.ts'
 import type { SlotSource } from './slot-source.ts'
@@ -40,7 +40,7 @@ interface RepairingLogStoreOptions {
  */
 const slotsAfterDamage = 256
 
-export class RepairingLogStore implements LogStore {
+export class RepairingLogStore implements OpenedStore {
   readonly #store: LogStore
   readonly #decided = new Map<Epoch, Index>()
   readonly #damage = new DamageRecord()
@@ -101,7 +101,10 @@ export class RepairingLogStore implements LogStore {
 
   async write(operations: readonly StoreOperation[]): Promise<void> {
     await this.#store.write(operations)
-    for (const operation of operations) if (operation.op === 'decidedThrough') this.#onDecided(operation.epoch, operation.index)
+    for (const operation of operations) {
+      if (operation.op !== 'decidedThrough') continue
+      this.#decided.set(operation.epoch, Math.max(operation.index, this.#decidedThrough(operation.epoch)))
+    }
   }
 
   read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
@@ -211,23 +214,6 @@ export class RepairingLogStore implements LogStore {
     }
   }
 
-  async writeKept(epoch: Epoch, range: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
-    await this.#store.writeKept(epoch, range, entries)
-    this.#onDecided(epoch, range.to)
-  }
-
-  genesis(): Promise<Genesis | undefined> {
-    return this.#store.genesis()
-  }
-
-  writeGenesis(genesis: Genesis): Promise<void> {
-    return this.#store.writeGenesis(genesis)
-  }
-
-  open(self: Genesis['node'], cluster?: string, usedBoot = 0): Promise<Recovered> {
-    return this.#store.open(self, cluster, usedBoot)
-  }
-
   pieces(epoch: Epoch, through: Index): readonly Piece[] {
     return this.#store.pieces(epoch, through)
   }
@@ -236,20 +222,8 @@ export class RepairingLogStore implements LogStore {
     return this.#store.meta(epoch)
   }
 
-  repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void> {
-    return this.#store.repair(epoch, slots)
-  }
-
-  counters(): Readonly<Record<string, number>> {
-    return this.#store.counters()
-  }
-
   close(): Promise<void> {
     return this.#store.close()
-  }
-
-  #onDecided(epoch: Epoch, index: Index): void {
-    this.#decided.set(epoch, Math.max(index, this.#decidedThrough(epoch)))
   }
 
   #decidedThrough(epoch: Epoch): Index {

@@ -6,14 +6,14 @@
 import { ByteReader, ByteWriter } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import type { EpochChain, EpochRange } from '../epochs/epoch-chain.ts'
-import { pieceAt, StoreError, type LogStore, type Recovered } from '../log-store.ts'
+import { pieceAt, StoreError, type OpenedStore, type Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { repeat } from '../waiting.ts'
 import { IrreparableError } from './repairer.ts'
 
 interface ScrubOptions {
-  readonly store: LogStore
+  readonly store: OpenedStore
   readonly recovered: Recovered
   readonly chain: () => EpochChain
   readonly applied: () => Slot

@@ -1,5 +1,5 @@
 import type { EpochChain } from '../epochs/epoch-chain.ts'
-import { StoreError, type KeptSlot, type LogStore, type Piece } from '../log-store.ts'
+import { StoreError, type KeptSlot, type OpenedStore, type Piece } from '../log-store.ts'
 import type { LogSpace } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 
@@ -8,7 +8,7 @@ import type { Slot } from '../slot.ts'
  * reclaimed, because it may be the last applied slot at the next start, and the protocol then needs its header. Nothing
  * is reclaimed while `isHeld` returns true, which means that this node has a snapshot or is taking one.
  */
-export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => Slot, isHeld: () => boolean): LogSpace {
+export function logSpace(store: OpenedStore, chain: () => EpochChain, saved: () => Slot, isHeld: () => boolean): LogSpace {
   const reclaimableThrough = (): Slot => Math.max(0, saved() - 1)
   async function* toIndexes(keep: AsyncIterable<readonly KeptSlot[]>, base: Slot): AsyncIterable<readonly KeptSlot[]> {
     for await (const batch of keep) yield base === 0 ? batch : batch.map(({ index, parts }) => ({ index: index - base, parts }))
