@@ -17,7 +17,6 @@ const handshakeTimeout = 2_000
 
 /** Addresses have the form `host:port`. `parseSecret` describes the options. */
 export const transport: TransportFactory = {
-  name: '@synod/example-transport-tls',
   async open({ self, addresses, options, warn }: TransportOptions): Promise<Transport> {
     const secret = parseSecret(options)
     const nodeAddresses = new Map([...addresses].map(([node, text]) => [node, parseAddress(node, text)]))

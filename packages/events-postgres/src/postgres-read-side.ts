@@ -48,7 +48,6 @@ export function postgresReadSide(options: PostgresReadSideOptions): ReadSide {
 }
 
 export const readSide: ReadSideFactory = {
-  name: '@synod/events-postgres',
   create: ({ options, node }) => new PostgresReadSide(checkOptions(options), node),
 }
 

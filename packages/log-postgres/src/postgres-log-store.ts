@@ -56,7 +56,6 @@ export function postgresLogStore(options: PostgresLogStoreOptions, warn?: LogSto
 }
 
 export const store: LogStoreFactory = {
-  name: '@synod/log-postgres',
   create: ({ options, warn, onCommit }) => new PostgresLogStore(checkOptions(options), warn, onCommit),
 }
 

@@ -201,7 +201,6 @@ export interface StoreCommit {
 
 /** A package with a log store exports a factory under the name `store`, so that a config file can name the package. */
 export interface LogStoreFactory {
-  readonly name: string
   /**
    * Creates a store. Throws a StoreError `invalid_options` if the options are invalid. Does no I/O: that only begins
    * with `genesis`, `writeGenesis` or `open`.

@@ -25,7 +25,6 @@ import type { Session } from './session.ts'
 
 /** Addresses have the form `nats://host:port[,host:port…]/subject`. The options are those of `NatsOptions`. */
 export const transport: TransportFactory = {
-  name: '@synod/transport-nats',
   usesCredentials: true,
   /**
    * Resolves when the first attempt to connect to a server has succeeded or failed. After a failure, the transport

@@ -28,7 +28,6 @@ import { parseTcpOptions, type TcpOptions } from './tcp-options.ts'
  * `TcpOptions` for the options.
  */
 export const transport: TransportFactory = {
-  name: '@synod/transport-tcp',
   usesCredentials: true,
   async open(given) {
     const options = parseTcpOptions(given.options)

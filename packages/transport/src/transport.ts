@@ -119,7 +119,6 @@ export interface TransportOptions {
 
 /** A transport package exports its factory under the name `transport`. */
 export interface TransportFactory {
-  readonly name: string
   /**
    * Whether the transport can prove which node a frame comes from. A node that has certificates only uses transports
    * that can do this.

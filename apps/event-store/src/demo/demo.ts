@@ -7,6 +7,7 @@
  * Whether the demo succeeds, fails, is interrupted or takes too long, it stops everything that it started and deletes
  * its data.
  */
+import { abortable } from '@synod/client/internal'
 import { exitCodes } from '../exit-codes.ts'
 import { describeFailure } from '../supervisor/describe-failure.ts'
 import { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
@@ -34,7 +35,7 @@ export async function demo(flights: number): Promise<number> {
   let cluster: TemporaryCluster | undefined
   try {
     cluster = await TemporaryCluster.create({ report: (message) => screen.say(message) })
-    verdict = await Promise.race([runDemo({ cluster, flights, screen, signal: ending.signal }), rejectedBy(ending.signal)])
+    verdict = await abortable(runDemo({ cluster, flights, screen, signal: ending.signal }), ending.signal)
   } catch (error) {
     verdict = [error instanceof DemoError ? error.message : describeFailure(error)]
   }
@@ -64,8 +65,4 @@ function conclude(screen: DemoScreen, verdict: readonly string[]): number {
   const shown = verdict.slice(0, differencesShownMax).map((line) => `  ${line}`)
   screen.print(`demo failed:\n${shown.join('\n')}${hidden > 0 ? `\n  and ${hidden} more` : ''}`)
   return exitCodes.failure
-}
-
-function rejectedBy(signal: AbortSignal): Promise<never> {
-  return new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true }))
 }

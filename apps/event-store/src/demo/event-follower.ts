@@ -6,34 +6,25 @@ import type { EventJson } from '../node/http/json/event-shapes.ts'
  * arrived exactly once.
  */
 export class EventFollower {
-  readonly #client: ReturnType<typeof connect>
-  readonly #events: EventJson[] = []
-  readonly #problems: string[] = []
-  #running: Promise<void> | undefined
-
-  /** @param url the node to start with; the client switches to other nodes automatically */
-  constructor(url: string) {
-    this.#client = connect({ nodes: [url] })
-  }
-
   /** The events that have arrived so far, in order. */
-  get events(): readonly EventJson[] {
-    return this.#events
-  }
-
+  readonly events: EventJson[] = []
   /** Why the subscription ended. Empty if it is still running, or was stopped on purpose. */
-  get problems(): readonly string[] {
-    return this.#problems
+  readonly problems: string[] = []
+  readonly #client: ReturnType<typeof connect>
+  readonly #running: Promise<void>
+
+  /**
+   * Subscribes to all events, starting with the first, and collects them until `stop` is called.
+   * @param url the node to start with; the client switches to other nodes automatically
+   */
+  constructor(url: string, signal: AbortSignal) {
+    this.#client = connect({ nodes: [url] })
+    this.#running = this.#follow(signal)
   }
 
   /** The number of subscriptions so far: the first one at `url`, and one for each time the client had to resume. */
   get subscriptions(): number {
     return 1 + this.#client.status().counters.resumptions
-  }
-
-  /** Subscribes to all events, starting with the first, and collects them until `stop` is called. */
-  follow(signal: AbortSignal): void {
-    this.#running ??= this.#follow(signal)
   }
 
   async stop(): Promise<void> {
@@ -46,7 +37,7 @@ export class EventFollower {
       for await (const message of this.#client.subscribe({ signal })) {
         if (message.kind !== 'event') continue
         const { revision, position, metadata, tags, recordedAt, ...same } = message.event
-        this.#events.push({
+        this.events.push({
           ...same,
           revision: Number(revision),
           position: Number(position),
@@ -56,7 +47,7 @@ export class EventFollower {
         })
       }
     } catch (error) {
-      if (!signal.aborted && !this.#client.status().isClosed) this.#problems.push(`the subscriber: ${(error as Error).message}`)
+      if (!signal.aborted && !this.#client.status().isClosed) this.problems.push(`the subscriber: ${(error as Error).message}`)
     }
   }
 }

@@ -40,9 +40,8 @@ export async function runDemo({ cluster, flights, screen, signal }: DemoRun): Pr
   try {
     const leader = await findLeader(view, signal)
     // Start at the leader, which will be killed, so that the subscriber has to continue at another node.
-    const follower = new EventFollower(leader.url)
+    const follower = new EventFollower(leader.url, signal)
     following = follower
-    follower.follow(signal)
     screen.say(
       `${leader.id} is the leader; ${writers} writers append ${flights} flights to ${input.size} streams while a subscriber follows`,
     )

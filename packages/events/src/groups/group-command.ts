@@ -81,7 +81,8 @@ export type GroupVerdict =
   | { readonly result: 'notFound' }
   /** The group exists, but the fixed part of its definition is different. */
   | { readonly result: 'exists' }
-  | { readonly result: 'full'; readonly what: 'groups' | 'consumers' }
+  /** A `put` would exceed the limit on groups, or a `join` the limit on the group's consumers. */
+  | { readonly result: 'full' }
   /**
    * Nothing was changed. This is the answer to a `settle` for another generation, and to a `heartbeat` or `expire` for
    * an instance without consumers. It is also the answer to an `expire` that does not name the instance's last

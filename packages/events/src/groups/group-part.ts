@@ -120,7 +120,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
       known.change(definition)
       return this.#done(known)
     }
-    if (this.#groups.size >= groupFormat.groupsMax) return { result: 'full', what: 'groups' }
+    if (this.#groups.size >= groupFormat.groupsMax) return { result: 'full' }
     const { from } = JSON.parse(definition.fixed) as { from: number | 'end' }
     const state = new GroupState(group, definition, from === 'end' ? this.#builder.head : from - 1)
     this.#groups.set(group, state)
@@ -143,7 +143,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   #join(state: GroupState, { instance, node, number, consumer }: Extract<GroupCommand, { kind: 'join' }>, slot: number): GroupVerdict {
     const id = consumerId(instance, number)
     if (!state.consumers.has(id)) {
-      if (state.consumers.size >= groupFormat.consumersMax) return { result: 'full', what: 'consumers' }
+      if (state.consumers.size >= groupFormat.consumersMax) return { result: 'full' }
       if (!this.#instances.has(instance)) {
         this.#instances.set(instance, { node, seen: slot, consumers: 0 })
         this.#writeInstance(instance)

@@ -70,7 +70,6 @@ export function memoryReadSide({ storage = memoryReadSideStorage() }: MemoryRead
 }
 
 export const readSide: ReadSideFactory = {
-  name: '@synod/events/memory',
   create({ options }) {
     if (options !== undefined && JSON.stringify(options) !== '{}')
       throw new ReadSideError('invalid_options', 'the read side in memory takes no options')

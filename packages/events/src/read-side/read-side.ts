@@ -241,7 +241,6 @@ export interface ReadSide {
 
 /** A read-side package exports its factory under the name `readSide`. */
 export interface ReadSideFactory {
-  readonly name: string
   /**
    * Creates a read side with the `options` from the config file. Throws a ReadSideError `invalid_options` if they are
    * invalid. The storage is not touched before `open`.

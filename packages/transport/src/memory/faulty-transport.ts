@@ -44,7 +44,6 @@ export function faultyTransport(inner: Transport, options: FaultyTransportOption
 /** Adds faults to every transport that the factory opens. */
 export function faultyFactory(factory: TransportFactory, options: Omit<FaultyTransportOptions, 'self' | 'peers'>): TransportFactory {
   return {
-    name: `${factory.name} with faults`,
     usesCredentials: factory.usesCredentials === true,
     async open(open) {
       const peers = new Set(open.addresses.keys())

@@ -93,6 +93,6 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   return {
     faults,
     transport: (self, members) => open({ self, addresses: new Map([...members].map((member) => [member, member])) }),
-    factory: { name: 'memory', open: async (open_) => open(open_) },
+    factory: { open: async (given) => open(given) },
   }
 }

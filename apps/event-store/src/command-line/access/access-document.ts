@@ -5,7 +5,7 @@ import { isMissing, writeWhole } from '@synod/durable-files'
 import type { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
 import { readClusterConfig } from '../../config/read-node-config.ts'
-import { checkAccessFile, inFileOrder } from '../../node/access/access-file.ts'
+import { inFileOrder, parseAccessFile } from '../../node/access/access-file.ts'
 import type { rightsShape } from '../../node/access/rights.ts'
 import { InputError } from '../command-errors.ts'
 
@@ -78,7 +78,7 @@ export class AccessDocument {
     const names = new Proxy(Object.fromEntries(this.names), { ownKeys: () => [...this.names.keys()] })
     const text = JSON.stringify({ ...this.#content, names }, undefined, 2)
     try {
-      checkAccessFile(this.path, text)
+      parseAccessFile(this.path, text)
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error
       throw new InputError(`the access file was not changed, because it would become invalid. ${error.message}`)
@@ -112,6 +112,6 @@ function read(path: string): string | undefined {
     throw new ConfigError('config_unreadable', `${path} cannot be read (${code}): ${advice}`, { cause })
   }
   // Report an invalid file with the same error that a node would give.
-  checkAccessFile(path, text)
+  parseAccessFile(path, text)
   return text
 }

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import type { Expected, NewEvent } from '@synod/client'
 import { parseJsonExactly } from '@synod/codec'
-import type { Expected as ExpectedJson } from '@synod/event-record'
+import { formatUuid, type Expected as ExpectedJson } from '@synod/event-record'
 import { z } from 'zod'
 import { hintOf } from '../../config/nearest-name.ts'
 import { proposedEventShape, type ProposedEvent } from '../../node/http/json/event-shapes.ts'
@@ -102,6 +102,5 @@ function lineId(source: string, number: number, text: string): string {
   // Mark the id as a UUID of version 8, which RFC 9562 reserves for custom formats.
   digest[6] = ((digest[6] ?? 0) & 0x0f) | 0x80
   digest[8] = ((digest[8] ?? 0) & 0x3f) | 0x80
-  const hex = digest.toString('hex', 0, 16)
-  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`
+  return formatUuid(digest)
 }

@@ -32,11 +32,6 @@ const advice: Readonly<Record<string, string>> = {
   EISDIR: 'replace this folder with the file',
 }
 
-/** Checks the text of the file at `path`, as a node does when it reads the file. @throws ConfigError */
-export function checkAccessFile(path: string, text: string): void {
-  parse(path, text)
-}
-
 const entryShape = rightsShape.extend({
   /** The SHA-256 of each token. Listing two tokens at the same time lets you rotate a token without an interruption. */
   tokens: z
@@ -100,7 +95,7 @@ export class AccessFile implements Access {
     this.#options = options
     this.#throttle = new WarningThrottle(options.warn)
     this.#text = read(options.path)
-    this.#apply(parse(options.path, this.#text))
+    this.#apply(parseAccessFile(options.path, this.#text))
     this.#reloadTimer = setInterval(() => this.#reload(), reloadMilliseconds).unref()
   }
 
@@ -164,7 +159,7 @@ export class AccessFile implements Access {
       const text = read(path)
       if (text === this.#text) return
       const before = this.#names
-      this.#apply(parse(path, text))
+      this.#apply(parseAccessFile(path, text))
       this.#text = text
       for (const [name, { caller }] of before) if (this.#names.get(name)?.caller !== caller) caller.end()
     } catch (error) {
@@ -220,7 +215,8 @@ function read(path: string): string {
   }
 }
 
-function parse(path: string, text: string): Contents {
+/** Parses and checks the text of the access file at `path`. @throws ConfigError */
+export function parseAccessFile(path: string, text: string): Contents {
   const parsed = fileShape.safeParse(parseJson(path, text))
   if (!parsed.success) throw new ConfigError('config_invalid', `${path}: ${z.prettifyError(parsed.error)}`)
   const owners = new Map<string, string>()

@@ -4,7 +4,7 @@ import { busy } from '../http/http-error.ts'
 /** A request that a client has open. */
 export interface OpenRequest {
   /** Called when the client no longer wants an answer. The request's number may already be in use again. */
-  cancel(request: RequestNumber): void
+  cancel(): void
 }
 
 /** The open requests of one connection, by number. */
@@ -61,7 +61,7 @@ export class OpenRequests {
     const open = this.#open.get(request)
     if (open === undefined) return
     this.close(request, open)
-    open.cancel(request)
+    open.cancel()
   }
 
   cancelAll(): void {
