@@ -36,7 +36,7 @@ import { parseQuery } from './query.ts'
 import { onClientError, onUnknownExpectation, sendError } from './send-error.ts'
 import { toHttpError } from './to-http-error.ts'
 import { UnreadAnswers } from './unread-answers.ts'
-import { hasBody } from './unread-body.ts'
+import { hasBody, hasContent } from './unread-body.ts'
 import { hostRefusal, originRefusal } from './web-page-protection.ts'
 import { withDeadline, type DeadlineOptions } from './with-deadline.ts'
 
@@ -128,6 +128,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   const { certificates, access = openAccess, audit, origins = [], hosts = [], node, limits } = options
   const { metrics, register, accepts = () => false, onClose = () => Promise.resolve() } = parts
   const answers = new UnreadAnswers(limits)
+  /** The responses whose routes have been started. */
+  const running = new WeakSet<ServerResponse>()
   let closing = false
   const refusalOf = (request: IncomingMessage): HttpError | undefined =>
     commonRefusal(request, closing) ??
@@ -138,6 +140,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     // for an upgrade.
     shouldUpgrade: (request) => refusalOf(request) === undefined && accepts(request),
     refuse,
+    isRunning: (response) => running.has(response),
   })
   const handshakes = certificates === undefined ? undefined : watchHandshakes(app.server)
   app.setErrorHandler((error, request, reply) => {
@@ -170,13 +173,15 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     if (refusal !== undefined) throw refusal
     request.caller = isOpen ? anyone : await access.identify(request.raw)
     if (right !== undefined) request.caller.require(right)
-    // The client may have disconnected while its credential was being checked. If so, do not run the route: 'close' has
-    // already been emitted, so the route would never notice that its client has gone.
-    if (reply.raw.destroyed) return void reply.hijack()
     // Refuse a DELETE that has a body. If the body were ignored, a stream would be deleted without the check that the
-    // body asks for. `hasBody` is not used here, because some proxies use chunked encoding even if there is no body.
-    if (request.method === 'DELETE' && !request.is404 && Number(request.headers['content-length']) > 0)
+    // body asks for.
+    if (request.method === 'DELETE' && !request.is404 && (await hasContent(request.raw)))
       throw invalidArgument('DELETE takes no body: put any options into the URL, for example ?hard=true&expected=7')
+    // Do not run the route if the connection has ended in the meantime. If the client has disconnected, 'close' has
+    // already been emitted, so the route would never notice. If `onClientError` has ended the connection, the client
+    // may have been told that its request was refused.
+    if (reply.raw.destroyed || !request.raw.socket.writable) return void reply.hijack()
+    running.add(reply.raw)
   })
   app.addHook('preHandler', (request, _reply, done) => {
     // The request is logged before it runs, because a change may complete after a 503, or after its client has gone.
@@ -219,10 +224,11 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
 interface AppCallbacks {
   readonly shouldUpgrade: (request: IncomingMessage) => boolean
   readonly refuse: (request: FastifyRequest, response: ServerResponse, refusal: HttpError) => void
+  readonly isRunning: (response: ServerResponse) => boolean
 }
 
 /** Creates the fastify instance and its server, with their timeouts, limits, TLS settings and parsers. */
-function createApp(options: ListenerOptions, { shouldUpgrade, refuse }: AppCallbacks): App {
+function createApp(options: ListenerOptions, { shouldUpgrade, refuse, isRunning }: AppCallbacks): App {
   const { certificates, clientCertificates = false, access = openAccess, limits, logger } = options
   const serverOptions = {
     connectionsCheckingInterval: connectionsCheckMilliseconds,
@@ -256,12 +262,12 @@ function createApp(options: ListenerOptions, { shouldUpgrade, refuse }: AppCallb
     // Without this, fastify loads compilers for JSON Schema, which takes a tenth of a node's start-up time.
     schemaController: { compilersFactory: { buildValidator: unused, buildSerializer: unused } },
     frameworkErrors: (error, request, reply) => refuse(request, reply.raw, toHttpError(error) ?? invalidArgument(error.message)),
-    clientErrorHandler: onClientError,
+    clientErrorHandler: (error, socket): void => onClientError(error, socket, unansweredOn(socket).filter(isRunning)),
   }).withTypeProvider<ZodTypes>()
   if (certificates !== undefined)
     app.server.prependListener('connection', renewing(app.server as unknown as TlsServer, certificates, { secureOptions }))
   app.server.maxConnections = limits.connectionsMax
-  limitPipelinedRequests(app.server)
+  const unansweredOn = limitPipelinedRequests(app.server)
   app.server.on('checkExpectation', onUnknownExpectation)
   app.removeAllContentTypeParsers()
   // A body is treated as JSON whatever its content type says. The route reads it, and limits its size.

@@ -6,9 +6,10 @@ const pipelinedRequestsMax = 64
 
 /**
  * Closes connections with too many unanswered requests. A client that never reads its answers could otherwise fill the
- * node's memory with those answers. Call this after the server's request listener has been added.
+ * node's memory with those answers. Call this after the server's request listener has been added. Returns a
+ * function that lists the unfinished responses of a connection.
  */
-export function limitPipelinedRequests(server: Server): void {
+export function limitPipelinedRequests(server: Server): (socket: Socket) => readonly ServerResponse[] {
   const [answer] = server.listeners('request') as RequestListener[]
   const unanswered = new WeakMap<Socket, Set<ServerResponse>>()
   server.removeAllListeners('request')
@@ -22,6 +23,7 @@ export function limitPipelinedRequests(server: Server): void {
     response.on('close', () => responses.delete(response))
     answer!(request, response)
   })
+  return (socket) => [...(unanswered.get(socket) ?? [])]
 
   function watch(socket: Socket): Set<ServerResponse> {
     const responses = new Set<ServerResponse>()

@@ -44,11 +44,17 @@ const clientErrors: Readonly<Record<string, readonly [status: number, message: s
   ERR_HTTP_REQUEST_TIMEOUT: [408, 'the request did not arrive in time: send the request again'],
 }
 
-/** Sends an error response to a client whose data is not a valid HTTP request, and closes the connection. */
-export function onClientError(error: Error & { code?: string }, socket: Socket): void {
+/**
+ * Sends an error response to a client whose data is not a valid HTTP request, and closes the connection. `running`
+ * lists the unfinished responses on this connection whose routes have been started.
+ */
+export function onClientError(error: Error & { code?: string }, socket: Socket, running: readonly ServerResponse[]): void {
   // After a TLS error there is no working connection, so the client could not read an answer.
   const isTlsError = /^ERR_(SSL|TLS)_/.test(error.code ?? '')
   if (error.code === 'ECONNRESET' || isTlsError || socket.destroyed || !socket.writable) return void socket.destroy()
+  // The client would take the error for the answer to its oldest open request, and conclude that nothing has changed. So
+  // send no error if that may be untrue, or if the error would land in the middle of another answer.
+  if (running.some((response) => response.req.complete || response.headersSent)) return socket.destroySoon()
   const [status, what] = clientErrors[error.code ?? ''] ?? [400, 'this is not a valid HTTP request']
   const code = status === 431 ? 'too_large' : 'invalid_argument'
   const { body } = new HttpError(status, code, `${what} (${error.code ?? error.message})`)

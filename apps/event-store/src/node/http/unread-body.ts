@@ -20,7 +20,19 @@ export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean 
   return headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > 0
 }
 
-/** Whether a route has asked for the body. If so, read-body.ts has started to read the request. */
+/**
+ * Whether the body has at least one byte. Some proxies use chunked encoding even if there is no body, so this waits for
+ * the first chunk or the end of the request. That chunk is discarded.
+ */
+export async function hasContent(request: IncomingMessage): Promise<boolean> {
+  if (request.headers['transfer-encoding'] === undefined) return hasBody(request)
+  return new Promise((resolve) => {
+    request.once('data', () => resolve(true))
+    request.once('close', () => resolve(false))
+  })
+}
+
+/** Whether a route has asked for the body. If so, the node has started to read the request. */
 export function isBodyWanted(request: IncomingMessage): boolean {
   return request.readableFlowing !== null
 }
