@@ -25,7 +25,8 @@ const consensus = pluggable.extend({
 const hex32 = z
   .string({ error: ({ input }) => (input === undefined ? missingId : undefined) })
   .regex(idPattern, 'must be 32 hexadecimal digits in lower case')
-export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
+const nodeIdRule = 'must be 1 to 64 characters of a-z, 0-9 and -'
+export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, nodeIdRule)
 /** Paths are appended to this URL. So a query or a fragment is refused, and trailing slashes are removed. */
 const baseUrl = z
   .url({ protocol: /^https?$/ })
@@ -127,7 +128,7 @@ export const nodeConfigSchema = z.strictObject({
   /** The cluster's id. The node refuses to run on a store of another cluster. */
   cluster: hex32,
   /** The cluster's members by id, including this node. */
-  peers: z.record(nodeId, peer),
+  peers: z.record(nodeId, peer, { error: ({ code }) => (code === 'invalid_key' ? nodeIdRule : undefined) }),
   http: z.strictObject({
     host: z.string().min(1).default('127.0.0.1'),
     port,
@@ -171,7 +172,7 @@ export const nodeConfigSchema = z.strictObject({
    * The folder of the journal, in which writes become durable first. It should be on a local disk. Its path is relative
    * to the config file. With "none", the node writes directly to the store.
    */
-  journal: z.union([z.literal('none'), z.strictObject({ folder: filePath })]).optional(),
+  journal: z.union([z.literal('none'), z.strictObject({ folder: filePath })], 'must be "none" or {"folder": "<path>"}').optional(),
   /** How fast the log is reread in the background to find damage on the disk. 0 turns this off. */
   scrub: z.strictObject({ bytesPerSecond: z.int().min(0).default(1_048_576) }).prefault({}),
   /** Backups that the node takes on its own. Without this setting, it takes none. */

@@ -41,7 +41,7 @@ type Tree = Record<string, unknown>
 export function readNodeConfig(file: string, options: ReadNodeConfigOptions = {}): NodeConfig {
   const path = resolve(file)
   const config = read(path, nodeConfigSchema, options)
-  if (config.peers[config.id] === undefined) {
+  if (!Object.hasOwn(config.peers, config.id)) {
     const names = Object.keys(config.peers).join(', ')
     throw new ConfigError('config_invalid', `${path}: peers: this node, ${config.id}, is not one of them (${names}): add it, or correct id`)
   }
