@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { request, type IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { connectionPath, subprotocol } from '@synod/client-protocol'
+import { connectionPath, subprotocol, tokenSubprotocol } from '@synod/client-protocol'
 import { post, serve, type Served } from '../http/served.ts'
 import { FrameClient } from './frame-client.ts'
 
@@ -56,6 +56,14 @@ describe('a handshake', () => {
   test.each([
     ['no subprotocol', { 'sec-websocket-protocol': undefined }, 400, /offers none: this node speaks synod\.v1/],
     ['another subprotocol', { 'sec-websocket-protocol': 'synod.v2' }, 400, /offers "synod\.v2": this node speaks synod\.v1/],
+    ['another subprotocol and a token', { 'sec-websocket-protocol': `synod.v2, ${tokenSubprotocol}abc` }, 400, /offers "synod\.v2": /],
+    ['a malformed subprotocol', { 'sec-websocket-protocol': `${subprotocol}, a/b=` }, 400, /Sec-WebSocket-Protocol must be a list/],
+    [
+      'a repeated subprotocol',
+      { 'sec-websocket-protocol': `${subprotocol}, ${subprotocol}` },
+      400,
+      /Sec-WebSocket-Protocol must be a list/,
+    ],
     ['another version', { 'sec-websocket-version': '12' }, 400, /Sec-WebSocket-Version must be 13/],
     ['no key', { 'sec-websocket-key': undefined }, 400, /Sec-WebSocket-Key/],
     ['an invalid key', { 'sec-websocket-key': 'x' }, 400, /Sec-WebSocket-Key/],
@@ -67,8 +75,8 @@ describe('a handshake', () => {
     expect(answer).toEqual({ status, code: 'invalid_argument', message: expect.stringMatching(message) as string })
   })
 
-  test('with query parameters is refused', async () => {
-    expect(await shake({}, `${connectionPath}?x=1`)).toMatchObject({ status: 400, code: 'invalid_argument' })
+  test.each([`${connectionPath}?x=1`, `${connectionPath}?`, `http://localhost${connectionPath}`])('to %s is refused', async (url) => {
+    expect(await shake({}, url)).toMatchObject({ status: 400, code: 'invalid_argument' })
   })
 
   test('on another path is an ordinary request', async () => {

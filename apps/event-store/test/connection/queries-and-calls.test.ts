@@ -141,6 +141,8 @@ describe('a call', () => {
     ['parkedEvents', { group: 'g', limit: 257 }, /argument\.limit: must be at most 256/],
     ['replayParked', { group: 'g', positions: [0] }, /argument\.positions\.0: must be at least 1/],
     ['setStreamMetadata', { stream: 's', metadata: { maxCount: 0 } }, /argument\.metadata\.maxCount: must be at least 1/],
+    ['setStreamMetadata', '{"stream":"s","metadata":{"maxCount":1000,"maxCount":1}}', /metadata\.maxCount appears twice/],
+    ['deleteStream', '{"stream":"s","stream":"t"}', /stream appears twice/],
     ['setStreamMetadata', `{"stream":"s","metadata":{"custom":${'['.repeat(300)}${']'.repeat(300)}}}`, /is nested more than 256/],
   ])('of %s %j is refused', async (method, argument, message) => {
     client.send(call(1, method, argument))

@@ -5,7 +5,7 @@
 import { InvalidArgumentError, type AppendCondition, type AppendRequest, type EventPlace } from '@synod/client'
 import { parseJsonExactly } from '@synod/codec'
 import type { AppendCondition as ConditionJson, EventPlace as PlaceJson } from '@synod/event-record'
-import { refuseRepeatedKeys } from '../../node/http/json/json-body.ts'
+import { payloadKeys, refuseRepeatedKeys } from '../../node/http/json/json-body.ts'
 import { membersOfObject } from '../../node/http/json/json-members.ts'
 import { appendShape } from '../../node/http/json/parse-append.ts'
 import { exitCodes } from '../../exit-codes.ts'
@@ -45,7 +45,7 @@ function parseRequest(text: string, name: string): AppendRequest {
       `${name} does not have the form {writes: [{stream, expected?, events}], checks?, condition?, visible?}: ${path}${issue?.message}`,
     )
   }
-  refuseRepeatedKeys(membersOfObject(Buffer.from(text)), [], (problem) => new InputError(`${name}: ${problem}`))
+  refuseRepeatedKeys(membersOfObject(Buffer.from(text)), payloadKeys, (problem) => new InputError(`${name}: ${problem}`))
   const { writes, checks, condition, visible } = parsed.data
   return {
     writes: writes.map(({ stream, expected, events }) => ({

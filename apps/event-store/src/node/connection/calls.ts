@@ -3,12 +3,13 @@
  * argument. Each method does the same as an HTTP route and uses the same parsers and error texts.
  * docs/client-protocol.md lists the methods.
  */
+import type { Bytes } from '@synod/codec'
 import { consistencies, streamOrders } from '@synod/event-record'
 import { z } from 'zod'
 import { encodeList } from '../http/json/event-json.ts'
 import { encodeParked, groupShape, parkedMax, replayShape, withoutPartitions } from '../http/json/group-json.ts'
 import { invalidArgument, tooLarge } from '../http/http-error.ts'
-import { parseRequest, checkShape } from '../http/json/json-body.ts'
+import { checkObject, parseRequest } from '../http/json/json-body.ts'
 import { expectedShape as expected, integerFrom } from '../http/json/json-shapes.ts'
 import { servingStore, storeFor, type RequestContext } from '../http/serving.ts'
 import { encodeStreamInfo, metadataShape, toStreamPageJson } from '../http/json/stream-json.ts'
@@ -18,7 +19,7 @@ const count = integerFrom(0)
 const consistency = z.literal(consistencies, `must be ${consistencies.join(' or ')}`)
 
 /** Checks the shape of its argument, and returns its result as JSON text. @throws HttpError, EventStoreError */
-type Method = (context: RequestContext, argument: unknown, signal: AbortSignal) => Promise<string>
+type Method = (context: RequestContext, argument: unknown, text: Bytes, signal: AbortSignal) => Promise<string>
 
 const methods: Readonly<Record<string, Method>> = {
   streamInfo: method(z.strictObject({ stream: name, consistency, atLeast: count.exactOptional() }), async (context, asked, signal) => {
@@ -95,8 +96,9 @@ export async function call(
     const known = Object.keys(methods).join(', ')
     throw invalidArgument(`unknown method ${JSON.stringify(methodName.slice(0, 64))}: the methods are ${known}`)
   }
-  const parsed = parseRequest(Buffer.from(argument), jsonDepthMax, (what) => invalidArgument(`the argument ${what}`))
-  const result = await found(context, parsed, signal)
+  const text = Buffer.from(argument)
+  const parsed = parseRequest(text, jsonDepthMax, (what) => invalidArgument(`the argument ${what}`))
+  const result = await found(context, parsed, text, signal)
   // Only read-only methods can return such a large result, so the failed call has not changed anything.
   if (Buffer.byteLength(result) > resultBytesMax)
     throw tooLarge(`the result is larger than ${resultBytesMax} bytes: request less data, or use HTTP`)
@@ -109,5 +111,5 @@ interface CallRequest {
 }
 
 function method<T>(shape: z.ZodType<T>, run: (context: RequestContext, argument: T, signal: AbortSignal) => Promise<string>): Method {
-  return (context, argument, signal) => run(context, checkShape(shape, argument, 'argument'), signal)
+  return (context, argument, text, signal) => run(context, checkObject(shape, argument, text, 'argument'), signal)
 }

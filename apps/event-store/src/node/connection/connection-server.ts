@@ -5,7 +5,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { FastifyBaseLogger } from 'fastify'
-import { connectionPath, frameBytesMax, subprotocol, unauthenticatedCode, type NodeMessage } from '@synod/client-protocol'
+import { connectionPath, frameBytesMax, subprotocol, tokenSubprotocol, unauthenticatedCode, type NodeMessage } from '@synod/client-protocol'
 import { WarningThrottle } from '@synod/transport'
 import { WebSocketServer, type WebSocket } from 'ws'
 import { openAccess, type Access } from '../access/access.ts'
@@ -112,7 +112,7 @@ export class ConnectionServer {
 
   /** Whether the request can be passed to `upgrade`. If not, it is handled like any other HTTP request. */
   accepts(request: IncomingMessage): boolean {
-    return !this.#isStopping && request.url === connectionPath && handshakeRefusal(request) === undefined
+    return !this.#isStopping && handshakeRefusal(request) === undefined
   }
 
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
@@ -242,12 +242,14 @@ function addressOf({ socket }: IncomingMessage): string {
 }
 
 const key = /^[A-Za-z0-9+/]{22}==$/
+/** RFC 6455, section 4.1. */
+const subprotocolName = /^[\w!#$%&'*+.^`|~-]+$/
 
 /**
  * Checks that the request is a valid handshake of the client protocol. Returns the error if it is not, and undefined if
  * it is.
  */
-function handshakeRefusal({ headers, method }: Pick<IncomingMessage, 'headers' | 'method'>): HttpError | undefined {
+function handshakeRefusal({ headers, method, url }: Pick<IncomingMessage, 'headers' | 'method' | 'url'>): HttpError | undefined {
   if (headers.upgrade?.toLowerCase() !== 'websocket') {
     return new HttpError(
       426,
@@ -258,11 +260,19 @@ function handshakeRefusal({ headers, method }: Pick<IncomingMessage, 'headers' |
   if (!/\bupgrade\b/i.test(headers.connection ?? ''))
     return new HttpError(426, 'invalid_argument', 'the header "Connection: Upgrade" is missing: configure your proxy to send it')
   if (method !== 'GET') return invalidArgument(`a handshake must be a GET, not ${method}`)
+  if (url !== connectionPath) return invalidArgument(`the URL of a handshake must be exactly ${connectionPath}`)
   if (headers['sec-websocket-version'] !== '13') return invalidArgument('Sec-WebSocket-Version must be 13')
   if (!key.test(headers['sec-websocket-key'] ?? '')) return invalidArgument('Sec-WebSocket-Key must be 16 bytes in base64')
   const offered = offeredSubprotocols(headers)
-  if (offered.includes(subprotocol)) return undefined
-  const named = offered[0] === '' ? 'none' : JSON.stringify(offered.join(', ').slice(0, 128))
+  if (offered.includes(subprotocol)) {
+    const isValid = offered.every((name) => subprotocolName.test(name)) && new Set(offered).size === offered.length
+    return isValid
+      ? undefined
+      : invalidArgument('Sec-WebSocket-Protocol must be a list of different names, without spaces, /, = or other separators')
+  }
+  // Leave out the token, because the client may write the error to its log.
+  const names = offered.filter((name) => !name.startsWith(tokenSubprotocol)).join(', ')
+  const named = names === '' ? 'none' : JSON.stringify(names.slice(0, 128))
   return invalidArgument(`Sec-WebSocket-Protocol offers ${named}: this node speaks ${subprotocol}; use a client of this version`)
 }
 

@@ -20,7 +20,7 @@ const jsonKeysMax = 8192
  */
 const shortBytesMax = 4096
 /** The keys that hold an event's payload. */
-const payloadKeys: readonly string[] = ['data', 'metadata']
+export const payloadKeys: readonly string[] = ['data', 'metadata']
 
 /**
  * Parses the JSON of a request. `refuse` creates the error from a description of the problem, such as "is not UTF-8".
@@ -51,26 +51,31 @@ export function parseBody(body: Bytes, jsonDepthMax: number, shape: string, kind
  */
 export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodType<T>): T {
   if (body.length === 0 && schema.isOptional()) return schema.parse(undefined)
-  const value = checkShape(schema, parseBody(body, jsonDepthMax, 'an object'), '')
+  return checkObject(schema, parseBody(body, jsonDepthMax, 'an object'), body, '')
+}
+
+/** Like `checkShape`, but also refuses a key that appears twice in `text`, the JSON text of `parsed`. */
+export function checkObject<T>(schema: z.ZodType<T>, parsed: unknown, text: Bytes, path: string): T {
+  const value = checkShape(schema, parsed, path)
   // The `custom` metadata of a stream may be any JSON object, so its keys are not checked.
-  refuseRepeatedKeys(membersOfObject(body), ['custom'])
+  refuseRepeatedKeys(membersOfObject(text), ['custom'])
   return value
 }
 
 /**
- * Refuses a key that appears twice in an object, or in a nested object. Payloads and the values of the `skipped` keys
- * are not checked. Validate the shape first, to rule out deep nesting. This function is recursive, so deep nesting
- * could overflow the stack.
+ * Refuses a key that appears twice in an object, or in a nested object. The values of the `skipped` keys are not
+ * checked. Validate the shape first, to rule out deep nesting. This function is recursive, so deep nesting could
+ * overflow the stack.
  * @throws the error that `refuse` creates from a description of the problem, by default HttpError 400
  */
 export function refuseRepeatedKeys(
   members: readonly JsonMember[],
-  skipped: readonly string[] = [],
+  skipped: readonly string[],
   refuse: (problem: string) => Error = invalidArgument,
 ): void {
   const check = (object: readonly JsonMember[], path: string): void => {
     for (const [key, text] of textsOf(object, (name, what) => refuse(`${path}${name} ${what}`))) {
-      if (payloadKeys.includes(key) || skipped.includes(key)) continue
+      if (skipped.includes(key)) continue
       const first = String.fromCharCode(text[0]!)
       if (first === '{') check(membersOfObject(text), `${path}${key}.`)
       if (first === '[') membersOfObjects(text).forEach((item, at) => check(item, `${path}${key}.${at}.`))
