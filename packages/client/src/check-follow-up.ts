@@ -16,6 +16,12 @@ export function checkFollowUp(stream: string, event: NewEvent, due: Date): void 
     throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
   toStream(stream)
   void new EventCodec().encode([event])
+  // For an ordinary append, these rules are left to the node.
+  for (const name of [stream, event.type])
+    if (name.startsWith('$')) throw new InvalidArgumentError(`${JSON.stringify(name)}: names that begin with $ are reserved for the system`)
+  for (const name of [stream, event.subject])
+    if (name === '.' || name === '..') throw new InvalidArgumentError(`a stream or a subject cannot be named ${JSON.stringify(name)}`)
+  if (event.tags?.includes('')) throw new InvalidArgumentError('a tag of a follow-up must not be empty')
   // The whole event is stored as JSON, including the keys that an append ignores, such as `position`.
   toJson(event, 'the follow-up')
   due.toISOString() // throws if the time is invalid

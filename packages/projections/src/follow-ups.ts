@@ -11,6 +11,7 @@ import {
   EventIdConflictError,
   ForbiddenError,
   handleEvent,
+  StreamNotFoundError,
   StreamTombstonedError,
   withMetadata,
   type Client,
@@ -31,6 +32,13 @@ const anySchema = { '~standard': { version: 1, vendor: 'synod', validate: (value
 export const followUpEvents: Readonly<Record<FollowUpEvent['type'], EventSchemas[string]>> = {
   FollowUpScheduled: anySchema,
   FollowUpAppended: anySchema,
+}
+
+const streamPrefix = 'follow-ups-'
+
+/** Whether a reactor has appended this event only to keep track of a follow-up. */
+export function isBookkeeping({ stream, type }: Pick<RecordedEvent, 'stream' | 'type'>): boolean {
+  return stream.startsWith(streamPrefix) && Object.hasOwn(followUpEvents, type)
 }
 
 /**
@@ -59,7 +67,7 @@ export class FollowUps {
     this.#client = client
     this.#reactor = reactor
     this.#onError = toReporter(onError)
-    this.#stream = `follow-ups-${reactor}`
+    this.#stream = streamPrefix + reactor
   }
 
   /** Schedules a follow-up. Has no effect if a follow-up with this id was scheduled before. */
@@ -153,7 +161,12 @@ export class FollowUps {
    */
   async #isForgotten({ subject, revision }: FollowUp['scheduled'], signal: AbortSignal): Promise<boolean> {
     if (subject === undefined) return false
-    for await (const event of this.#client.readStream(this.#stream, { from: revision, limit: 1, signal })) return event.forgotten === true
+    try {
+      for await (const event of this.#client.readStream(this.#stream, { from: revision, limit: 1, signal })) return event.forgotten === true
+    } catch (error) {
+      // If the stream was deleted, the scheduling event is hidden, and `#markAsDone` appends nothing.
+      if (!(error instanceof StreamNotFoundError)) throw error
+    }
     return false
   }
 

@@ -1,7 +1,7 @@
 import type { Client, EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
 import { backOff, messageOf, reactorKeys, toStrictObject } from '@synod/client/internal'
 import { BackgroundWork, toReporter } from './background-work.ts'
-import { FollowUps } from './follow-ups.ts'
+import { FollowUps, isBookkeeping } from './follow-ups.ts'
 import { idempotencyKey } from './idempotency-key.ts'
 import { LagMetric } from './lag-metric.ts'
 import type { FollowUpTime, Reaction, Reactor, ReactorOptions, ReactorProgress } from './reactor.ts'
@@ -66,7 +66,8 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
     await client.groups.handle(
       name,
       async (event, { attempt }) => {
-        await handle(event, this.#toReaction(event, attempt))
+        // A handler that schedules a follow-up for every event would otherwise keep triggering itself.
+        if (!isBookkeeping(event)) await handle(event, this.#toReaction(event, attempt))
         succeeded()
       },
       {

@@ -119,6 +119,17 @@ test('a follow-up without a stream is refused, as it is by a real reactor', asyn
   await expect(given(event).react({ handle: (_, { followUp }) => followUp('', event, { after: 0 }) })).rejects.toThrow('must not be empty')
 })
 
+test.each([
+  ['$a', { type: 'T', data: 1 }, /reserved for the system/],
+  ['a', { type: '$T', data: 1 }, /reserved for the system/],
+  ['..', { type: 'T', data: 1 }, /cannot be named "\.\."/],
+  ['a', { type: 'T', data: 1, tags: [''] }, /tag .*must not be empty/],
+])('a follow-up that no cluster would accept is refused: %s, %j', async (stream, event, message) => {
+  await expect(given(enrolled as GivenEvent).react({ handle: (_, { followUp }) => followUp(stream, event, { after: 0 }) })).rejects.toThrow(
+    message,
+  )
+})
+
 test('an unknown key is refused, as it is by a real projection or reactor', async () => {
   const handlers = { name: 'seats', filters: { categories: ['room'] }, handle: () => {} }
   await expect(given<CourseEvent>(enrolled).project(handlers, undefined)).rejects.toThrow('unknown key "filters"')

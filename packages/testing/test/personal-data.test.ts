@@ -138,6 +138,36 @@ test('a running reactor does not append a follow-up whose subject was forgotten'
   ])
 })
 
+test('a follow-up with a subject is dropped if the stream of follow-ups is deleted', async () => {
+  const errors: Error[] = []
+  await using reminders = react({
+    client,
+    name: 'calls',
+    filter: { categories: ['call'] },
+    handle: ({ stream }, { followUp }) =>
+      followUp(`after-${stream}`, { type: 'CustomerForgotten', data: {}, subject: 'hal' }, { after: 0 }),
+    onError: (error) => void errors.push(error),
+  })
+  // Delete the stream just before the reactor checks whether the subject has been forgotten.
+  const readStream = client.readStream.bind(client)
+  const wasRead = Promise.withResolvers<void>()
+  using _ = vi.spyOn(client, 'readStream').mockImplementationOnce(async function* (stream, range) {
+    await client.deleteStream(stream)
+    try {
+      yield* readStream(stream, range)
+    } finally {
+      wasRead.resolve()
+    }
+  })
+  reminders.start()
+  await client.append('call-1', { type: 'CustomerForgotten', data: {} })
+  await wasRead.promise
+  await client.append('call-2', { type: 'CustomerForgotten', data: {} })
+  await expect.poll(() => client.streamMetadata('after-call-2')).toMatchObject({ state: 'open' })
+  expect(await client.streamMetadata('after-call-1')).toMatchObject({ state: 'absent' })
+  expect(errors).toEqual([])
+})
+
 const toNumber = (phone: unknown): string => String(BigInt(phone as string))
 test.for<[string, object]>([
   ['an upcaster', { upcast: { Called: { Dialled: toNumber } } }],

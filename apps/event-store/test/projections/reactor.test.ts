@@ -146,6 +146,20 @@ test('a follow-up whose id is already in its stream is recorded as appended', as
   expect(await overdueAmounts(client, options.name)).toEqual([1, 2])
 })
 
+test('a reactor does not handle the events that keep track of follow-ups', async () => {
+  const types: string[] = []
+  const options = orders(async ({ stream, type, data }, { followUp }) => {
+    types.push(type)
+    if (type === 'OrderPlaced') await followUp(stream, { type: 'PaymentOverdue', data }, { after: 0 })
+  })
+  await using reactor = react({ ...options, filter: { prefixes: [`${options.name}-`, 'follow-ups-'] } })
+  reactor.start()
+  await client.append(`${options.name}-1`, placed(1))
+  await expect.poll(() => types).toContain('PaymentOverdue')
+  await expect.poll(() => reactor.progress()).toEqual({ lag: 0, parked: 0 })
+  expect(types).toEqual(['OrderPlaced', 'PaymentOverdue'])
+})
+
 test('a client with schemas can schedule follow-ups', async () => {
   const amount = z.object({ amount: z.number() })
   await using checked = connect({ nodes: [node.url], events: { ...followUpEvents, OrderPlaced: amount, PaymentOverdue: amount } })
@@ -201,7 +215,7 @@ test.for(['throws', 'rejects'])('a reactor carries on if onError %s', async (how
 test('a follow-up that keeps failing leaves no subscriptions open', async () => {
   await using own = connect<OrderEvent>({ nodes: [node.url] })
   const subscriptions: number[] = []
-  const options = orders(({ data }, { followUp }) => followUp('$reserved', { type: 'PaymentOverdue', data }, { after: 0 }), {
+  const options = orders(({ data }, { followUp }) => followUp('too-long'.repeat(100), { type: 'PaymentOverdue', data }, { after: 0 }), {
     client: own,
     onError: () => void subscriptions.push(own.status().subscriptions),
   })
