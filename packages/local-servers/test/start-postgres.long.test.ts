@@ -7,6 +7,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  readlinkSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -183,6 +184,14 @@ describe('startPostgres', () => {
     writeFileSync(join(foreign, 'letter.txt'), 'dear reader')
     await expect(startPostgres({ dataDir: foreign })).rejects.toMatchObject({ code: 'data_folder_foreign' })
     expect(existsSync(join(foreign, 'letter.txt'))).toBe(true)
+  })
+
+  it.each(['empty', 'missing'])('does not replace a link whose target is %s, because its disk may not be mounted', async (state) => {
+    const [link, target] = [join(folder, 'link'), join(folder, 'disk')]
+    if (state === 'empty') mkdirSync(target)
+    symlinkSync(target, link)
+    await expect(startPostgres({ dataDir: link })).rejects.toThrow(/is a link.*mount/)
+    expect(readlinkSync(link)).toBe(target)
   })
 
   it('reports a wrong setting with the text of the log', async () => {
