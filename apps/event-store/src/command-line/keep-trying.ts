@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { z } from 'zod'
 import { CommandError, InputError, NoNodeError } from './command-errors.ts'
 import type { CommandRun } from './run-command.ts'
 import { tlsProblem } from './tls-problem.ts'
@@ -10,7 +11,7 @@ const pauseMilliseconds = 200
  */
 const requestMillisecondsMax = 60_000
 
-interface Answer {
+export interface Answer {
   readonly address: string
   readonly status: number
   readonly body: string
@@ -51,10 +52,22 @@ export async function getFromNode(url: string, path: string, { ask, signal }: Co
   }
 }
 
-/** Returns the body of a successful answer. @throws NoNodeError if a retry may succeed, or else InputError */
-export function bodyOf({ address, status, body }: Answer): string {
-  if (status === 200) return body
-  // A node that is starting answers 503. A proxy answers 502, 503 or 504 while its node is down.
-  const Refusal = [502, 503, 504].includes(status) ? NoNodeError : InputError
+/** A node that is starting answers 503. A proxy answers 502, 503 or 504 while its node is down. */
+export const temporaryStatuses: readonly number[] = [502, 503, 504]
+
+/** Parses the body of a successful answer. @throws NoNodeError if a retry may succeed, or else InputError */
+export function bodyOf<T>(answer: Answer, shape: z.ZodType<T>): T {
+  const { address, status, body } = answer
+  if (status === 200) return parseAnswer(answer, shape)
+  const Refusal = temporaryStatuses.includes(status) ? NoNodeError : InputError
   throw new Refusal(`${address} answered ${status}: ${body.slice(0, 500)}`)
+}
+
+/** @throws InputError if the body is not JSON of this shape, for example because it is a proxy's login page */
+export function parseAnswer<T>({ address, body }: Answer, shape: z.ZodType<T>): T {
+  try {
+    return shape.parse(JSON.parse(body))
+  } catch {
+    throw new InputError(`${address} did not answer like a Synod node: check the URL`)
+  }
 }

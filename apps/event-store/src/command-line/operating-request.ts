@@ -3,12 +3,14 @@
  * seconds, either with the result or with the progress so far. The change itself continues in the background. The
  * request can be repeated at any node, so a command can be interrupted and run again at any time.
  */
+import { z } from 'zod'
 import { exitCodes } from '../exit-codes.ts'
 import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import { askNode } from '../node/ask-node.ts'
 import { pause, systemScheduler } from '@synod/scheduler'
 import { CommandError, NoNodeError } from './command-errors.ts'
-import { clusterFinder, refusalShape, type FoundNode } from './describe-cluster.ts'
+import { clusterFinder, refusalIn, refusalShape, type FoundNode } from './describe-cluster.ts'
+import { parseAnswer, temporaryStatuses, type Answer } from './keep-trying.ts'
 import type { ClusterOptions, CommandRun } from './run-command.ts'
 
 export interface OperatingRequest {
@@ -227,18 +229,20 @@ async function send(
   { method = 'POST', path, body }: OperatingRequest,
   { ask, signal }: CommandRun,
 ): Promise<{ readonly done: unknown } | { readonly progress: string }> {
-  let response: Response
-  let text: string
+  const gone = `${url} no longer answers: trying another node`
+  let answer: Answer
   try {
     const either = AbortSignal.any([signal, AbortSignal.timeout(answerMilliseconds)])
-    response = await ask(url + path, { method, ...(body && { body: JSON.stringify(body) }), signal: either })
-    text = await response.text()
+    const response = await ask(url + path, { method, ...(body && { body: JSON.stringify(body) }), signal: either })
+    if (temporaryStatuses.includes(response.status)) return { progress: (await refusalIn(response))?.message ?? gone }
+    answer = { address: url + path, status: response.status, body: await response.text() }
   } catch (error) {
     if (signal.aborted || error instanceof CommandError) throw error
-    return { progress: `${url} no longer answers: trying another node` }
+    return { progress: gone }
   }
-  if (response.ok) return { done: JSON.parse(text) }
-  const { code, message } = refusalShape.parse(JSON.parse(text))
-  if (response.status !== 503) throw new CommandError(code, code === 'invalid_argument' ? exitCodes.usage : exitCodes.conflict, message)
-  return { progress: message }
+  if (answer.status < 300) return { done: parseAnswer(answer, z.unknown()) }
+  const { code, message } = parseAnswer(answer, refusalShape)
+  // Only 409 is a conflict. After a 500, for example, the change may have been made.
+  const exitCode = code === 'invalid_argument' ? exitCodes.usage : answer.status === 409 ? exitCodes.conflict : exitCodes.failure
+  throw new CommandError(code, exitCode, message)
 }

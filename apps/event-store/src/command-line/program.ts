@@ -143,6 +143,7 @@ function addAppend(program: Command): void {
     .option(
       '--source <name>',
       "for lines: name from which event ids are derived (default: the file's absolute path; random for standard input or a pipe)",
+      notEmpty,
     )
     .option('--skip <count>', 'for lines: skip this many at the beginning', integer(0, countMax))
     .option('--in-flight <count>', 'for lines: appends in flight at a time, at most one per stream (default: 256)', integer(1, 1024))

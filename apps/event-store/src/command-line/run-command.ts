@@ -46,15 +46,19 @@ export interface CommandRun {
 }
 
 const silenceMilliseconds = 2000
+/** After a signal, a command waits this long for a slow reader of its output. Then it drops the output and exits. */
+const unreadOutputMilliseconds = 5000
 
 /** Runs `work` and returns the exit code of the process, which is 0 if `work` returns none. */
 export async function runCommand(options: ClusterOptions, work: (run: CommandRun) => Promise<number | void>): Promise<number> {
   const ending = new AbortController()
+  let unreadTimer: NodeJS.Timeout | undefined
   const onSignal = (name: NodeJS.Signals): void => {
     const interrupted = new InterruptedError(name)
     // A second signal ends the process immediately.
     if (ending.signal.aborted) process.exit(interrupted.exitCode)
     ending.abort(interrupted)
+    unreadTimer = setInterval(() => process.stdout.writableLength > 0 && process.exit(interrupted.exitCode), unreadOutputMilliseconds)
   }
   for (const name of stopSignals) process.on(name, onSignal)
   const isJson = options.json === true
@@ -99,6 +103,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     reportError(error, isJson)
   }
   await output.flush()
+  clearInterval(unreadTimer)
   stopWatching()
   for (const name of stopSignals) process.off(name, onSignal)
   return exitCode

@@ -1,4 +1,4 @@
-import type { Command } from 'commander'
+import { InvalidArgumentError, type Command } from 'commander'
 import { ConfigError } from '../config/config-error.ts'
 import { readAuthority } from '../config/open-certificates.ts'
 import { readClusterConfig } from '../config/read-node-config.ts'
@@ -19,6 +19,7 @@ export function useConfig(command: Command, file: string): void {
     command.setOptionValueWithSource('cluster', config.cluster, 'config')
     if (config.http.tls === true) trustAuthority(readAuthority(config, file))
   } catch (error) {
+    if (error instanceof InvalidArgumentError) throw new UsageError(`${file}: peers: ${error.message}`)
     throw error instanceof ConfigError ? new UsageError(error.message) : error
   }
 }

@@ -30,7 +30,10 @@ export interface StartCommandOptions {
   readonly keepHistory?: readonly string[] | undefined
 }
 
-const transports: Readonly<Record<string, string>> = { tcp: '@synod/transport-tcp', nats: '@synod/transport-nats' }
+const transports = new Map([
+  ['tcp', '@synod/transport-tcp'],
+  ['nats', '@synod/transport-nats'],
+])
 
 /** Runs until a signal arrives, or no node is left. Returns the exit code. */
 export async function start(options: StartCommandOptions): Promise<number> {
@@ -56,7 +59,7 @@ export async function start(options: StartCommandOptions): Promise<number> {
     port: options.port,
     nodes: options.nodes,
     consensus,
-    transport: transports[options.transport] ?? packageName(options.transport),
+    transport: transports.get(options.transport) ?? packageName(options.transport),
     allowed: (options.allowConsensus ?? []).map(packageName),
     origins: options.allowOrigin,
     hosts: options.allowHost,
@@ -92,9 +95,10 @@ export async function start(options: StartCommandOptions): Promise<number> {
 }
 
 /** Finds mistakes in the options before any server is started. */
-function* mistakesIn({ paxos, consensus, allowOrigin = [], allowHost = [] }: StartCommandOptions): Iterable<string> {
+function* mistakesIn({ host, paxos, consensus, allowOrigin = [], allowHost = [] }: StartCommandOptions): Iterable<string> {
   if (paxos !== undefined && consensus !== undefined && consensus !== paxosPackage)
     yield `--paxos applies to ${paxosPackage}, not to ${consensus}: leave out one of the two options`
+  if (host.includes('%')) yield '--host must not have a zone, such as %eth0, because a URL cannot contain one: use another address'
   for (const value of allowOrigin) yield* mistakesInValue('--allow-origin', value, origin)
   for (const value of allowHost) yield* mistakesInValue('--allow-host', value, hostName)
 }

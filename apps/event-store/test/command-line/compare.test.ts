@@ -29,6 +29,15 @@ test('compare says so if only one node has forgotten the data of an event', asyn
   expect(out).toContain(`${urls[0]}: 1 s T 0a1b\n  ${urls[1]}: 1 s T 0a1b (forgotten)`)
 })
 
+test.for(['<html>Sign in</html>', '{}'])('compare says so if a URL answers with %s, which is not from a node', async (body) => {
+  await using one = await openNodeWith('1')
+  await using other = createServer((_, response) => response.end(body)).listen(0, '127.0.0.1')
+  await once(other, 'listening')
+  const urls = [one, other].map((server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  const { code, err } = await runSynodHere(['compare', ...urls], urls)
+  expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(/^error: \S+ did not answer like a Synod node: check the URL\n$/) })
+})
+
 test('compare continues where a node has run out of time among hidden events', async () => {
   await using one = await openNodeWith('1')
   await using other = createServer(({ url = '' }, response) => {

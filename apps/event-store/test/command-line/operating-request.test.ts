@@ -134,6 +134,25 @@ test('a change of the limits that was sent before the quorum was lost may still 
   await expect(requestOperation(wanted, { nodes: [url], timeout: 0.3 }, run)).rejects.toThrow('may still be applied')
 })
 
+test.each([
+  [409, '{"code":"change_refused","message":"no"}', 3, /^no$/],
+  [400, '{"code":"invalid_argument","message":"no"}', 2, /^no$/],
+  [500, '{"code":"internal","message":"oops"}', 1, /^oops$/],
+  [200, '<html>Sign in</html>', 1, /did not answer like a Synod node/],
+  [404, '<html>Not found</html>', 1, /did not answer like a Synod node/],
+  [504, '<html>Gateway timeout</html>', 69, /not done within 1 s/],
+])('the answer %d %s to a change gives the exit code %d', async (status, body, exitCode, message) => {
+  described = { ...cluster, nodes: [{ ...cluster.nodes[0]!, state: 'serving', url, operating: url }] }
+  onTestFinished(() => void (described = cluster))
+  const ask: typeof fetch = async (to, options) => (options?.method === 'PUT' ? new Response(body, { status }) : fetch(to, options))
+  const changing = requestOperation(
+    { method: 'PUT', path: '/cluster/limits', body: {} },
+    { nodes: [url], timeout: 1, wait: 1 },
+    runWith({ ask }),
+  )
+  await expect(changing).rejects.toMatchObject({ exitCode, message: expect.stringMatching(message) as string })
+})
+
 test('if the operating addresses cannot be reached from here, the error says so', async () => {
   const serving = { ...cluster.nodes[0]!, state: 'serving', url }
   described = {

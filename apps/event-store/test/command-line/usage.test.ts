@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers'
 import type { Command } from 'commander'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { createProgram } from '../../src/command-line/program.ts'
+import { soloConfig, soloPeer } from '../fixtures/solo-config.ts'
 import { runSynodHere } from './run-synod-here.ts'
 import { main, runSynod, SynodProcess } from './run-synod.ts'
 
@@ -48,6 +49,10 @@ describe('usage errors', () => {
     [['node', '--config', 'n1.json', '--lock', 'n1.json'], /It must end in \.lock/],
     [['backup', '', '--timeout', '0.1'], /It must not be empty/],
     [['subscribe', '--checkpoint-file', '', '--timeout', '0.1'], /It must not be empty/],
+    [['append', '--source', '', '--timeout', '0.1'], /It must not be empty/],
+    [['append', 's', 'T', '"caf\uFFFD"', '--timeout', '0.1'], /an argument is not UTF-8/],
+    [['append', 's', 'T', '\uFFFD', '--content-type', 'image/png', '--timeout', '0.1'], /an argument is not UTF-8/],
+    [['append', 's', 'T', '--tag', 'caf\uFFFD', '--timeout', '0.1'], /an argument is not UTF-8/],
     [['completion', 'tcsh'], /bash, zsh, fish/],
     [['status', '--config', '/nowhere/node.json'], /\/nowhere\/node\.json cannot be read \(ENOENT\)/],
   ])('%j', async (given, message) => {
@@ -214,6 +219,36 @@ test('a signal ends append-writes while it reads a named pipe', { timeout: 30_00
   expect(await ended).toEqual({ code: 130, out: '', err: '' })
 })
 
+test.for([['append'], ['append', 's', 'T', '-', '--content-type', 'image/png']])(
+  'a folder is refused as standard input: %j',
+  async (given) => {
+    await using folder = await open(tmpdir())
+    const env = { ...process.env, SYNOD_NODES: nowhere.join() }
+    const { status, stderr } = spawnSync(process.execPath, [main, ...given, '--timeout', '0.1'], {
+      env,
+      stdio: [folder.fd],
+      encoding: 'utf8',
+    })
+    expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('standard input cannot be read: it is a folder') })
+  },
+)
+
+test('a checkpoint file with a malformed checkpoint is refused by name', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-checkpoint-'))
+  const file = join(folder.path, 'checkpoint.json')
+  writeFileSync(file, '{"stream":null,"checkpoint":"zz"}')
+  const { code, err } = await runSynodHere(['subscribe', '--checkpoint-file', file], nowhere)
+  expect({ code, err }).toEqual({ code: 1, err: expect.stringContaining(`${file} is not a checkpoint file`) })
+})
+
+test('--config says why the URL of a peer cannot be used', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-url-'))
+  const file = join(folder.path, 'n1.json')
+  writeFileSync(file, JSON.stringify(soloConfig('n1', { peers: { n1: { ...soloPeer, url: 'http://127.0.0.1:9/a,b' } } })))
+  const { code, err } = await runSynodHere(['status', '--config', file], nowhere)
+  expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/n1\.json: peers: "b" is not an http or https URL/) })
+})
+
 test('an endless input is refused', async () => {
   const { code, err } = await runSynodHere(['append-writes', '/dev/zero'], nowhere)
   expect({ code, err }).toEqual({ code: 1, err: 'error: /dev/zero has more than 67108864 bytes\n' })
@@ -260,9 +295,9 @@ test('a Node.js that is older than "engines" allows gets a message instead of a 
   ])
 })
 
-test('init --new names the config file that is invalid, not its temporary copy', async () => {
+test.for(['{"id": 1}', 'null', '{"peers": null}'])('init --new names the invalid config %s, not its temporary copy', async (config) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-init-'))
-  writeFileSync(join(folder.path, 'n1.json'), '{"id": 1}')
+  writeFileSync(join(folder.path, 'n1.json'), config)
   const { err } = await runSynodHere(['init', '--new', '--config', join(folder.path, 'n1.json')], nowhere)
   expect(err).toContain('n1.json')
   expect(err).not.toContain('n1.json.synod-tmp')

@@ -58,7 +58,7 @@ async function nodeToAsk(urls: readonly string[], { signal, ask, warn }: Command
 
 async function readPage(url: string, stream: string | undefined, before: number | undefined, run: CommandRun): Promise<Page> {
   const query = new URLSearchParams({ ...(stream !== undefined && { stream }), ...(before !== undefined && { before: String(before) }) })
-  return auditShape.parse(JSON.parse(bodyOf(await getFromNode(url, `/audit?${query.toString()}`, run))))
+  return bodyOf(await getFromNode(url, `/audit?${query.toString()}`, run), auditShape)
 }
 
 function textOf({ slot, time, principal, action, names }: Change): string {

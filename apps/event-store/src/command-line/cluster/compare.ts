@@ -1,5 +1,6 @@
 import { parseJsonExactly } from '@synod/codec'
 import type { Direction } from '@synod/event-record'
+import { z } from 'zod'
 import { exitCodes } from '../../exit-codes.ts'
 import { describeNode } from '../../node/ask-node.ts'
 import type { EventJson } from '../../node/http/json/event-shapes.ts'
@@ -102,6 +103,8 @@ async function readPage(url: string, range: PageRange, timeout: number, run: Com
   return readPage(url, { ...range, from: answer.considered + (range.direction === 'forward' ? 1 : -1) }, timeout, run)
 }
 
+const pageShape = z.object({ events: z.array(z.custom<EventJson>()) })
+
 async function askForPage(
   url: string,
   { direction, from, limit }: PageRange,
@@ -111,9 +114,7 @@ async function askForPage(
   const answer = await getFromNode(url, path, run)
   const considered = answer.status === 503 ? /"considered":(\d+)/.exec(answer.body)?.[1] : undefined
   if (considered !== undefined) return { considered: Number(considered) }
-  const body = bodyOf(answer)
-  const { events } = JSON.parse(body) as Pick<Page, 'events'>
-  return { events, body }
+  return { events: bodyOf(answer, pageShape).events, body: answer.body }
 }
 
 /**

@@ -90,12 +90,14 @@ async function foundNewCluster(configFile: string, cluster: string, write: Write
  * the cluster's id, so that a resumed restore gets the same incarnations.
  */
 function withNewIds(text: string, cluster: string): string {
-  let file: { readonly id?: unknown; readonly peers?: Readonly<Record<string, object>> }
+  let file: { readonly id?: unknown; readonly peers?: Readonly<Record<string, object>> | null } | null
+  // Leave an invalid config as it is. Reading the config reports the error.
   try {
     file = JSON.parse(text) as typeof file
   } catch {
-    return text // reading the config reports the error
+    return text
   }
+  if (file === null || file.peers === null) return text
   const { id, peers = {}, ...rest } = file
   const founders = Object.entries(peers).map(([peer, addresses]) => [
     peer,

@@ -8,6 +8,7 @@ import { dirname, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { EventFilter } from '@synod/client'
+import { parseCheckpoint } from '@synod/client-protocol'
 import { writeWhole } from '@synod/durable-files'
 import { InputError } from '../command-errors.ts'
 import type { Output } from '../terminal/output.ts'
@@ -20,7 +21,7 @@ const content = z.strictObject({
    * The checkpoint of the last message that was printed. A node refuses the checkpoint if the node has a different log,
    * or a different event at that position.
    */
-  checkpoint: z.string(),
+  checkpoint: z.string().refine((text) => parseCheckpoint(text) !== undefined),
 })
 
 export class CheckpointFile {

@@ -1,4 +1,4 @@
-import { constants, createReadStream, openSync, statSync } from 'node:fs'
+import { constants, createReadStream, fstatSync, openSync, statSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { resolve } from 'node:path'
 import { addAbortSignal, type Readable } from 'node:stream'
@@ -49,10 +49,10 @@ export interface Input {
 
 /** Opens a file, a named pipe, or standard input for `-`. @throws InputError */
 export function openInput(file: string): Input {
-  if (file === '-') return { chunks: process.stdin }
   try {
-    const stat = statSync(file)
+    const stat = file === '-' ? fstatSync(0) : statSync(file)
     if (stat.isDirectory()) throw new Error('it is a folder')
+    if (file === '-') return { chunks: process.stdin }
     // A pipe is read as a socket. A file stream would block a thread while the pipe is quiet, and the process cannot
     // exit until that thread is done.
     if (stat.isFIFO()) return { chunks: new Socket({ fd: openSync(file, constants.O_RDONLY | constants.O_NONBLOCK), writable: false }) }
