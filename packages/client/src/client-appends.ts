@@ -146,7 +146,9 @@ export function toUnencodedAppend(given: AppendRequest): UnencodedAppend {
 
 function toWrite(stream: unknown, events: Events, expected: unknown, what: string): UnencodedWrite {
   const name = toStream(stream)
-  const list = Array.isArray(events) ? (events as readonly NewEvent[]) : [events as NewEvent]
+  // Copy the list, because the caller may reuse it while an asynchronous schema is still checking the events. Copying
+  // also fills the holes of a sparse array, which `map` would skip.
+  const list = Array.isArray(events) ? [...(events as readonly NewEvent[])] : [events as NewEvent]
   if (list.length === 0) throw new InvalidArgumentError(`${what} needs at least one event`)
   return { stream: name, expected: toExpected(expected), events: list }
 }

@@ -118,13 +118,13 @@ export class EventCodec {
    */
   encode(events: readonly UncheckedEvent[], metadata?: AddedMetadata): readonly Bytes[] | Promise<readonly Bytes[]> {
     // Encode the events before checking them, because the caller may change an event while an asynchronous check is
-    // running. The spread fills the holes of a sparse array, which `map` would skip.
-    const records = [...events].map((event, index) => toRecord(event, index, metadata))
+    // running.
+    const records = events.map((event, index) => toRecord(event, index, metadata))
     if (this.#schemas === undefined) return records
     const checks = checkAll(events, ({ type, data }, index) => {
       // Validate the data in the form that a reader will get. Otherwise, the schema could accept a Date now, and then
       // reject the stored string at every read.
-      const read = isBytes(data) || isPlainJson(data) ? data : this.#parseJson(JSON.stringify(data))
+      const read = isBytes(data) || (this.#parseJson === JSON.parse && isPlainJson(data)) ? data : this.#parseJson(JSON.stringify(data))
       return this.#check(`event ${index}`, type as string, read, undefined)
     })
     return checks instanceof Promise ? checks.then(() => records) : records

@@ -242,6 +242,29 @@ describe('events declared as schemas', () => {
     await messages.return?.()
   })
 
+  it('are all appended to their own streams, even if the caller reuses its lists during an asynchronous check', async ({ world }) => {
+    await using client = withSchemas(await world.nodes(1), { events: { Slow: z.number().refine(() => sleep(1, true)) } })
+    const slow = (data: number) => ({ type: 'Slow' as const, data })
+    const [x, y] = [[slow(1)], [slow(2), slow(3), slow(4)]]
+    const appending = client.append({
+      writes: [
+        { stream: 'x', events: x },
+        { stream: 'y', events: y },
+      ],
+    })
+    x.push(slow(5))
+    y.length = 1
+    await appending
+    expect((await all(client.readAll())).map(({ stream, data }) => `${stream} ${data}`)).toEqual(['x 1', 'y 2', 'y 3', 'y 4'])
+  })
+
+  it('are checked in the form that `parseJson` will give them', async ({ world }) => {
+    const nodes = (await world.nodes(1)).map(({ url }) => url)
+    const parseJson = (text: string): unknown => new Date(JSON.parse(text) as string)
+    await using client = connect({ nodes, events: { Noted: z.string() }, parseJson })
+    expect(await rejection(client.append('s', { type: 'Noted', data: '2026-01-01' }))).toBeInstanceOf(SchemaError)
+  })
+
   it('keep their order if calls of `next` overlap, and a later event is checked sooner', async ({ world }) => {
     const events = { Slow: z.number().refine(() => sleep(1, true)), Fast: z.number() }
     await using client = withSchemas(await world.nodes(1), { events })
