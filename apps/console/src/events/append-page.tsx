@@ -1,8 +1,8 @@
 /** Appends one event. */
-import type { Appended, Expected, NewEvent } from '@synod/client'
+import { UnavailableError, type Appended, type Expected, type NewEvent } from '@synod/client'
 import { messageOf, parseJsonExactly } from '@synod/codec'
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { formatCount } from '../parts/count.ts'
 import { formText } from '../parts/form-text.ts'
 import { findRepeatedKey } from '../parts/json-text.ts'
@@ -20,6 +20,8 @@ type Outcome = { readonly stream: string; readonly appended: Appended } | { read
 export function AppendPage({ route: { parameters } }: { readonly route: Route }): JSX.Element {
   const [outcome, setOutcome] = useState<Outcome>()
   const [isSending, setIsSending] = useState(false)
+  /** An append whose outcome is unknown. If the user sends the same form again, the event gets the same id. */
+  const inDoubt = useRef<{ readonly fields: string; readonly id: string } | undefined>(undefined)
   const given = (name: string): string => parameters.get(name) ?? ''
 
   const append = async (form: FormData): Promise<Outcome> => {
@@ -29,16 +31,21 @@ export function AppendPage({ route: { parameters } }: { readonly route: Route })
       return text === given(name).replace(/[\r\n]/g, '') ? given(name) : text
     }
     const stream = valueOf('stream')
+    const fields = JSON.stringify([...form])
     try {
       const event: NewEvent = {
+        ...(inDoubt.current?.fields === fields && { id: inDoubt.current.id }),
         type: valueOf('type'),
         data: parseField('Data', valueOf('data')),
         ...(valueOf('metadata').trim() !== '' && { metadata: parseField('Metadata', valueOf('metadata')) }),
         tags: parseList(valueOf('tags')),
         ...(valueOf('subject') !== '' && { subject: valueOf('subject') }),
       }
-      return { stream, appended: await client.append(stream, event, { expected: parseExpected(valueOf('expected')) }) }
+      const appended = await client.append(stream, event, { expected: parseExpected(valueOf('expected')) })
+      inDoubt.current = undefined
+      return { stream, appended }
     } catch (error) {
+      if (error instanceof UnavailableError && error.outcomeUnknown) inDoubt.current = { fields, id: error.eventIds[0]! }
       return { problem: messageOf(error) }
     }
   }

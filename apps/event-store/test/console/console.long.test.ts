@@ -242,6 +242,33 @@ test('the page of a stream shows no event of another stream', async () => {
   await page.close()
 })
 
+test('sending the append form again after an unknown outcome stores the event only once', async () => {
+  const page = await open('append?stream=doubt-1&type=Booked')
+  let dropsAnswers = false
+  await page.routeWebSocket(/connection/, (socket) => socket.connectToServer().onMessage((frame) => dropsAnswers || socket.send(frame)))
+  await page.clock.install()
+  await page.reload()
+  const send = async (data: string): Promise<void> => {
+    await page.getByLabel('Data (JSON)').fill(data)
+    await page.getByRole('button', { name: 'Append', exact: true }).click()
+  }
+  const outcome = (): Promise<string> => page.locator('form [role=status]').innerText()
+  await send('1')
+  await expect.poll(outcome).toContain('doubt-1 @ 0')
+
+  dropsAnswers = true
+  await send('2')
+  await expect.poll(() => client.streamInfo('doubt-1')).toMatchObject({ length: 2 })
+  await expect.poll(() => page.clock.runFor(5000).then(outcome), { timeout: 60_000 }).toContain('the outcome is unknown')
+  dropsAnswers = false
+  await send('2')
+  await expect.poll(outcome).toContain('doubt-1 @ 1')
+  // After a success, the same form appends a new event.
+  await send('2')
+  await expect.poll(outcome).toContain('doubt-1 @ 2')
+  await page.close()
+})
+
 test('the append form refuses a duplicate key, and keeps numbers exactly as typed', async () => {
   const page = await open('append?stream=ledger-1&type=Booked')
   const append = async (data: string, metadata: string): Promise<void> => {
