@@ -52,7 +52,7 @@ describe('usage errors', () => {
     [['append', '--source', '', '--timeout', '0.1'], /It must not be empty/],
     [['append', 's', 'T', '"caf\uFFFD"', '--timeout', '0.1'], /an argument is not UTF-8/],
     [['append', 's', 'T', '\uFFFD', '--content-type', 'image/png', '--timeout', '0.1'], /an argument is not UTF-8/],
-    [['append', 's', 'T', '--tag', 'caf\uFFFD', '--timeout', '0.1'], /an argument is not UTF-8/],
+    [['subjects', 'forget', 'm\uFFFDller', '--timeout', '0.1'], /an argument is not UTF-8/],
     [['completion', 'tcsh'], /bash, zsh, fish/],
     [['status', '--config', '/nowhere/node.json'], /\/nowhere\/node\.json cannot be read \(ENOENT\)/],
   ])('%j', async (given, message) => {

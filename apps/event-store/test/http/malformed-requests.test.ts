@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { expect, onTestFinished, test } from 'vitest'
-import { ask, serve, type Served } from './served.ts'
+import { appendedAt, ask, serve, type Served } from './served.ts'
 
 const deletion = 'DELETE /streams/s HTTP/1.1\r\nhost: localhost\r\n'
 const chunkedDeletion = `${deletion}connection: close\r\ntransfer-encoding: chunked\r\n\r\n`
@@ -47,6 +47,17 @@ test.each([
   expect(await text(socket)).toMatch(`HTTP/1.1 ${status} `)
   await roundTrip(served)
   expect(served.store.retention.asked).toHaveLength(status === 200 ? 1 : 0)
+})
+
+test('a deletion without a body is not overtaken by the append that follows it', async () => {
+  await using served = await serve()
+  const deletions = Promise.withResolvers<number>()
+  served.store.onAppend = async () => {
+    deletions.resolve(served.store.retention.asked.length)
+    return appendedAt(1, 0)
+  }
+  send(served, `${deletion}\r\n${append}`)
+  expect(await deletions.promise).toBe(1)
 })
 
 test('a chunked deletion whose empty body arrives with the headers is carried out', async () => {

@@ -12,8 +12,8 @@ import { isVisible, type Hidden } from '../machine/visibility.ts'
 /** The maximum number of slot rows that one step looks at. */
 const stepRows = 32
 /**
- * A step takes no more slots once it has this many events. The limit keeps steps short: each event may need a lookup of
- * its stream, and the node does nothing else while it processes the results.
+ * A step has at most this many events, unless a single slot has more. The limit keeps steps short: each event may need
+ * a lookup of its stream, and the node does nothing else while it processes the results.
  */
 const stepEvents = 4096
 /**

@@ -22,7 +22,6 @@ export interface AppendEventOptions extends ClusterOptions {
 export function appendEvent(stream: string, type: string, data: string | undefined, options: AppendEventOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
     const { contentType, metadata, tag, subject, id, expected } = options
-    refuseReplacedBytes([stream, type, data, contentType, metadata, subject, ...(tag ?? [])])
     const event = {
       type,
       ...(contentType === undefined ? { data: await jsonData(signal, data) } : { data: await byteData(signal, data), contentType }),
@@ -34,12 +33,6 @@ export function appendEvent(stream: string, type: string, data: string | undefin
     const { revision, position } = await client.append(stream, event, { ...(expected !== undefined && { expected }), signal })
     await output.line(options.json ? toJsonText({ stream, revision, position }) : `appended at revision ${revision}, position ${position}`)
   })
-}
-
-/** Node.js decodes arguments as UTF-8, and silently replaces invalid bytes with U+FFFD. */
-function refuseReplacedBytes(given: readonly (string | undefined)[]): void {
-  if (given.some((text) => text?.includes('\uFFFD')))
-    throw new UsageError('an argument is not UTF-8, or contains U+FFFD: pass such data on standard input, with - as the data')
 }
 
 /** The highest event size limit, in bytes, that a cluster can be configured with (docs/limits.md). */

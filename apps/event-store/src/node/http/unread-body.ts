@@ -21,11 +21,11 @@ export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean 
 }
 
 /**
- * Whether the body has at least one byte. Some proxies use chunked encoding even if there is no body, so this waits for
- * the first chunk or the end of the request. That chunk is discarded.
+ * Whether a request that announces a body really has one. Some proxies use chunked encoding even if there is no body,
+ * so this waits for the first chunk or the end of the request. That chunk is discarded.
  */
 export async function hasContent(request: IncomingMessage): Promise<boolean> {
-  if (request.headers['transfer-encoding'] === undefined) return hasBody(request)
+  if (request.headers['transfer-encoding'] === undefined) return true
   return new Promise((resolve) => {
     request.once('data', () => resolve(true))
     request.once('close', () => resolve(false))
