@@ -3,7 +3,7 @@
  * file. Never give a node the authority's key, because anybody who has that key can pretend to be any node.
  */
 import { createPrivateKey, hash, X509Certificate } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeId } from '@synod/codec'
 import { isMissing, makeFolder, writeWhole } from '@synod/durable-files'
@@ -88,7 +88,8 @@ export class CertificateFolder {
       throw new CertificateError(`${this.authority} expired on ${expiresAt.toISOString()}. To replace the authority, see docs/security.md`)
     const { issueCertificate } = await loadIssuer()
     const issued = await issueCertificate({ ...request, authority })
-    await writeWhole(path, issued.certificate + issued.key, { mode: 0o600, keepsReaders: true })
+    // If the file is a link, replace its target. The target would otherwise keep the old certificate.
+    await writeWhole(isMissing(path) ? path : realpathSync(path), issued.certificate + issued.key, { mode: 0o600, keepsReaders: true })
   }
 
   #readAuthority(): string {

@@ -165,9 +165,9 @@ test('a file that the disk cannot read counts as damaged', async () => {
   expect(await contentsOf(store)).toEqual({})
 })
 
-test.for([' copy', ' (1)', '.old'])(
-  'a copy of a key file, named with "%s.keys", is refused because it would preserve forgotten keys',
-  async (addition) => {
+test.for(['* copy.keys', '* (1).keys', '*.old.keys', 'Copy of *.keys', 'old_*.keys', '*0.keys', '*.keys.bak', '*.keys~'])(
+  'a copy of a key file that is named "%s" is refused because it would preserve forgotten keys',
+  async (pattern) => {
     const folder = await temporaryFolder()
     const create = () => new NodeKeys({ store: keyFolder(folder), forgotten: new Map(), scheduler: systemScheduler, onFailure() {} })
     const before = create()
@@ -175,12 +175,13 @@ test.for([' copy', ' (1)', '.old'])(
     const tree = await before.offer(['n1'])
     before.use(tree)
     await before.close()
-    await copyFile(join(folder, `${tree}-0.keys`), join(folder, `${tree}-0${addition}.keys`))
+    const copy = pattern.replace('*', `${tree}-0`)
+    await copyFile(join(folder, `${tree}-0.keys`), join(folder, copy))
     const after = create()
     onTestFinished(() => after.close())
     await expect(after.open(tree)).rejects.toMatchObject({
       code: 'unsafe_settings',
-      message: expect.stringContaining(`-0${addition}`) as string,
+      message: expect.stringContaining(`"${copy}"`) as string,
     })
     // The copy may be the only intact one.
     await expect(after.open(tree)).rejects.toThrow('move it out of the folder')

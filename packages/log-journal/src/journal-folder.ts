@@ -10,7 +10,7 @@ import { closeSync, constants, fsyncSync, openSync, readdirSync, renameSync, rmS
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readAt, readFully, syncFolder, temporaryEnding } from '@synod/durable-files'
+import { isMissing, readAt, readFully, syncFolder, temporaryEnding } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
 import { endBytes } from './journal-record.ts'
 import { hasRecords, type FoundSegment } from './recover-journal.ts'
@@ -148,7 +148,7 @@ export function hasJournalRecords(folder: string): boolean {
     return segmentsIn(folder).some(hasRecords)
   } catch (error) {
     const { code, path } = error as NodeJS.ErrnoException
-    if (code === 'ENOENT' && path === folder) return false
+    if (code === 'ENOENT' && path === folder && isMissing(folder)) return false
     throw journalError(error, folder)
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { Bytes } from '@synod/codec'
 import { hash } from 'node:crypto'
-import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { EpochChain, noopEntry, SnapshotError, type KeptSlot, type LogStore, type OrderedLog, type Piece, type Recovered } from '@synod/log'
@@ -631,6 +631,8 @@ it('an old backup is deleted if the disk cannot read its manifest, but not if an
 it.each([
   ['without a date', 'renamed.backup'],
   ['with an impossible date', `2027-13-01T00-00-00.000Z_n1_${'0'.repeat(64)}.backup`],
+  ['with a stray percent sign', `2027-01-01T00-00-00.000Z_n1 100%_${'0'.repeat(64)}.backup`],
+  ['with a shell command', `2027-01-01T00-00-00.000Z_n1$(id)_${'0'.repeat(64)}.backup`],
 ])('a backup name %s is reported as renamed, and can be skipped', async (_, name) => {
   const folder = await backupFolder()
   await takeBackup({ folder, node: 'n1', ask: asking(sourceOf(await sender(new Sequencer())), true) })
@@ -639,14 +641,12 @@ it.each([
   expect(await folder.backups({ skipsRenamed: true })).toMatchObject([{ node: 'n1' }])
 })
 
-it('a backup can still be read if someone has put a stray percent sign into the name of its node', async () => {
+it('backups that are dated in the future do not take the place of newer ones', async () => {
+  const ask = asking(sourceOf(await sender(new Sequencer())), true)
   const folder = await backupFolder()
-  await takeBackup({ folder, node: 'n1', ask: asking(sourceOf(await sender(new Sequencer())), true) })
-  const { file } = (await folder.backups())[0]!
-  await rename(join(folder.path, file), join(folder.path, file.replace('_n1_', '_n1 100%_')))
-  const [backup] = await folder.backups()
-  expect(backup).toMatchObject({ node: 'n1 100%' })
-  await expect(folder.manifest(backup!)).resolves.toBeDefined()
+  for (const year of ['2998', '2999', '2001', '2002']) await takeBackup({ folder, node: 'n1', ask, now: () => new Date(year) })
+  await folder.keepNewest(3, (await folder.backups())[1]!.file)
+  expect((await folder.backups()).map(({ takenAt }) => takenAt.getUTCFullYear())).toEqual([2001, 2002, 2999])
 })
 
 it('a backup keeps the snapshot alive while it looks for old pages on a slow disk', async () => {

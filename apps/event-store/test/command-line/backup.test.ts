@@ -129,7 +129,6 @@ test.for([
   { name: 'a.tar', compress: (bytes: Buffer) => bytes },
   { name: 'a.tar.gz', compress: gzipSync },
   { name: 'a.tar.zst', compress: zstdCompressSync },
-  { name: 'a.tar.br', compress: brotliCompressSync },
 ])('$name is refused if only its older backup can be read', async ({ name, compress }) => {
   const [older, newer] = [Buffer.from('older'), Buffer.from('newer')]
   const [first, second, both] = await Promise.all([archiveOf(older), archiveOf(newer), archiveOf(older, newer)])
@@ -137,8 +136,7 @@ test.for([
   const boundary = first.length - 1024
   for (const damaged of [Buffer.concat([first, second]), both.subarray(0, boundary), Buffer.from(both).fill(0, boundary, boundary + 512)])
     await expect(backupsIn(name, compress(damaged))).rejects.toMatchObject({ code: 'invalid_input' })
-  if (!name.endsWith('.br'))
-    await expect(backupsIn(name, Buffer.concat([compress(first), compress(second)]))).rejects.toMatchObject({ code: 'invalid_input' })
+  await expect(backupsIn(name, Buffer.concat([compress(first), compress(second)]))).rejects.toMatchObject({ code: 'invalid_input' })
 })
 
 test.for([
@@ -157,6 +155,12 @@ test('a single backup file is not mistaken for a damaged archive', async () => {
   const [file = ''] = (await backUp()).out.split(' ')
   expect((await runSynodHere(['verify', join(folder, file)], [])).err).toContain(`name its folder, ${folder}`)
   expect(await backupsIn('archive.backup', await archiveOf(Buffer.from('x')))).toBe(1)
+})
+
+test('Brotli is refused, because its decompressor would silently ignore a second archive in the file', async () => {
+  const archives = await Promise.all([archiveOf(Buffer.from('older')), archiveOf(Buffer.from('newer'))])
+  const bytes = Buffer.concat(archives.map((archive) => brotliCompressSync(archive)))
+  await expect(backupsIn('a.tar.br', bytes)).rejects.toThrow('Unrecognized archive format')
 })
 
 test('an archive is read however well it was compressed', async () => {

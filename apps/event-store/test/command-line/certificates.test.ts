@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
@@ -52,6 +52,24 @@ test('a new authority does not overwrite the key of an authority whose certifica
   expect(await createAuthority({ config, days: 10 })).toBe(1)
   expect(printed).toMatch(/authority-key.pem already exists/)
   expect(readKey()).toBe(key)
+})
+
+test('a new authority does not replace a link to a key whose disk is not mounted', async () => {
+  const config = writeConfig()
+  mkdirSync(join(folder, 'certificates'))
+  symlinkSync(join(folder, 'disk/key.pem'), join(folder, 'certificates/authority-key.pem'))
+  expect(await createAuthority({ config, days: 10 })).toBe(1)
+  expect(printed).toMatch(/authority-key.pem already exists/)
+})
+
+test('renewing a certificate that is a link renews the file that the link points to', async () => {
+  const config = writeConfig()
+  await createAuthority({ config, days: 10 })
+  const target = join(folder, 'n1.pem')
+  writeFileSync(target, 'expired')
+  symlinkSync(target, join(folder, 'certificates/node-n1.pem'))
+  expect(await issueToNodes(['n1'], { config, days: 10 })).toBe(0)
+  expect(readFileSync(target, 'utf8')).toContain('BEGIN CERTIFICATE')
 })
 
 test.each(['', 'x'.repeat(65)])('the client %j gets no certificate, because no access file can have that name', async (name) => {

@@ -1,4 +1,4 @@
-import { cpSync, mkdtempDisposableSync, readFileSync, renameSync } from 'node:fs'
+import { cpSync, mkdtempDisposableSync, readFileSync, renameSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { keyFolder } from '@synod/events'
@@ -51,6 +51,13 @@ test('a new store is refused beside the keys of another store, even if the journ
   await keyFolder(join(folder.path, 'journal/keys')).save('0', new Uint8Array(32))
   const refused = await runSynodHere(['init', '--config', await configIn(folder.path)], [])
   expect(refused).toMatchObject({ code: 1, err: expect.stringContaining('may contain keys for personal data') as string })
+})
+
+test('a new store is refused if the journal folder is a link to a disk that is not mounted', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
+  symlinkSync(join(folder.path, 'disk/journal'), join(folder.path, 'journal'))
+  const refused = await runSynodHere(['init', '--config', await configIn(folder.path)], [])
+  expect(refused).toMatchObject({ code: 1, err: expect.stringContaining(join(folder.path, 'journal')) as string })
 })
 
 test('init accepts the journal of a node that was started too early, because that journal has no records', async () => {

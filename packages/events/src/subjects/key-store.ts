@@ -61,7 +61,7 @@ export function keyFolder(folder: string): KeyStore {
           if (hash('sha256', content, 'buffer').equals(bytes.subarray(0, hashBytes)))
             contents.set(file.slice(0, -ending.length), contentOf(join(folder, file), content))
           else onDamaged?.(join(folder, file))
-        }
+        } else if (file.includes(ending)) throw strayKeyFile(file)
       }
       return contents
     },
@@ -77,6 +77,7 @@ export function keyFolder(folder: string): KeyStore {
     remove: (name) => destroy(pathOf(name)),
   }
   const fail = (cause: NodeJS.ErrnoException): never => {
+    if (cause instanceof StoreError) throw cause
     const isFull = cause.code === 'ENOSPC' || cause.code === 'EDQUOT'
     const advice = isFull ? 'free some space' : 'check the folder and its disk'
     const message = `the keys for personal data in ${folder} cannot be used: ${advice} (${cause.message})`
@@ -87,6 +88,17 @@ export function keyFolder(folder: string): KeyStore {
     save: (name, content) => files.save(name, content).catch(fail),
     remove: (name) => files.remove(name).catch(fail),
   }
+}
+
+/**
+ * The error for a copy of a key file, such as `…-0 copy.keys` or `…-0.keys.bak`. The copy would still contain a
+ * subject's key after the subject is forgotten.
+ */
+export function strayKeyFile(file: string): StoreError {
+  return new StoreError(
+    'unsafe_settings',
+    `the folder with the keys for personal data has the file "${file}", which this node did not create: move it out of the folder, and delete it once the node can read personal data, because it would keep the keys of forgotten subjects`,
+  )
 }
 
 /**

@@ -10,7 +10,7 @@ import { StoreError, type MachinePeers } from '@synod/log'
 import { atMost, JobQueue, pause, type Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
 import { KeyExchange } from './key-exchange.ts'
-import type { KeyStore, SavedKeys } from './key-store.ts'
+import { strayKeyFile, type KeyStore, type SavedKeys } from './key-store.ts'
 import { KeyTree, leafOf } from './key-tree.ts'
 import { decodeKeyPage, encodeKeyPage, pageOf, treeIdBytes, treeOf, type TreePage } from './tree-pages.ts'
 
@@ -90,14 +90,8 @@ export class NodeKeys {
   async open(used: string | undefined): Promise<void> {
     const parts = new Map<string, [number, SavedKeys][]>()
     for (const [name, nodes] of (await this.#options.store?.load((path) => (this.#damagedFile = path))) ?? []) {
-      const [, tree, part] = /^([^-]+)-(\d+)$/.exec(name) ?? []
-      // Refuse unknown files, such as a copy that a file manager has named `…-0 copy.keys`. Such a copy would still
-      // contain a subject's key after the subject is forgotten.
-      if (tree === undefined)
-        throw new StoreError(
-          'unsafe_settings',
-          `the folder with the keys for personal data has the file "${name}.keys", which this node did not create: move it out of the folder, and delete it once the node can read personal data, because it would keep the keys of forgotten subjects`,
-        )
+      const [, tree, part] = /^([0-9a-f]{32})-(0|[1-9]\d*)$/.exec(name) ?? []
+      if (tree === undefined) throw strayKeyFile(`${name}.keys`)
       parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), this.#stopIfDamaged(nodes)]])
     }
     for (const [id, own] of parts) {

@@ -7,7 +7,6 @@
  */
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { unescape } from 'node:querystring'
 import { setImmediate } from 'node:timers/promises'
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { makeFolder, syncFolder, writeWhole } from '@synod/durable-files'
@@ -28,7 +27,8 @@ export interface Backup {
 const pagesPerTurn = 4096
 const extension = '.backup'
 const pageForm = /^[0-9a-f]{64}/
-const fileForm = /^([\d-]+)T(\d\d)-(\d\d)-([\d.]+Z)_(.+)_([0-9a-f]{64})\.backup$/
+/** The form is strict, because `synod restore` prints a backup's name in commands for the operator to run. */
+const fileForm = /^([\d-]+)T(\d\d)-(\d\d)-([\d.]+Z)_([a-z0-9-]+)_([0-9a-f]{64})\.backup$/
 
 /** Where a backup is stored: in a folder, or in anything else that can hold its files. */
 export type BackupTarget = Pick<BackupFolder, 'hasPage' | 'addPage' | 'add'> & Partial<Pick<BackupFolder, 'isDamaged'>>
@@ -123,11 +123,13 @@ export class BackupFolder {
   /**
    * Deletes all but the newest `count` backups of the cluster that the file `justTaken` is from. Also deletes the pages
    * that are no longer needed. Returns how many backups and pages were deleted. `justTaken` always counts as the
-   * newest, because the dates of the others may come from a wrong clock. An older backup is also kept if it is ahead of
-   * all newer ones. That happens if the newer ones were taken from a lagging node.
+   * newest. Backups with a later date count as the oldest, because their dates come from a wrong clock. An older backup
+   * is also kept if it is ahead of all newer ones. That happens if the newer ones were taken from a lagging node.
    */
   async keepNewest(count: number, justTaken: string): Promise<{ readonly backups: number; readonly pages: number }> {
-    const all = (await this.backups()).toSorted((one, other) => Number(one.file === justTaken) - Number(other.file === justTaken))
+    const byDate = await this.backups()
+    const end = byDate.findIndex(({ file }) => file === justTaken) + 1
+    const all = [...byDate.slice(end), ...byDate.slice(0, end)]
     const old: Backup[] = []
     const needed = new Set<string>()
     let furthest: Manifest | undefined
@@ -197,7 +199,8 @@ export function pagePath({ sha256 }: PageDigest): string {
 
 export function backupOf(manifest: Bytes, node: string, takenAt: Date): Backup {
   const time = takenAt.toISOString().replaceAll(':', '-')
-  return parseFile(`${time}_${encodeURIComponent(node)}_${nameOf(manifest)}${extension}`)!
+  const name = nameOf(manifest)
+  return { file: `${time}_${encodeURIComponent(node)}_${name}${extension}`, takenAt, node, name }
 }
 
 /** Reads a file. A folder in its place counts as an empty file, which then fails the check of its hash. */
@@ -213,8 +216,7 @@ function pagesOf({ logPages, machinePages }: Manifest): readonly PageDigest[] {
 function parseFile(file: string): Backup | undefined {
   const [, day, hour, minute, seconds, node = '', name = ''] = fileForm.exec(file) ?? []
   const takenAt = new Date(`${day}T${hour}:${minute}:${seconds}`)
-  // Unlike `decodeURIComponent`, `unescape` does not throw if someone has put a stray `%` into the node's name.
-  return Number.isNaN(takenAt.getTime()) ? undefined : { file, takenAt, node: unescape(node), name }
+  return Number.isNaN(takenAt.getTime()) ? undefined : { file, takenAt, node, name }
 }
 
 /** Whether an error says that a file of a backup has the wrong contents, is missing, or cannot be read from disk. */

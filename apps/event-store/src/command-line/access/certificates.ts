@@ -2,7 +2,7 @@
  * The commands that create and renew the certificates with which nodes and clients prove who they are. The commands
  * need no running node.
  */
-import { existsSync } from 'node:fs'
+import { isMissing } from '@synod/durable-files'
 import type { CertificateFolder } from '@synod/certificates'
 import { readClusterConfig } from '../../config/read-node-config.ts'
 import { certificateFolder } from '../../config/open-certificates.ts'
@@ -23,7 +23,7 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
     const certificates = certificateFolder(config, configFile)
     // Never overwrite the authority's key. The check is here and not in `CertificateFolder`, because `synod start` does
     // have to overwrite the key if an earlier run crashed before it wrote the certificate.
-    if (!certificates.hasAuthority && existsSync(certificates.authorityKey))
+    if (!certificates.hasAuthority && !isMissing(certificates.authorityKey))
       throw new InputError(
         `${certificates.authorityKey} already exists: copy ${certificates.authority} back from a node, or move the key away to create a new authority`,
       )

@@ -106,8 +106,8 @@ async function unpack(path: string, cwd: string): Promise<void> {
   const sizes = new Map<string, number>()
   await extract({
     input: openInput(path).chunks,
-    // `file` is passed only because tar recognises Brotli compression by the file name.
-    file: path,
+    // `file` is left out, so that tar does not recognise Brotli by the file name. Brotli's decompressor ignores
+    // anything after the first archive, so `checkEnd` would not see it.
     codecs: [...zlibCodecs(), uncompressed].map(withEndChecked),
     // By default, tar refuses a compression ratio above 1000 to 1. Large, similar events can reach that.
     maxDecompressionRatio: Infinity,
