@@ -1,6 +1,6 @@
 /** Checks the arguments of reads, and fetches the events page by page. */
 import { consistencies, directions } from '@synod/event-record'
-import { toChoice, toCount, toFilter, toLimit, toOptions, toPlace, toQuery, toStream } from './arguments.ts'
+import { toChoice, toCount, toFilter, toLimit, toOptions, toPlace } from './arguments.ts'
 import type { QueryOptions, QueryResult, ReadAllOptions } from './client.ts'
 import type { EventSink } from './decision.ts'
 import type { Dispatcher } from './dispatcher.ts'
@@ -45,7 +45,7 @@ export class ClientReads {
    * events were searched.
    */
   async read(source: string | EventQuery, { take, onLeftOut }: EventSink, signal: AbortSignal | undefined): Promise<bigint | undefined> {
-    const range = typeof source === 'string' ? toRange(toStream(source), {}) : toRange(undefined, { filter: toQuery(source) })
+    const range = typeof source === 'string' ? toRange(source, {}) : toRange(undefined, { filter: source })
     const reading = this.#begin({ ...range, signal, onLeftOut })
     await takeAll(reading, take)
     return reading.reached

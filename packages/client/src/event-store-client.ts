@@ -1,6 +1,6 @@
 /** The client behind `connect`. All its requests reach the cluster through one dispatcher (dispatcher.ts). */
 import { abortable } from './abortable.ts'
-import { toFilter, toOptions, toStart, toStream } from './arguments.ts'
+import { toFilter, toOptions, toQuery, toStart, toStream } from './arguments.ts'
 import type {
   AppendOptions,
   AppendRequest,
@@ -58,7 +58,9 @@ export class EventStoreClient extends StreamCalls implements Client {
   ): Promise<Decided<S>> {
     const { signal } = toOptions(options, 'id', 'attemptsMax')
     const store = { timeoutMs: this.#dispatcher.settings.appendTimeout, appends: this.#appends, reads: this.#reads, streams: this }
-    return withCorrelation(() => abortable(runDecision(store, source, decider, options), signal))
+    // `toQuery` makes a copy. The caller may reuse its query while this decision still needs it for the condition.
+    const checked = typeof source === 'string' ? toStream(source) : toQuery(source)
+    return withCorrelation(() => abortable(runDecision(store, checked, decider, options), signal))
   }
 
   readStream(stream: string, options: ReadOptions = {}): AsyncIterable<RecordedEvent> {

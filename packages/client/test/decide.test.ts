@@ -187,6 +187,16 @@ describe('decisions on a stream', { concurrent: true }, () => {
 describe('decisions on a query', { concurrent: true }, () => {
   const name = { initialState: () => false, evolve: () => true }
 
+  it('keep their condition if the caller reuses the query for another decision', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const tags = ['name:ada']
+    const decide = () => ({ stream: 'user-1', events: { type: 'UserRegistered', data: {}, tags: ['name:ada'] } })
+    const deciding = world.client(nodes).decide({ items: [{ tags }] }, { ...name, decide })
+    tags[0] = 'name:bob'
+    expect(await deciding).toMatchObject({ state: true })
+    expect(nodes[0].messages('append')).toMatchObject([{ condition: { failIfEventsMatch: { items: [{ tags: ['name:ada'] }] } } }])
+  })
+
   it('use the query as their condition, starting after the position that was considered', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes)

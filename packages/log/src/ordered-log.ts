@@ -100,7 +100,8 @@ export interface LogSpace {
 export interface OrderedLog<O> {
   /**
    * Executes the command at most once. Never rejects: if the signal aborts, the outcome is `unknown` or `never`. Throws
-   * a RangeError if the command's principal is invalid.
+   * a RangeError if the command's principal is invalid. The command is not copied, so the caller must not change it,
+   * its body or its blobs until the promise resolves.
    */
   propose(command: Envelope, options?: { readonly signal?: AbortSignal }): Promise<Outcome<O>>
   /**

@@ -10,7 +10,7 @@ import {
   type RecordedEvent,
   type SubscriptionMessage,
 } from '@synod/client'
-import { abortable, messageOf, projectionKeys, toStrictObject } from '@synod/client/internal'
+import { abortable, messageOf, projectionKeys, toFilter, toStrictObject } from '@synod/client/internal'
 import { BackgroundWork } from './background-work.ts'
 import { LagMetric } from './lag-metric.ts'
 import { MessageQueue } from './message-queue.ts'
@@ -48,8 +48,10 @@ export function project<In extends EventType, Out extends EventType, Db, const F
   for (const [option, value] of Object.entries({ version, leaseMs })) {
     if (!Number.isInteger(value) || value < 1 || value > 2 ** 31 - 1) throw new InvalidArgumentError(`${option} must be a positive integer`)
   }
+  // `toFilter` makes a copy, because the caller may reuse the filter for another projection.
+  const settings = { ...options, filter: toFilter(options.filter), version, leaseMs }
   // The cast is safe, because the client only delivers events that pass the filter.
-  return new RunningProjection({ ...(options as unknown as ProjectionOptions<In, Out, Db>), version, leaseMs })
+  return new RunningProjection(settings as unknown as Settings<In, Out, Db>)
 }
 
 /** The options, with the defaults filled in. */

@@ -1,5 +1,5 @@
 import type { Client, EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
-import { backOff, messageOf, reactorKeys, toStrictObject } from '@synod/client/internal'
+import { backOff, messageOf, reactorKeys, toFilter, toStrictObject } from '@synod/client/internal'
 import { BackgroundWork, toReporter } from './background-work.ts'
 import { FollowUps, isBookkeeping } from './follow-ups.ts'
 import { idempotencyKey } from './idempotency-key.ts'
@@ -16,8 +16,10 @@ export function react<In extends EventType, Out extends EventType, const F exten
   options: ReactorOptions<In, Out, F>,
 ): Reactor {
   toStrictObject(options, 'options', reactorKeys)
+  // Copy the options, because the caller may reuse them for another reactor.
+  const copy = { ...options, filter: toFilter(options.filter), partitionBy: structuredClone(options.partitionBy) }
   // The cast is safe, because the client only delivers events that pass the filter.
-  return new RunningReactor(options as unknown as ReactorOptions<In, Out>)
+  return new RunningReactor(copy as unknown as ReactorOptions<In, Out>)
 }
 
 class RunningReactor<In extends EventType, Out extends EventType> implements Reactor {

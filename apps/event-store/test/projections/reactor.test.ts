@@ -3,10 +3,11 @@ import { randomUUID } from 'node:crypto'
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
-import { followUpEvents, react, type ReactorOptions } from '@synod/projections'
+import { followUpEvents, project, react, sqliteStore, type ReactorOptions } from '@synod/projections'
 import { z } from 'zod'
 import { hashOfToken } from '../../src/node/access/token.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
@@ -158,6 +159,22 @@ test('a reactor does not handle the events that keep track of follow-ups', async
   await expect.poll(() => types).toContain('PaymentOverdue')
   await expect.poll(() => reactor.progress()).toEqual({ lag: 0, parked: 0 })
   expect(types).toEqual(['OrderPlaced', 'PaymentOverdue'])
+})
+
+test('reactors and projections keep their options if the caller reuses them for another definition', async () => {
+  const handled: string[] = []
+  const { name } = orders(() => undefined)
+  const categories = [name]
+  const options = { client, name, filter: { categories }, handle: () => void handled.push('reactor') }
+  await using reactor = react(options)
+  const store = sqliteStore(new DatabaseSync(':memory:'))
+  await using projection = project({ ...options, store, handle: () => void handled.push('projection') })
+  categories[0] = options.name = 'other'
+  reactor.start()
+  projection.start()
+  await client.append(`${name}-1`, placed(1))
+  await expect.poll(() => handled.toSorted()).toEqual(['projection', 'reactor'])
+  expect(await client.groups.get(name)).toBeDefined()
 })
 
 test('a client with schemas can schedule follow-ups', async () => {
