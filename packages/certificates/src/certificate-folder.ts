@@ -3,7 +3,7 @@
  * file. Never give a node the authority's key, because anybody who has that key can pretend to be any node.
  */
 import { createPrivateKey, hash, X509Certificate } from 'node:crypto'
-import { readFileSync, realpathSync } from 'node:fs'
+import { lstatSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeId } from '@synod/codec'
 import { isMissing, makeFolder, writeWhole } from '@synod/durable-files'
@@ -86,10 +86,12 @@ export class CertificateFolder {
     const expiresAt = new Date(certificate.validTo)
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${this.authority} expired on ${expiresAt.toISOString()}. To replace the authority, see docs/security.md`)
+    // Replacing a link would leave the old certificate in its target. Following it could make root overwrite any file.
+    if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true)
+      throw new CertificateError(`${path} is a link: remove it, run this command again, and copy the new file to where the link pointed`)
     const { issueCertificate } = await loadIssuer()
     const issued = await issueCertificate({ ...request, authority })
-    // If the file is a link, replace its target. The target would otherwise keep the old certificate.
-    await writeWhole(isMissing(path) ? path : realpathSync(path), issued.certificate + issued.key, { mode: 0o600, keepsReaders: true })
+    await writeWhole(path, issued.certificate + issued.key, { mode: 0o600, keepsReaders: true })
   }
 
   #readAuthority(): string {

@@ -1,4 +1,4 @@
-import { fnv1a, type Bytes } from '@synod/codec'
+import type { Bytes } from '@synod/codec'
 import { drawUuid, formatUuid, parseUuid } from '@synod/event-record'
 import { wrongArgument } from './arguments.ts'
 import { InvalidArgumentError } from './client-error.ts'
@@ -21,8 +21,7 @@ export class DecisionIds {
     const bytes = typeof id === 'string' ? parseUuid(id) : undefined
     if (bytes === undefined) throw wrongArgument('the id of a decision', 'a UUID', id)
     const length = bytes.length - randomBytes
-    // Hash the last bytes before mixing them in. Otherwise, a counter that appears at both ends would cancel itself out.
-    for (let at = 0; at < randomBytes; at++) bytes[at]! ^= fnv1a(bytes, length + at, 16)
+    for (let at = 0; at < randomBytes; at++) bytes[at]! ^= bytes[length + at]!
     // Version 8 is for UUIDs whose content is defined by the application.
     bytes[6] = (bytes[6]! & 0x0f) | 0x80
     bytes[8] = (bytes[8]! & 0x3f) | 0x80

@@ -641,12 +641,18 @@ it.each([
   expect(await folder.backups({ skipsRenamed: true })).toMatchObject([{ node: 'n1' }])
 })
 
-it('backups that are dated in the future do not take the place of newer ones', async () => {
+it.each([
+  ['far in the future count as the oldest', ['2998-01-01', '2999-01-01', '2001-01-01'], ['2001-01-01', '2999-01-01']],
+  ['a little later than the new one do not', ['2000-01-01', '2001-01-01', '2002-01-01T00:05Z'], ['2001-01-01', '2002-01-01T00:05Z']],
+])('backups that are dated %s', async (_, dates, kept) => {
   const ask = asking(sourceOf(await sender(new Sequencer())), true)
   const folder = await backupFolder()
-  for (const year of ['2998', '2999', '2001', '2002']) await takeBackup({ folder, node: 'n1', ask, now: () => new Date(year) })
-  await folder.keepNewest(3, (await folder.backups())[1]!.file)
-  expect((await folder.backups()).map(({ takenAt }) => takenAt.getUTCFullYear())).toEqual([2001, 2002, 2999])
+  const take = (date: string) => takeBackup({ folder, node: 'n1', ask, now: () => new Date(date) })
+  for (const date of dates) await take(date)
+  const { file } = (await take('2002-01-01')).backup
+  await folder.keepNewest(3, file)
+  const others = (await folder.backups()).filter((backup) => backup.file !== file)
+  expect(others.map(({ takenAt }) => takenAt)).toEqual(kept.map((date) => new Date(date)))
 })
 
 it('a backup keeps the snapshot alive while it looks for old pages on a slow disk', async () => {

@@ -74,7 +74,9 @@ async function parseAndRun(): Promise<void> {
     isJson = command.getOptionValue('json') === true
     // Node.js decodes arguments as UTF-8, and silently replaces invalid bytes with U+FFFD.
     if (process.argv.slice(2).some((argument) => argument.includes('\uFFFD')))
-      throw new UsageError('an argument is not UTF-8, or contains U+FFFD: convert it to UTF-8. To append other bytes, use standard input')
+      throw new UsageError(
+        'an argument is not UTF-8, or contains U+FFFD: convert it to UTF-8. Pass binary data on standard input. If a name really contains U+FFFD, use the HTTP API',
+      )
   })
   try {
     await program.parseAsync()

@@ -62,14 +62,15 @@ test('a new authority does not replace a link to a key whose disk is not mounted
   expect(printed).toMatch(/authority-key.pem already exists/)
 })
 
-test('renewing a certificate that is a link renews the file that the link points to', async () => {
+test('a certificate that is a link is not renewed, and neither the link nor its target changes', async () => {
   const config = writeConfig()
   await createAuthority({ config, days: 10 })
   const target = join(folder, 'n1.pem')
   writeFileSync(target, 'expired')
   symlinkSync(target, join(folder, 'certificates/node-n1.pem'))
-  expect(await issueToNodes(['n1'], { config, days: 10 })).toBe(0)
-  expect(readFileSync(target, 'utf8')).toContain('BEGIN CERTIFICATE')
+  expect(await issueToNodes(['n1'], { config, days: 10 })).toBe(1)
+  expect(printed).toContain('node-n1.pem is a link')
+  expect(readFileSync(join(folder, 'certificates/node-n1.pem'), 'utf8')).toBe('expired')
 })
 
 test.each(['', 'x'.repeat(65)])('the client %j gets no certificate, because no access file can have that name', async (name) => {

@@ -283,24 +283,6 @@ test('data that was forgotten before the next backup stays forgotten, and its su
   expect(texts((await restore({ position: 4 })).events)).toEqual(['forgotten', 'forgotten', 'customer-9', 'customer-7'])
 })
 
-test('if the first backup with the position has no keys, they come from the next backup that has them', async () => {
-  const from = memory()
-  {
-    await using node = await openSoloNode(from)
-    const record = encodeRecord({ type: 'Registered', data: '"ada"', subject: 'customer-7' }, new Uint8Array(16), 0)
-    await node.events.append({ writes: [{ stream: 's', records: [record] }] })
-    await node.machine.flush()
-  }
-  // The node loses its keys, and the operator puts them back after the first backup.
-  for (const keys of [new Map<string, Uint8Array>(), from.keys]) {
-    await using node = await openSoloNode({ ...from, keys })
-    await node.log.read()
-    await backUp(node)
-  }
-  const { events } = await restore({ position: 1 })
-  expect(events.map((event) => Buffer.from(decodeRecord(event.record).data).toString())).toEqual(['"ada"'])
-})
-
 test('a backup is not restored under the identity of its original log, because old checkpoints would then be accepted', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)

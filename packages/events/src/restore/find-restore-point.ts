@@ -125,7 +125,7 @@ class History {
         end,
       )
       const { state } = await this.#machinePages(point.manifest)
-      const keys = await this.#keysFrom(later)
+      const { keys } = await this.#machinePages(later.manifest)
       return { ...point, manifest: { ...point.manifest, machinePages: [...state, ...keys] } }
     } catch (error) {
       if (!(error instanceof ReclaimedError)) throw error
@@ -239,20 +239,6 @@ class History {
   async *#rows({ manifest }: KnownBackup): AsyncIterable<SlotRow> {
     const { folder, readSide } = this.#options
     for (const digest of (await this.#machinePages(manifest)).state) yield* readSide.slotsIn(await folder.page(digest))
-  }
-
-  /**
-   * Returns the key pages of this backup. A backup has none if all nodes had lost their keys at the time. The operator
-   * may have put the keys back since, so look in the following backups too.
-   */
-  async #keysFrom(first: KnownBackup): Promise<Manifest['machinePages']> {
-    let { keys } = await this.#machinePages(first.manifest)
-    for (const { manifest } of this.#backups.slice(this.#backups.indexOf(first) + 1)) {
-      if (keys.length > 0) break
-      // Ignore errors here, so that a damaged backup does not stop the restore of a cluster that has no keys at all.
-      keys = (await this.#machinePages(manifest).catch(() => undefined))?.keys ?? []
-    }
-    return keys
   }
 
   /** Splits the machine's pages into those with its state and those with encryption keys. The key pages come last. */

@@ -25,6 +25,8 @@ export interface Backup {
 }
 
 const pagesPerTurn = 4096
+/** If a backup is dated more than this after the one that was just taken, its date came from a wrong clock. */
+const clockStepMsMax = 24 * 60 * 60 * 1000
 const extension = '.backup'
 const pageForm = /^[0-9a-f]{64}/
 /** The form is strict, because `synod restore` prints a backup's name in commands for the operator to run. */
@@ -123,13 +125,13 @@ export class BackupFolder {
   /**
    * Deletes all but the newest `count` backups of the cluster that the file `justTaken` is from. Also deletes the pages
    * that are no longer needed. Returns how many backups and pages were deleted. `justTaken` always counts as the
-   * newest. Backups with a later date count as the oldest, because their dates come from a wrong clock. An older backup
-   * is also kept if it is ahead of all newer ones. That happens if the newer ones were taken from a lagging node.
+   * newest. Backups that are dated more than a day after it count as the oldest. An older backup is also kept if it is
+   * ahead of all newer ones. That happens if the newer ones were taken from a lagging node.
    */
   async keepNewest(count: number, justTaken: string): Promise<{ readonly backups: number; readonly pages: number }> {
-    const byDate = await this.backups()
-    const end = byDate.findIndex(({ file }) => file === justTaken) + 1
-    const all = [...byDate.slice(end), ...byDate.slice(0, end)]
+    const future = (parseFile(justTaken)?.takenAt.getTime() ?? Infinity) + clockStepMsMax
+    const rank = ({ file, takenAt }: Backup): number => (file === justTaken ? 1 : takenAt.getTime() > future ? -1 : 0)
+    const all = (await this.backups()).toSorted((one, other) => rank(one) - rank(other))
     const old: Backup[] = []
     const needed = new Set<string>()
     let furthest: Manifest | undefined
