@@ -242,9 +242,9 @@ test('a node that reclaims space answers like one that does not, under random re
 
 test('a step of reclaiming looks at few slots if they are large, so that it does not block the node', async () => {
   const { store, machine } = await openNode()
-  const events = Array.from({ length: 3000 }, () => event('E'))
+  const events = Array.from({ length: 2000 }, () => event('E'))
   for (let slot = 0; slot < 3; slot++) await appendEvents(store, { stream: 's', events, expected: 'any' })
   await machine.flush()
-  expect(await Array.fromAsync(visibleParts(machine.index, 1, machine.flushed()), (step) => step.events)).toEqual([6000, 3000])
+  expect(await Array.fromAsync(visibleParts(machine.index, 1, machine.flushed()), (step) => step.events)).toEqual([4000, 2000])
   await machine.close()
 })

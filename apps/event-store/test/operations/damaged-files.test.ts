@@ -157,7 +157,7 @@ test.for(['', '\0'.repeat(12), '123456'])('a lock with the content %j counts as 
 
 test('a checkpoint is saved in the target of a symbolic link, even if that target is missing', async () => {
   symlinkSync('volume', join(folder, 'link'))
-  for (const checkpoint of ['first', 'second']) {
+  for (const checkpoint of ['17@5ca1', '18@5ca1']) {
     await (await CheckpointFile.open(join(folder, 'link'), undefined, undefined)).save(checkpoint)
     expect(readFileSync(join(folder, 'volume'), 'utf8')).toContain(checkpoint)
   }

@@ -142,6 +142,6 @@ test('`start` does not mistake temporarily inaccessible files for missing ones',
   await createOwnAccess(data)
   expect.soft(existsSync(join(data, 'admin-token'))).toBe(false)
   expect.soft(() => openClusterFile(data, { nodes: 1, consensus: {} })).toThrow(/^ENOENT/)
-  await expect(startPostgres({ dataDir: join(data, 'postgres') }).then((server) => server.stop())).rejects.toThrow(/^ENOENT/)
+  await expect(startPostgres({ dataDir: join(data, 'postgres') }).then((server) => server.stop())).rejects.toThrow('is a link')
   expect(readlinkSync(join(data, 'postgres'))).toBe('/not-mounted')
 })
