@@ -177,7 +177,7 @@ export interface LogStore {
   close(): Promise<void>
 }
 
-/** What a running log and its loglets may do with the store. Opening, restoring and repairing it are left out. */
+/** A running log and its loglets use only these methods. They cannot open, restore or repair the store. */
 export type OpenedStore = Pick<LogStore, 'write' | 'read' | 'slices' | 'pieces' | 'reclaim' | 'meta' | 'readKept' | 'close'>
 
 export interface LogStoreOptions {

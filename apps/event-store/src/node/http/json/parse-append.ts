@@ -10,7 +10,7 @@ import { hintOf } from '../../../config/nearest-name.ts'
 import { eventFields, proposedEventShape, type ProposedEvent } from './event-shapes.ts'
 import { bytesOf } from './payload-fields.ts'
 import { invalidArgument, tooLarge, type HttpError } from '../http-error.ts'
-import { parseBody, payloadKeys, refuseRepeatedKeys, refuseShape, textsOf } from './json-body.ts'
+import { parseBody, refuseRepeatedKeys, refuseShape, textsOf } from './json-body.ts'
 import { membersOfObject, membersOfObjects, type JsonMember } from './json-members.ts'
 import { expectedShape, itemsShape, listOf, parseShape, positionShape, revisionShape, textShape } from './json-shapes.ts'
 
@@ -82,7 +82,7 @@ export function parseAppend(body: Bytes, jsonDepthMax: number): AppendRequest {
   if (count > eventsMax) throw tooLarge(tooMany(count))
   const members = membersOfObject(body)
   // The keys of the writes are checked below, so that the events are not scanned an extra time.
-  refuseRepeatedKeys(members, ['writes', ...payloadKeys])
+  refuseRepeatedKeys(members, ['writes'])
   const writeMembers = membersOfObjects(textsOf(members).get('writes') ?? body)
   return {
     writes: writes.map(({ events, ...head }, write) => {
