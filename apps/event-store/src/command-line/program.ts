@@ -1,4 +1,4 @@
-/** Defines all commands. The code of a command is loaded only when it is used. */
+/** Puts the commands together into the program `synod`. The code of a command is loaded only when it is used. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Argument, Command, CommanderError, Option } from 'commander'
 import { exitCodes } from '../exit-codes.ts'
@@ -6,42 +6,18 @@ import type { InitOptions } from './cluster/init.ts'
 import { addBackups } from './backup/backup-commands.ts'
 import type { RunNodeOptions } from '../node/run-node.ts'
 import type { StartCommandOptions } from '../supervisor/start.ts'
-import type { AppendEventOptions } from './append/append-event.ts'
-import type { AppendLinesOptions } from './append/append-lines.ts'
+import { addAppend, addAppendWrites } from './append/append-commands.ts'
 import { addAccess } from './access/access-commands.ts'
 import type { AuditOptions } from './cluster/audit.ts'
 import { addCertificates } from './access/certificate-commands.ts'
 import { addChanges, addLimits } from './cluster/change-commands.ts'
 import { UsageError } from './command-errors.ts'
-import {
-  clusterOptions,
-  configOption,
-  countMax,
-  examples,
-  isOrAre,
-  timeoutOption,
-  tokenFile,
-  exitAfter,
-  setExitCode,
-} from './command-parts.ts'
+import { clusterOptions, configOption, countMax, examples, timeoutOption, tokenFile, exitAfter, setExitCode } from './command-parts.ts'
 import type { CompareOptions } from './cluster/compare.ts'
 import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
-import { filterOptions } from './read/filter-options.ts'
 import { addGroups } from './groups/group-commands.ts'
-import {
-  collected,
-  expectedOption,
-  integer,
-  localPath,
-  lockPath,
-  nodeUrl,
-  notEmpty,
-  place,
-  refuseSecondValues,
-  seconds,
-  wordOption,
-} from './option-values.ts'
-import type { ReadCommandOptions } from './read/read.ts'
+import { integer, localPath, lockPath, nodeUrl, notEmpty, refuseSecondValues, seconds, wordOption } from './option-values.ts'
+import { addRead, addSubscribe } from './read/read-commands.ts'
 import type { ClusterOptions } from './run-command.ts'
 import type { StatusCommandOptions } from './cluster/status.ts'
 import { addStreams } from './streams/stream-commands.ts'
@@ -49,7 +25,6 @@ import { addSubjects } from './streams/subject-commands.ts'
 import { hideCredentials } from './terminal/hide-credentials.ts'
 import { completePartialWrites } from './terminal/output.ts'
 import { version } from '../version.ts'
-import type { SubscribeCommandOptions } from './read/subscribe.ts'
 
 /** Runs the command line and sets the exit code. */
 export async function runProgram(): Promise<void> {
@@ -126,152 +101,6 @@ export function createProgram(): Command {
   addBackups(program)
   addCompletion(program)
   return refuseSecondValues(program)
-}
-
-function addAppend(program: Command): void {
-  clusterOptions(program.command('append'))
-    .description('Appends one event or, without arguments, JSON lines from standard input or a file')
-    .argument('[stream]', 'name of the stream')
-    .argument('[type]', 'type of the event')
-    .argument('[data]', 'JSON text, or - to read it from standard input (default: null)')
-    .option('--content-type <type>', 'the data is not JSON but bytes of this media type, such as image/png')
-    .option('--metadata <json>', 'metadata of the event, as JSON text')
-    .option('--tag <tag>', 'tag of the event; may be given several times', collected)
-    .option('--subject <subject>', 'person the data is about, such as customer-7; the data is stored encrypted (see synod subjects)')
-    .option('--id <uuid>', 'id of the event; repeating the append with the same id has no further effect')
-    .addOption(expectedOption())
-    .option(
-      '--from-file <file>',
-      'read JSON lines {stream, type, data, metadata?, tags?, subject?, id?, expected?}; - is standard input',
-      localPath,
-    )
-    .option(
-      '--source <name>',
-      "for lines: name from which event ids are derived (default: the file's absolute path; random for standard input or a pipe)",
-      notEmpty,
-    )
-    .option('--skip <count>', 'for lines: skip this many at the beginning', integer(0, countMax))
-    .option('--in-flight <count>', 'for lines: appends in flight at a time, at most one per stream (default: 256)', integer(1, 1024))
-    .option('--keep-going', 'for lines: report bad lines and continue with the others')
-    .addHelpText(
-      'after',
-      examples(
-        `synod append course-1 CourseOpened '{"seats": 2}' --expected noStream`,
-        `synod append course-1 StudentEnrolled '{"student": "ada"}' --tag student-ada --expected 0`,
-        'synod append --from-file events.jsonl',
-        'synod read course-1 --json | synod append --nodes http://10.0.0.1:2113',
-      ),
-    )
-    .action(exitAfter(append))
-}
-
-function addAppendWrites(program: Command): void {
-  clusterOptions(program.command('append-writes'))
-    .description('Appends to several streams, all or nothing, with checks and a condition, from a JSON document')
-    .argument(
-      '[file]',
-      'document {writes: [{stream, expected?, events}], checks?, condition?, visible?}, as for POST /append; - is standard input',
-      localPath,
-      '-',
-    )
-    .addHelpText(
-      'after',
-      examples(
-        'synod append-writes transfer.json',
-        `echo '{"writes": [{"stream": "user-1", "events": [{"type": "Registered", "data": {}, "tags": ["name:ada"]}]}],` +
-          ` "condition": {"failIfEventsMatch": {"items": [{"tags": ["name:ada"]}]}}}' | synod append-writes`,
-      ),
-    )
-    .action(
-      exitAfter(async (file: string, options: ClusterOptions) => {
-        if (file === '-' && process.stdin.isTTY) throw new UsageError('nothing to append: name a file, or pipe in a document')
-        const { appendWrites } = await import('./append/append-writes.ts')
-        return appendWrites(file, options)
-      }),
-    )
-}
-
-type AppendOptions = AppendEventOptions &
-  Omit<AppendLinesOptions, 'skip' | 'inFlight'> & { readonly skip?: number; readonly inFlight?: number }
-
-async function append(
-  stream: string | undefined,
-  type: string | undefined,
-  data: string | undefined,
-  options: AppendOptions,
-): Promise<number> {
-  const given = (names: readonly (keyof AppendOptions)[]): string[] =>
-    names.filter((name) => options[name] !== undefined).map((name) => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`)
-  const ofLines = given(['fromFile', 'source', 'skip', 'inFlight', 'keepGoing'])
-  const ofEvent = given(['contentType', 'metadata', 'tag', 'subject', 'id', 'expected'])
-  if (stream !== undefined) {
-    if (type === undefined) throw new UsageError('an event needs a type: synod append <stream> <type> [data]')
-    if (ofLines.length > 0) throw new UsageError(`${ofLines.join(', ')} ${isOrAre(ofLines)} only for JSON lines: leave out the stream`)
-    const { appendEvent } = await import('./append/append-event.ts')
-    return appendEvent(stream, type, data, options)
-  }
-  if (ofEvent.length > 0)
-    throw new UsageError(`${ofEvent.join(', ')} ${isOrAre(ofEvent)} only for a single event: synod append <stream> <type> [data]`)
-  if (options.fromFile === undefined && process.stdin.isTTY) {
-    throw new UsageError('nothing to append: name a stream and a type, use --from-file, or pipe in JSON lines (see synod append --help)')
-  }
-  const { appendLines } = await import('./append/append-lines.ts')
-  return appendLines({ ...options, skip: options.skip ?? 0, inFlight: options.inFlight ?? 256 })
-}
-
-function addRead(program: Command): void {
-  filterOptions(clusterOptions(program.command('read')))
-    .description('Prints the events of a stream, or of all streams in their total order')
-    .argument('[stream]', 'name of the stream (default: all streams)')
-    .option('--from <place>', 'where to begin, inclusive: a revision of the stream, or a position among all events', place)
-    .option('--backward', 'newest events first')
-    .option('--limit <count>', 'maximum number of events to print (default: no limit)', integer(1, countMax))
-    .option('--local', "read one node's own store, without asking the others")
-    .option('--at-least <position>', 'wait until the node that answers has applied this position', place)
-    .addHelpText(
-      'after',
-      examples(
-        'synod read course-1',
-        'synod read --backward --limit 10',
-        'synod read --type StudentEnrolled --tag student:ada',
-        'synod read --json > backup.jsonl',
-      ),
-    )
-    .action(
-      exitAfter(async (stream: string | undefined, options: ReadCommandOptions) => {
-        const { read } = await import('./read/read.ts')
-        return read(stream, options)
-      }),
-    )
-}
-
-function addSubscribe(program: Command): void {
-  filterOptions(clusterOptions(program.command('subscribe')))
-    .description('Prints the events of a stream, or of all streams, and continues with new ones')
-    .argument('[stream]', 'name of the stream (default: all streams)')
-    .option('--from <place>', 'where to begin, inclusive: a revision of the stream, or a position among all events', place)
-    .addOption(new Option('--after <position>', 'resume after this position, even for a single stream').argParser(place).conflicts('from'))
-    .option('--until-caught-up', 'exit when all existing events have been printed')
-    .option(
-      '--checkpoint-file <file>',
-      'save the progress in this file and resume from it; --from and --after then only apply to the first run',
-      localPath,
-    )
-    .addHelpText(
-      'after',
-      examples(
-        'synod subscribe',
-        'synod subscribe course-1 --from 3',
-        'synod subscribe --category course --type StudentEnrolled',
-        'synod subscribe --json --checkpoint-file position.json | ./project',
-      ),
-    )
-    .action(
-      exitAfter(async (stream: string | undefined, options: SubscribeCommandOptions) => {
-        const { subscribe } = await import('./read/subscribe.ts')
-        return subscribe(stream, options)
-      }),
-    )
 }
 
 function addStatus(program: Command): void {
