@@ -120,12 +120,13 @@ export class EventCodec {
     // Encode the events before checking them, because the caller may change an event while an asynchronous check is
     // running.
     const records = events.map((event, index) => toRecord(event, index, metadata))
-    if (this.#schemas === undefined) return records
+    const schemas = this.#schemas
+    if (schemas === undefined) return records
     const checks = checkAll(events, ({ type, data }, index) => {
       // Validate the data in the form that a reader will get. Otherwise, the schema could accept a Date now, and then
       // reject the stored string at every read.
       const read = isBytes(data) || (this.#parseJson === JSON.parse && isPlainJson(data)) ? data : this.#parseJson(JSON.stringify(data))
-      return this.#check(`event ${index}`, type as string, read, undefined)
+      return checkData(schemas, `event ${index}`, type as string, read, undefined)
     })
     return checks instanceof Promise ? checks.then(() => records) : records
   }
@@ -173,26 +174,26 @@ export class EventCodec {
     if (stored.forgotten) return wanted
     return checkAll(wanted, (event) => {
       const finish = (data: unknown): RecordedEvent => ({ ...event, data })
-      const data = this.#check(what, event.type, event.data, { stream, revision, position })
+      const data = checkData(schemas, what, event.type, event.data, { stream, revision, position })
       return data instanceof Promise ? data.then(finish) : finish(data)
     }) as Decoded
   }
+}
 
-  /** Validates the data against the schema for its event type, and returns the schema's output. */
-  #check(what: string, type: string, data: unknown, at: SchemaError['at']): unknown {
-    const schema = this.#schemas !== undefined && Object.hasOwn(this.#schemas, type) ? this.#schemas[type] : undefined
-    if (schema === undefined) {
-      const advice = at === undefined ? 'add it to events' : `add it to events or to upcast, or connect with undeclared: 'skip'`
-      throw new SchemaError(`${what} is of type ${JSON.stringify(type)}, which is not declared: ${advice}`, type, [], at)
-    }
-    const finish = (result: StandardSchemaV1.Result<unknown>): unknown => {
-      if (result.issues === undefined) return result.value
-      throw new SchemaError(`the data of ${what} does not match the schema of ${type}: ${textOf(result.issues)}`, type, result.issues, at)
-    }
-    const result = schema['~standard'].validate(data)
-    // The promise may belong to another realm, for example in Jest.
-    return 'then' in result ? Promise.resolve(result).then(finish) : finish(result)
+/** Validates the data against the schema for its event type, and returns the schema's output. */
+function checkData(schemas: EventSchemas, what: string, type: string, data: unknown, at: SchemaError['at']): unknown {
+  const schema = Object.hasOwn(schemas, type) ? schemas[type] : undefined
+  if (schema === undefined) {
+    const advice = at === undefined ? 'add it to events' : `add it to events or to upcast, or connect with undeclared: 'skip'`
+    throw new SchemaError(`${what} is of type ${JSON.stringify(type)}, which is not declared: ${advice}`, type, [], at)
   }
+  const finish = (result: StandardSchemaV1.Result<unknown>): unknown => {
+    if (result.issues === undefined) return result.value
+    throw new SchemaError(`the data of ${what} does not match the schema of ${type}: ${textOf(result.issues)}`, type, result.issues, at)
+  }
+  const result = schema['~standard'].validate(data)
+  // The promise may belong to another realm, for example in Jest.
+  return 'then' in result ? Promise.resolve(result).then(finish) : finish(result)
 }
 
 /** Returns the result of the check for each event. Returns a promise only if one of the checks does. */

@@ -29,8 +29,6 @@ import type { EventFilter } from './vocabulary.ts'
 
 /** The number of parked events requested per page. */
 const parkedPageEvents = 256
-/** The options that `consume` and `handle` share. */
-const consumeKeys = ['consumer', 'onFailure'] as const
 
 export class GroupClient implements ConsumerGroups {
   readonly #codec: EventCodec
@@ -98,14 +96,14 @@ export class GroupClient implements ConsumerGroups {
   }
 
   consume(group: string, options: ConsumeOptions = {}): GroupConsumption {
-    checkNames(group, toOptions(options, ...consumeKeys))
-    return this.#codec.iterable(() => new GroupIteration(this.#join(group, options.consumer, options.signal), options.onFailure))
+    const { consumer, signal, onFailure } = toConsumeOptions(group, options)
+    return this.#codec.iterable(() => new GroupIteration(this.#join(group, consumer, signal), onFailure))
   }
 
   async handle(group: string, handler: Handler, options: HandleOptions = {}): Promise<void> {
-    checkNames(group, toOptions(options, ...consumeKeys, 'concurrencyMax', 'retryDelay'))
+    const { consumer, signal } = toConsumeOptions(group, options, 'concurrencyMax', 'retryDelay')
     // The membership does not get the signal, because it must stay open until the running handlers have finished.
-    await new GroupHandling(group, handler, options).run(this.#join(group, options.consumer), options.signal)
+    await new GroupHandling(group, handler, options).run(this.#join(group, consumer), signal)
   }
 
   #join(group: string, consumer: string | undefined, signal?: AbortSignal): GroupMembership {
@@ -141,9 +139,12 @@ export class GroupClient implements ConsumerGroups {
   }
 }
 
-function checkNames(group: string, { consumer }: ConsumeOptions): void {
+/** Checks the arguments that `consume` and `handle` share. `keys` lists any further options that are allowed. */
+function toConsumeOptions<O extends ConsumeOptions>(group: string, options: O, ...keys: readonly (keyof O & string)[]): O {
+  const { consumer } = toOptions(options, 'consumer', 'onFailure', ...keys)
   toName(group, 'a group')
   if (consumer !== undefined) toName(consumer, 'a consumer')
+  return options
 }
 
 function toStatus(status: shared.GroupStatus): GroupStatus {

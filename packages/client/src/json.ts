@@ -8,8 +8,7 @@ import { InvalidArgumentError } from './client-error.ts'
  */
 export function toJson(value: unknown, what: string): string {
   try {
-    const text = JSON.stringify(value) as string | undefined
-    if (text === undefined) throw notJson(typeof value, undefined)
+    const text = JSON.stringify(value)
     requireSerializable(value)
     return text
   } catch (cause) {
@@ -25,14 +24,12 @@ export function toJson(value: unknown, what: string): string {
  * the value is the result of a `toJSON` call. JSON.stringify does not call `toJSON` again on that result.
  */
 function requireSerializable(value: unknown, key?: string | number, isConverted = false): void {
-  if (typeof value === 'function' || typeof value === 'symbol') throw notJson(typeof value, key)
+  if (typeof value === 'function' || typeof value === 'symbol' || (value === undefined && typeof key !== 'string'))
+    throw notJson(typeof value, key)
   if (typeof value === 'number' && !Number.isFinite(value)) throw notJson(String(value), key)
   if (typeof value !== 'object' || value === null) return
   if (Array.isArray(value)) {
-    for (let index = 0; index < value.length; index++) {
-      if (value[index] === undefined) throw notJson('undefined', index)
-      requireSerializable(value[index], index)
-    }
+    for (let index = 0; index < value.length; index++) requireSerializable(value[index], index)
     return
   }
   if (value instanceof Date && Number.isNaN(value.getTime())) throw notJson('an invalid Date', key)

@@ -60,7 +60,8 @@ export function mergeMetadata(given: unknown, added: AddedMetadata | undefined):
   // An object counts as plain if its prototype chain has at most one link. The usual comparison with `Object.prototype`
   // would fail in Jest, where the object may come from another realm with its own `Object`.
   const isPlain = typeof given === 'object' && Object.getPrototypeOf(Object.getPrototypeOf(given) ?? given) === null
-  return isPlain ? { ...added, ...withoutUndefined(given) } : given
+  // The result of `JSON.rawJSON` looks like a plain object, but stands for a primitive value.
+  return isPlain && !(JSON as { isRawJSON?(value: unknown): boolean }).isRawJSON?.(given) ? { ...added, ...withoutUndefined(given) } : given
 }
 
 function withoutUndefined(metadata: object): AddedMetadata {

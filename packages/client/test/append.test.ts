@@ -271,6 +271,21 @@ it("an undefined value in an event's metadata does not erase the value from with
   expect(await all(client.readStream('a'))).toMatchObject([{ metadata: { a: 1, b: null } }])
 })
 
+it('refuses a list item whose toJSON returns undefined, which JSON would turn into null', async ({ world }) => {
+  const client = world.client(await world.nodes(1))
+  const nothing = { toJSON: () => undefined }
+  await expect(client.append('a', { type: 'T', data: [1, nothing] })).rejects.toThrow('undefined at index 1 of a list')
+  await client.append('a', { type: 'T', data: { nothing } })
+  expect((await all(client.readStream('a'))).map(({ data }) => data)).toEqual([{}])
+})
+
+it('does not merge added metadata into a JSON.rawJSON value', async ({ world }) => {
+  const client = world.client(await world.nodes(1))
+  const metadata = (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON('7')
+  await withMetadata({ a: 1 }, () => client.append('a', { type: 'T', data: 1, metadata }))
+  expect(await all(client.readStream('a'))).toMatchObject([{ metadata: 7 }])
+})
+
 it('decides without crypto.randomUUID, which browsers offer only on secure pages', async ({ world }) => {
   const client = world.client(await world.nodes(1))
   const event = { type: 'T', data: 1 }

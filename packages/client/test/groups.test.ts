@@ -319,6 +319,19 @@ class Dispatcher {
 }
 
 describe('consuming', { concurrent: true }, () => {
+  it('keeps its options if the caller reuses them before it iterates', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const options = { consumer: 'first' }
+    const consumption = world.client(nodes).groups.consume('g', options)
+    options.consumer = 'second'
+    const iterator = consumption[Symbol.asyncIterator]()
+    const next = iterator.next()
+    await dispatcher.assign(1)
+    expect(dispatcher.joined[0]?.message).toMatchObject({ consumer: 'first' })
+    await Promise.all([iterator.return?.(), next])
+  })
+
   it('delivers events, reports the outcome of acknowledgements, and returns credit', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])

@@ -114,6 +114,16 @@ test.each<object>([{ types: ['StudentEnrolled'] }, { categories: 'course' }, { i
   },
 )
 
+test('a follow-up keeps its data if the handler reuses the event, as it does in a real reactor', async () => {
+  const followUps = await given(enrolled as GivenEvent).react({
+    async handle(_, { followUp }) {
+      const event = { type: 'T', data: { reminder: 0 } }
+      for (event.data.reminder of [1, 2]) await followUp('a', event, { after: 0 })
+    },
+  })
+  expect(followUps.map(({ event }) => event.data)).toEqual([{ reminder: 1 }, { reminder: 2 }])
+})
+
 test('a follow-up without a stream is refused, as it is by a real reactor', async () => {
   const event = { type: 'T', data: 1 }
   await expect(given(event).react({ handle: (_, { followUp }) => followUp('', event, { after: 0 }) })).rejects.toThrow('must not be empty')
