@@ -23,9 +23,15 @@ function splitText(self: NodeId, { members, isOurs, isChosen }: Split, isAvailab
   return `an epoch was ended by force at ${others} without ${self}, which still has its entries but serves no requests: give it an empty database and journal folder, start it, and add it to the cluster again (synod members add ${self})`
 }
 
+function noQuorumText(difference: string | undefined): string {
+  if (difference === undefined) return 'this node cannot reach a quorum of the cluster'
+  return `${difference}, so they ignore each other. Find the wrong node with synod compare, and stop it before you start another member, which could adopt either history`
+}
+
 /** Determines whether this node can serve in the running epoch, and if not, why. */
 export class Health {
   readonly #parts: LogParts
+  readonly #undecided: () => string | undefined
   readonly #openedAt: number
   /**
    * The time at which the epoch lost its quorum, as far as this node can tell. Infinity while the epoch has a quorum.
@@ -34,8 +40,10 @@ export class Health {
    */
   #unavailableSince = -Infinity
 
-  constructor(parts: LogParts) {
+  /** `undecided` describes how this node's history differs from a peer's, while no majority shares either of them. */
+  constructor(parts: LogParts, undecided: () => string | undefined) {
     this.#parts = parts
+    this.#undecided = undecided
     this.#openedAt = parts.scheduler.now()
   }
 
@@ -61,7 +69,7 @@ export class Health {
     if (isFollowed && (diverged !== undefined || setBack !== undefined))
       return { state: diverged === undefined ? 'recovering' : 'diverged', ...(why !== undefined && { why }) }
     if (!available && scheduler.now() - this.#unavailableSince >= graceMs)
-      return { state: 'unavailable', why: why ?? 'this node cannot reach a quorum of the cluster' }
+      return { state: 'unavailable', why: why ?? noQuorumText(this.#undecided()) }
     const behind = record.base + decidedHigh - state.slot
     return behind > behindSlots
       ? { state: 'catchingUp', why: `${behind} decided slots have not been applied here yet` }

@@ -128,7 +128,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     }
     parts.hashes.add(state.slot, state.hash)
     this.#parts = parts
-    this.#health = new Health(parts)
+    this.#health = new Health(parts, () => this.#histories.undecided)
     this.#proposals = new Proposals(
       { node: self, boot, nonce },
       limits,

@@ -495,6 +495,47 @@ describe('the doctor finds', () => {
     expect(finding!.meaning).toMatch(/is lost\. n1, n2, and n3 say: the stream contains a message of version 2\.$/)
   })
 
+  test('that a node that is down is not the only cause if the others would be a quorum', () => {
+    const stuck = { state: 'unavailable', why: 'the histories differ' }
+    const [finding] = diagnose(cluster({ n1: node('n1', stuck), n2: node('n2', stuck), n3: down('n3') }))
+    expect(finding!.meaning).toMatch(/not the only cause\. n1 and n2 say: the histories differ\.$/)
+    expect(finding!.meaning).not.toMatch(/Nothing/)
+    expect(finding!.steps[0]!.what).toMatch(/^First /)
+  })
+
+  test('why the last node with a store does not serve, because with external durability it may not need the others', () => {
+    const wiped = (id: string): ObservedNode => node(id, { state: 'wiped' })
+    const n1 = node('n1', { state: 'unavailable', why: 'NATS is down' })
+    expect(diagnose({ ...cluster({ n1, n2: wiped('n2'), n3: wiped('n3') }), ...external })[0]!.meaning).toMatch(/n1 says: NATS is down/)
+  })
+
+  describe.each([
+    { stranger: { id: 'n3', cluster: 'c2' } },
+    { tlsFailure: { code: 'CERT_HAS_EXPIRED', why: 'its certificate has expired' } },
+  ])('that nothing may be discarded while the store of a node is unknown: %j', (obstacle) => {
+    test.each(['unavailable', 'recovering', 'diverged'])('and the last other store is %s', (state) => {
+      const [finding] = diagnose(
+        cluster({ n1: node('n1', { state }), n2: node('n2', { state: 'wiped' }), n3: { ...down('n3'), ...obstacle } }),
+      )
+      expect(finding!.meaning).toMatch(/may now exist only on n3/)
+      expect(finding!.steps[0]!.what).toMatch(/^Fix the other problem that the doctor reports about n3/)
+      expect(commands(finding!)).toEqual([])
+    })
+  })
+
+  test('a node that is down while another one is starting', () => {
+    const observed = cluster({ n1: node('n1', unavailable), n2: node('n2', { state: 'starting' }), n3: down('n3') })
+    expect(found(observed)).toEqual(['nodeDown n3', 'notServing n2'])
+    expect(diagnose(observed)[0]!.meaning).not.toMatch(/continue/)
+  })
+
+  test('that a wrong address has to be corrected in the config file if no node serves', () => {
+    const n1 = node('n1', { ...unavailable, checkup: checkup('n1', { links: linksTo('n2', {}) }) })
+    const n2 = node('n2', { ...unavailable, checkup: checkup('n2', { address: '10.0.0.9:7001', links: [] }) })
+    const { steps } = diagnose(cluster({ n1, n2, n3: down('n3') })).find(({ name }) => name === 'wrongAddress')!
+    expect(steps.map(({ what }) => what)).toEqual(['On the machine of n1, set peers.n2.address to 10.0.0.9:7001, and restart the node:'])
+  })
+
   test.each([
     'its certificate has expired. Make a new one',
     'it does not answer with TLS (ECONNRESET): turn on tls in the config of n3',

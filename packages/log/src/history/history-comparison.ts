@@ -101,8 +101,7 @@ const answerShape = record<Answer>({ ...claimFields, seen: nodeStartShape, isSam
 export class HistoryComparison {
   readonly #options: HistoryComparisonOptions
   readonly #members = new Map<NodeId, Member>()
-  /** True if a comparison has found a difference, but it is not yet known which history is right. */
-  #isUndecided = false
+  #undecided: string | undefined
   #firstContacts = 0
   #hasBegun = false
   #closed = false
@@ -120,6 +119,11 @@ export class HistoryComparison {
       const seen = options.network.latestStart(from)
       return seen && encode(answerShape, { ...this.#claim(), seen, isSame })
     })
+  }
+
+  /** Describes a difference that a comparison has found, as long as it is not known which history is right. */
+  get undecided(): string | undefined {
+    return this.#undecided
   }
 
   /** Starts comparing histories with the members of an epoch that has just been opened. */
@@ -202,10 +206,10 @@ export class HistoryComparison {
     const differing = peers.find((_, at) => members[at]!.isSame === false && !members[at]!.isReported)
     // A difference can disappear before it is known which history is right, because the differing member may get a new
     // store or be removed.
-    if (differing === undefined) this.#isUndecided = false
+    if (differing === undefined) this.#undecided = undefined
     else if (!this.#closed) await this.#onDifference(differing, members)
     const awaitsFirstContact = members.some(({ isAccepted }) => !isAccepted) && ++this.#firstContacts < firstContactsMax
-    const isOpen = this.#isUndecided || members.some(({ claim }) => claim !== undefined)
+    const isOpen = this.#undecided !== undefined || members.some(({ claim }) => claim !== undefined)
     this.#compareAfter(awaitsFirstContact ? firstContactPauseMs : isOpen ? shortPauseMs : pauseMs)
   }
 
@@ -350,7 +354,7 @@ export class HistoryComparison {
     const same = members.filter(({ isSame, sameThrough }) => isSame === true && sameThrough >= differsAt).length + 1
     if (same * 2 > members.length + 1) {
       this.#member(peer).isReported = true
-      this.#isUndecided = false
+      this.#undecided = undefined
       warn?.(`${what}. A majority shares the history of ${self}: stop ${peer}, empty its store, and replace it`)
       return
     }
@@ -358,8 +362,8 @@ export class HistoryComparison {
     // node ignores the member whose history differs.
     const possible = members.filter(({ isSame }) => isSame !== false).length + 1
     if (possible * 2 > members.length + 1) {
-      if (!this.#isUndecided) warn?.(`${what}. ${self} ignores ${peer} until another member shows which history is right`)
-      this.#isUndecided = true
+      if (this.#undecided === undefined) warn?.(`${what}. ${self} ignores ${peer} until another member shows which history is right`)
+      this.#undecided = what
       return
     }
     await this.#restart(() => markDiverged(store, what), what)

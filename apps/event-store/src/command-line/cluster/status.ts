@@ -141,8 +141,8 @@ export function roleOf(
  * Returns the appends per second between two counts. Returns null if there is no earlier count, or if the node was
  * restarted or cannot be reached.
  */
-function rate(before: Count | undefined, now: Count): number | null {
-  if (before === undefined || before.appended === null || now.appended === null) return null
+export function rate(before: Count | undefined, now: Count): number | null {
+  if (before === undefined || before.appended === null || now.appended === null || now.appended < before.appended) return null
   return Math.round(((now.appended - before.appended) * 10_000) / (now.at - before.at)) / 10
 }
 

@@ -27,9 +27,10 @@ export function linkFindings({ cluster, nodes }: ObservedCluster, site: Site): r
   const linksTo = (peer: ObservedNode): readonly MissingLink[] => misaddressed.filter((one) => one.peer === peer)
   const moved = nodes.filter((peer) => linksTo(peer).length > 0)
   const rest = missing.filter(({ node, peer }) => !moved.includes(node) && !moved.includes(peer))
+  const isServing = nodes.some(({ state }) => state === 'serving')
   return [
     ...nodes.flatMap((node) => stranger(node, cluster, site)),
-    ...moved.map((peer) => wrongAddress(peer, linksTo(peer), site)),
+    ...moved.map((peer) => wrongAddress(peer, linksTo(peer), isServing, site)),
     ...rest.filter((one) => !isExplained(one, rest)).map((one) => notConnected(one, site)),
   ]
 }
@@ -71,7 +72,7 @@ function stranger({ id, url, stranger: found }: ObservedNode, cluster: string, s
   ]
 }
 
-function wrongAddress(peer: ObservedNode, missing: readonly MissingLink[], site: Site): Finding {
+function wrongAddress(peer: ObservedNode, missing: readonly MissingLink[], isServing: boolean, site: Site): Finding {
   const { id, url, checkup } = peer
   const address = checkup?.address ?? ''
   const reporters = missing.map(({ node }) => node.id)
@@ -81,12 +82,15 @@ function wrongAddress(peer: ObservedNode, missing: readonly MissingLink[], site:
     about: id,
     what: `${listed(reporters)} ${reporters.length === 1 ? 'looks' : 'look'} for ${id} at ${listed(knownAddresses)}, but it is not there.`,
     meaning: `${id} listens at ${address}. It has moved, or its address is wrong in the config of ${listed(reporters)}.`,
-    steps: [
-      site.change(
-        `tell all nodes the address of ${id}:`,
-        `members add ${id} --address ${quoteForShell(address)} --url ${quoteForShell(url)}`,
-      ),
-    ],
+    // A change of the members needs a quorum.
+    steps: isServing
+      ? [
+          site.change(
+            `tell all nodes the address of ${id}:`,
+            `members add ${id} --address ${quoteForShell(address)} --url ${quoteForShell(url)}`,
+          ),
+        ]
+      : reporters.map((reporter) => site.correct(reporter, `set peers.${id}.address to ${address}, and restart the node:`)),
   }
 }
 

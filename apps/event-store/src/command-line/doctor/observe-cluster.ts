@@ -51,16 +51,17 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
   // Prefer the answer of a serving node, and then the latest epoch. A node that was removed, or that was cut off during
   // a change, still reports the previous members.
   const best = known.toSorted((a, b) => Number(isServing(b)) - Number(isServing(a)) || b.epoch - a.epoch)[0] ?? first
-  // Use only answers from the same epoch as `best`, because a member's URL may change between epochs.
+  // Use only answers from the same epoch as `best`, because a member's URL may change between epochs. `best` comes last,
+  // so that it replaces any other answer from the same node.
   const latest = [...new Map([...known, best].filter(({ epoch }) => epoch === best.epoch).map((view) => [view.id, view])).values()]
   const current = await Promise.all(latest.map((view) => withOwnUrlTried(view, latest, ask)))
   const members = (current.find(({ id }) => id === best.id) ?? best).nodes.map((node) => withLikeliestUrl(node, current))
   // Skip the nodes that did not answer the first time. Each request to a node that is cut off or hangs would take the
   // whole timeout.
-  const silent = new Set(first.nodes.filter((_node, index) => views[index] === undefined).map(({ url }) => url))
-  const serving = members.find(({ state, url }) => state === 'serving' && !silent.has(url))
+  const unanswered = new Set(first.nodes.filter((_node, index) => views[index] === undefined).map(({ url }) => url))
+  const serving = members.find(({ state, url }) => state === 'serving' && !unanswered.has(url))
   const [nodes, groups] = await Promise.all([
-    Promise.all(members.map(async (node) => (silent.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
+    Promise.all(members.map(async (node) => (unanswered.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
     serving && ask(`${serving.url}/groups`, groupsShape),
   ])
   const explained = nodes.map((node) => withConnections(withTlsFailure(withMisses(node, current), errorAt.get(originOf(node.url))), nodes))

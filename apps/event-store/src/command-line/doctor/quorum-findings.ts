@@ -10,20 +10,16 @@ const askAgain = 'Then run the doctor again.'
 
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
   const { nodes } = cluster
-  const silent = nodes.filter(isSilent)
-  const down = silent.filter(({ connectedTo }) => connectedTo === undefined)
+  const down = nodes.filter((node) => isSilent(node) && node.connectedTo === undefined)
   // If an external service such as JetStream makes entries durable, a node accepts appends without the others.
   const quorumSize = hasExternalDurability(cluster) ? 1 : quorumSizeOf(nodes)
   // Count the running nodes instead of trusting their state: a node still reports that it is serving for a few seconds
   // after its peers are gone.
   const isEnough = nodes.length - down.length >= quorumSize
-  if (isEnough && nodes.some(({ state }) => state === 'serving' || state === 'catchingUp'))
+  // If a node is still starting, it is too early to say that there is no quorum.
+  if (isEnough && nodes.some(({ state }) => state === 'serving' || state === 'catchingUp' || state === 'starting'))
     return down.map((node) => nodeDown(node, nodes, quorumSize, site))
-  // Report nothing while nodes are still starting, because their real state will be known soon.
-  if (isEnough && nodes.some(({ state }) => state === 'starting')) return []
-  // Count every silent node as down, even if others are connected to it. The state of its store is unknown, so the
-  // advice must not include steps that could discard events.
-  return [noQuorum(cluster, silent, site)]
+  return [noQuorum(cluster, site)]
 }
 
 /** Whether the epoch is broken on so many nodes that the remaining ones cannot continue it. */
@@ -40,17 +36,22 @@ function hasExternalDurability({ mode }: ObservedCluster): boolean {
 
 function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quorumSize: number, site: Site): Finding {
   const spare = nodes.filter(({ state }) => state === 'serving').length - quorumSize
+  const isRunning = nodes.some(({ state }) => state === 'serving' || state === 'catchingUp')
+  const others = isRunning ? ` The others continue${spare > 0 ? '' : ', but if one more fails, appends stop'}.` : ''
   return {
     name: 'nodeDown',
     about: id,
     what: `${id} does not answer at ${url}.`,
-    meaning: `Its process, its machine or the network is down, or it has moved. The others continue${spare > 0 ? '' : ', but if one more fails, appends stop'}.`,
+    meaning: `Its process, its machine or the network is down, or it has moved.${others}`,
     steps: site.start(id),
   }
 }
 
-function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site: Site): Finding {
+function noQuorum(cluster: ObservedCluster, site: Site): Finding {
   const { nodes } = cluster
+  // Count every unreachable node as down, even if it seems to be running. The state of its store is unknown, so the
+  // advice must not include steps that could discard events.
+  const down = nodes.filter(({ state }) => state === 'unreachable')
   const quorumSize = quorumSizeOf(nodes)
   const lost = nodes.filter(({ state }) => lostStates.has(state))
   // Put the most up-to-date stores first, so that they form the new quorum. Any event that exists only outside that
@@ -80,7 +81,11 @@ function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site:
   if (down.length === 0 && nodes.length - lost.length < quorumSize)
     return {
       ...common,
-      meaning: `${needed} Too many of them have no valid store or no vote.`,
+      meaning: [
+        needed,
+        'Too many of them have no valid store or no vote.',
+        ...reasonsOf(nodes.filter((node) => !lost.includes(node))),
+      ].join(' '),
       steps: [...harmless, ...withoutLost(nodes, lost, site)],
     }
   if (down.length === 0 && missing > 0)
@@ -98,14 +103,35 @@ function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site:
       meaning: [needed, 'Nothing that was acknowledged is lost.', ...reasonsOf(nodes)].join(' '),
       steps: [step('Look at what each node says about its state:', site.synod('status --once'))],
     }
+  if (missing + down.length <= 0)
+    return {
+      ...common,
+      meaning: [needed, `Enough of them are running, so the absence of ${namesOf(down)} is not the only cause.`, ...reasonsOf(nodes)].join(
+        ' ',
+      ),
+      steps: [
+        step('First do what the running nodes say, and fix any other problem that the doctor reports.'),
+        ...bringBack(down, site),
+        ...harmless,
+      ],
+    }
   return {
     ...common,
     meaning:
       lost.length + setBack.length > 0
         ? `${needed} Some acknowledged events may now exist only on ${namesOf(down)}, so do not delete or replace any store there.`
         : `${needed} Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.`,
-    steps: [...site.start(...down.map(({ id }) => id)), ...harmless],
+    steps: [...bringBack(down, site), ...harmless],
   }
+}
+
+/** Returns the steps for unreachable nodes. If something answers at a node's URL, starting the node would not help. */
+function bringBack(down: readonly ObservedNode[], site: Site): readonly Step[] {
+  const { silent, answering } = Object.groupBy(down, (node) => (isSilent(node) ? 'silent' : 'answering'))
+  return [
+    ...(silent === undefined ? [] : site.start(...silent.map(({ id }) => id))),
+    ...(answering === undefined ? [] : [step(`Fix the other problem that the doctor reports about ${namesOf(answering)}.`)]),
+  ]
 }
 
 /** Returns one sentence for each reason that the nodes give for their state. */
@@ -123,7 +149,7 @@ function endBrokenEpoch(
 ): Pick<Finding, 'meaning' | 'steps'> {
   const node = nodes.find(hasBrokenEpoch)!
   const meaning = `The nodes do not continue on their own. ${node.id} says: ${node.why}.`
-  if (down.length > 0) return { meaning, steps: [...site.start(...down.map(({ id }) => id)), step(askAgain)] }
+  if (down.length > 0) return { meaning, steps: [...bringBack(down, site), step(askAgain)] }
   if (lost.length > 0) return { meaning, steps: [...lost.flatMap(safeSteps), ...withoutLost(nodes, lost, site)] }
   const force = site.synodAtNodes(`members force ${node.id}`, nodes)
   return { meaning, steps: [site.on(node.id, 'end the epoch by force. First read docs/reconfiguration.md#a-majority-is-lost:', force)] }
