@@ -80,10 +80,6 @@ export class JournalFolder {
     return this.#found.equals(this.#mark)
   }
 
-  segments(): readonly FoundSegment[] {
-    return segmentsIn(this.path)
-  }
-
   /** The size of all files in the folder. */
   get bytes(): number {
     return filesIn(this.path, '').reduce((sum, path) => sum + (statSync(path, { throwIfNoEntry: false })?.size ?? 0), 0)

@@ -39,7 +39,7 @@ import { JournalFolder, segmentsIn } from './journal-folder.ts'
 import { linkKey, linkOperation } from './journal-link.ts'
 import type { JournalOperation } from './journal-record.ts'
 import { JournalWriter } from './journal-writer.ts'
-import { lastBoot } from './recover-journal.ts'
+import { lastBoot, unusedSegments } from './recover-journal.ts'
 import { replayJournal } from './replay-journal.ts'
 import type { SegmentFile } from './segment-file.ts'
 import { SegmentReleaser } from './segment-releaser.ts'
@@ -51,7 +51,7 @@ export interface JournalOptions {
   /**
    * A soft limit on the total size of the journal's files, including spare ones. Normally, a segment is kept until a
    * database checkpoint in the inner store covers its records. Above this limit, the oldest segments are released
-   * earlier, as soon as the inner store has their records. Default 1 GiB.
+   * earlier, as soon as the inner store has their records. The limit is checked after each copy. Default 1 GiB.
    */
   readonly bytesMax?: number
   /** The size of a segment. Default 16 MiB. */
@@ -89,6 +89,7 @@ class JournaledLogStore implements LogStore {
   readonly #inner: LogStore
   readonly #options: JournalOptions
   readonly #unsaved = new UnsavedOperations()
+  #opening: Promise<Recovered> | undefined
   #opened: Opened | undefined
   /** Kept apart from `#opened`, because the folder must also be closed if `open` has failed. */
   #folder: JournalFolder | undefined
@@ -100,6 +101,7 @@ class JournaledLogStore implements LogStore {
   #isLinked = false
   #closing: Promise<void> | undefined
   readonly #commits: GroupCommit<JournalOperation>
+  #lastWrite: Promise<void> | undefined
   #copying: Promise<void> | undefined
   #copyTimer: NodeJS.Timeout | undefined
   #copies = 0
@@ -137,7 +139,11 @@ class JournaledLogStore implements LogStore {
       // already have been used, and the peers would mistake this process for an old copy of the node. The database
       // saves the new number, so the number survives even if the journal is lost.
       const found = await this.#inner.open(self, cluster, Math.max(usedBoot, lastBoot(segmentsIn(folder))))
-      return await this.#openJournal(found)
+      this.#requireNotClosed()
+      this.#opening = this.#openJournal(found)
+      const recovered = await this.#opening
+      this.#requireNotClosed()
+      return recovered
     } catch (error) {
       throw journalError(error, folder)
     }
@@ -146,12 +152,13 @@ class JournaledLogStore implements LogStore {
   async #openJournal(found: Recovered): Promise<Recovered> {
     const folder = new JournalFolder(this.#options.folder, this.#options.segmentBytes, this.#options.openFile)
     this.#folder = folder
-    const segments = folder.segments()
+    const segments = segmentsIn(folder.path)
     const { recovered, link } = await replayJournal(this.#inner, found, segments)
     const journal = link?.journal ?? randomBytes(16).toString('hex')
     // Without a lock, another process may have opened the journal since `open` looked at the segments.
     const boot = Math.max(found.boot, lastBoot(segments) + 1)
-    const former = segments.map(({ path }) => path)
+    const unused = unusedSegments(segments, journal)
+    const former = segments.filter((segment) => !unused.includes(segment)).map(({ path }) => path)
     const releaser = new SegmentReleaser(this.#inner, folder, this.#options.bytesMax ?? 1024 ** 3, former)
     const writer = await JournalWriter.begin({
       folder,
@@ -162,12 +169,15 @@ class JournaledLogStore implements LogStore {
     })
     this.#isLinked = link !== undefined
     this.#opened = { releaser, writer, journal, checker: new StoreOperationChecker(recovered.epochs) }
+    // The releaser only acts after a write. Without this, a node that keeps failing to start would fill its disk.
+    for (const { path } of unused) folder.release(path)
     return { ...recovered, boot }
   }
 
   async write(operations: readonly StoreOperation[]): Promise<void> {
     this.#usable().checker.check(operations)
-    return this.#commits.write(operations, payloadBytes(operations))
+    this.#lastWrite = this.#commits.write(operations, payloadBytes(operations))
+    return this.#lastWrite
   }
 
   read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
@@ -197,7 +207,7 @@ class JournaledLogStore implements LogStore {
 
   async reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void> {
     this.#usable().checker.beginReclaim(epoch, piece)
-    await this.#copyAll()
+    await this.#copyEarlierWrites()
     await this.#inner.reclaim(epoch, piece, keep)
   }
 
@@ -216,7 +226,7 @@ class JournaledLogStore implements LogStore {
 
   async writeKept(epoch: Epoch, { from, to }: IndexRange, entries: readonly KeptEntry[]): Promise<void> {
     this.#usable().checker.beginKept(epoch, { from, to }, entries)
-    await this.#copyAll()
+    await this.#copyEarlierWrites()
     await this.#inner.writeKept(epoch, { from, to }, entries)
     // These slots bypass the journal, so the journal cannot restore them. It only records their range, so that the node
     // notices on its next start if the slots have been lost.
@@ -225,7 +235,7 @@ class JournaledLogStore implements LogStore {
 
   async repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void> {
     this.#usable().checker.checkRepair(epoch, slots, this.pieces(epoch, Number.MAX_SAFE_INTEGER))
-    await this.#copyAll()
+    await this.#copyEarlierWrites()
     await this.#inner.repair(epoch, slots)
   }
 
@@ -261,6 +271,7 @@ class JournaledLogStore implements LogStore {
     }
     clearTimeout(this.#copyTimer)
     await this.#inner.close()
+    await Promise.allSettled([this.#opening])
     await this.#opened?.writer.close()
     this.#folder?.close()
     this.#lock?.release()
@@ -279,10 +290,19 @@ class JournaledLogStore implements LogStore {
       })
       this.#unsaved.add(writer.sequence, toSave, bytes)
       this.#copyTimer ??= setTimeout(() => void this.#copyAll().catch(() => {}), copyPauseMs)
+    } else if (operations.length === 0) {
+      // An empty write must not link the store, because the next `open` would then forget that it was set back.
+      await this.#inner.write([])
     } else {
       await this.#inner.write([...toSave, linkOperation({ journal, sequence: writer.sequence })])
       this.#isLinked = true
     }
+  }
+
+  /** Resolves when the inner store has every write that was made before the call, even if it was still pending. */
+  async #copyEarlierWrites(): Promise<void> {
+    await this.#lastWrite
+    await this.#copyAll()
   }
 
   /** Resolves when the inner store has everything that was acknowledged before the call. */

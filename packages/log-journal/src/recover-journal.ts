@@ -54,10 +54,10 @@ export function isEndLost(segments: readonly FoundSegment[], last: SegmentHeader
   const boot = segments.at(-1)?.header.boot
   const lastNumber = last?.boot === boot ? (last?.number ?? 0) : 0
   const fromLast = segments.filter(({ header }) => header.boot === boot && header.number >= lastNumber)
-  const next = fromLast.find(({ header }) => header.number > lastNumber)
+  const later = fromLast.filter(({ header }) => header.number > lastNumber)
   const final = fromLast.at(-1)
   return (
-    (next !== undefined && next.header.number > lastNumber + 1) ||
+    later.some(({ header }, at) => header.number !== lastNumber + 1 + at) ||
     fromLast.some(({ path, header }) => statSync(path).size < header.bytes) ||
     (final !== undefined && hasSuccessor(final))
   )
@@ -70,6 +70,16 @@ function hasSuccessor({ path, header }: FoundSegment): boolean {
   let end = headerBytes
   for (const record of recordsIn(segment, salt)) end = record.end
   return isEndAt(segment, end, salt)
+}
+
+/**
+ * Returns the segments of boots that wrote no records. They can be released as soon as a later boot of `journal` has
+ * begun, because its headers contain the same information. The segments of another journal are only included if that
+ * journal has no records at all: it may belong to a database that the node is not connected to at the moment.
+ */
+export function unusedSegments(segments: readonly FoundSegment[], journal: string): readonly FoundSegment[] {
+  const groups = Map.groupBy(segments, ({ header }) => (header.journal === journal ? header.boot : header.journal))
+  return [...groups.values()].filter((group) => !group.some(hasRecords)).flat()
 }
 
 export function lastBoot(segments: readonly FoundSegment[]): number {

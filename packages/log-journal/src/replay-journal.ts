@@ -4,7 +4,7 @@
  * store.
  */
 import type { LogStore, Recovered, StoreOperation } from '@synod/log'
-import { decodeLink, linkKey, linkOperation, type JournalLink } from './journal-link.ts'
+import { linkOperation, storedLink, type JournalLink } from './journal-link.ts'
 import { hasRecords, isEndLost, journalRecords, type FoundSegment } from './recover-journal.ts'
 import { RecoveredState } from './recovered-state.ts'
 import type { SegmentHeader } from './segment-file.ts'
@@ -20,17 +20,17 @@ const unknownJournal = 'its database does not know its journal: the database is 
 
 export async function replayJournal(store: LogStore, opened: Recovered, segments: readonly FoundSegment[]): Promise<Replayed> {
   const state = new RecoveredState(opened)
-  const saved = opened.epochs.find(({ epoch }) => epoch === 0)?.meta.get(linkKey)
   // Do not replay into a store that was set back. The store stops reporting `setBack` after any write, so its first
   // write must be the one that records the node's new incarnation.
   if (opened.setBack !== undefined) return { recovered: state.recovered(), link: undefined }
-  const link = saved && decodeLink(saved)
-  const own = segments.filter(({ header }) => header.journal === link?.journal)
-  if (link === undefined) {
+  const link = storedLink(opened)
+  if (link === undefined || 'offSince' in link) {
     // A journal gets no records until the store contains the journal's name. So if there are records but the store has
-    // no journal name, the store has lost data.
-    return { recovered: state.recovered(segments.some(hasRecords) ? unknownJournal : undefined), link }
+    // no journal name, the store has lost data. Records from before the journal was turned off do not count.
+    const isUnknown = segments.some((segment) => segment.header.boot >= (link?.offSince ?? 0) && hasRecords(segment))
+    return { recovered: state.recovered(isUnknown ? unknownJournal : undefined), link: undefined }
   }
+  const own = segments.filter(({ header }) => header.journal === link.journal)
   if (own.length === 0) return { recovered: state.recovered('the journal that belongs to its database is gone'), link: undefined }
   const replay = new Replay(store, state, link)
   // Check whether a later boot has replaced this journal with a new one. The files of the replaced journal may still

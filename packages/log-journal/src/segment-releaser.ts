@@ -26,7 +26,7 @@ export class SegmentReleaser {
   readonly #bytesMax: number
   readonly #filled: FilledSegment[]
   #checkedAt = -Infinity
-  /** The position of the inner store's last known checkpoint. */
+  /** The inner store's last known checkpoint, from which it would read its WAL after a crash. */
   #neededFrom = 0
   #bytes = 0
   #failures = 0

@@ -1,7 +1,7 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { StoreError } from '@synod/log'
+import { StoreError, type StoreOperation } from '@synod/log'
 import { logStoreConformance } from '@synod/log/conformance'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { journaledLogStore } from '@synod/log-journal'
@@ -31,6 +31,30 @@ test('a store that is closed while it opens keeps no lock', async () => {
   const store = journaledLogStore(memoryLogStore(new MemoryDisk()), { folder, lock })
   await Promise.all([expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' }), store.close()])
   expect(locks).toBe(0)
+})
+
+test('a store that is closed while its database opens does not take over the journal', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'synod-journal-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const inner = memoryLogStore(new MemoryDisk())
+  const store = journaledLogStore(inner, { folder })
+  const open = inner.open.bind(inner)
+  inner.open = (...owner) => open(...owner).finally(() => store.close())
+  await expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' })
+  expect(await readdir(folder)).toEqual([])
+})
+
+test('reclaiming a piece does not overtake a pending write to that piece', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'synod-journal-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const disk = new MemoryDisk({ pieceBytes: 4 })
+  const [store, reopened] = [1, 2].map(() => journaledLogStore(memoryLogStore(disk), { folder, segmentBytes: 64 * 1024 }))
+  const slot = (index: number): StoreOperation => ({ op: 'slot', epoch: 1, index, header: Uint8Array.of(1), entry: new Uint8Array(5) })
+  await store!.open('n1')
+  await store!.write([slot(1), slot(2), slot(3), { op: 'decidedThrough', epoch: 1, index: 3 }])
+  await Promise.all([store!.write([slot(1)]), store!.reclaim(1, store!.pieces(1, 2)[0]!, ReadableStream.from([]))])
+  await store!.close()
+  await expect(reopened!.open('n1').finally(() => reopened!.close())).resolves.toMatchObject({ epochs: [{ reclaimedThrough: 1 }] })
 })
 
 test('copying continues after the database has failed to report its checkpoint', async () => {

@@ -2,7 +2,7 @@
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { journaledLogStore, openSegment, type SegmentFile } from '@synod/log-journal'
+import { journaledLogStore, openSegment, withoutJournal, type SegmentFile } from '@synod/log-journal'
 import type { Genesis, LogStore, Recovered, StoreOperation } from '@synod/log'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { StoreWithHistory } from './store-with-history.ts'
@@ -240,4 +240,92 @@ it('a store is set back if the database has lost kept parts that came from a pee
   await store.close()
   database.setBack(before)
   expect((await open()).recovered.setBack).toBe('its database has lost slots that came from a peer')
+})
+
+describe('a journal that is turned off', () => {
+  async function runWithoutJournal(...operations: readonly StoreOperation[]): Promise<Recovered> {
+    const store = withoutJournal(database.store())
+    const recovered = await store.open('n1')
+    await store.write(operations)
+    expect((await store.meta(0)).size).toBe(0)
+    await store.close()
+    return recovered
+  }
+
+  /** Leaves slot 2 in the journal only. */
+  beforeEach(async () => {
+    const { store } = await open()
+    for (const index of [1, 2]) await store.write([slot(index)])
+    await store.close()
+    database.setBack(1)
+  })
+
+  it('sets the store back, until a write has recorded that', async () => {
+    expect((await runWithoutJournal()).setBack).toMatch(/journal was turned off/)
+    expect((await runWithoutJournal(slot(3))).setBack).toMatch(/journal was turned off/)
+    expect((await runWithoutJournal()).setBack).toBeUndefined()
+  })
+
+  it('is not replayed when it is turned on again', async () => {
+    await runWithoutJournal(slot(3))
+    const { recovered } = await open()
+    expect([recovered.setBack, indexes(recovered)]).toEqual([undefined, [1, 3]])
+    await writeAndDie(4, 6)
+    const later = (await open()).recovered
+    expect([later.setBack, indexes(later)]).toEqual([undefined, [1, 3, 4, 5, 6]])
+  })
+
+  it('and on again does not hide a copy of the database from the time in between', async () => {
+    await runWithoutJournal(slot(3))
+    const { writes } = database
+    await writeAndDie(4, 6)
+    await stores.at(-1)!.close()
+    database.setBack(writes)
+    expect((await open()).recovered.setBack).toMatch(/does not know its journal/)
+  })
+})
+
+describe('starts that fail before they write', () => {
+  const segments = async (): Promise<string[]> => (await readdir(folder)).filter((name) => name.endsWith('.segment'))
+
+  async function failToStart(times: number): Promise<void> {
+    for (let left = times; left > 0; left--) await (await open()).store.close()
+  }
+
+  it.each([0, 1, 5])('leave no files behind in a journal with %i writes', async (writes) => {
+    await writeAndDie(1, writes)
+    await stores.at(-1)!.close()
+    await failToStart(10)
+    expect((await segments()).length).toBeLessThanOrEqual(4)
+    const { recovered } = await open()
+    expect([recovered.setBack, indexes(recovered)]).toEqual([undefined, upTo(writes)])
+  })
+
+  it('leave no files behind in a store that was set back, and keep it set back', async () => {
+    await writeAndDie(1, 5)
+    await stores.at(-1)!.close()
+    database.setBack(0)
+    await failToStart(10)
+    expect((await segments()).length).toBeLessThanOrEqual(4)
+    expect((await open()).recovered.setBack).toMatch(/does not know its journal/)
+  })
+})
+
+it('the loss of a segment that was made for an oversized record is noticed', async () => {
+  const { store } = await open()
+  for (const index of [1, 2]) await store.write([slot(index)])
+  await store.write([{ op: 'meta', epoch: 1, key: 'large', value: new Uint8Array(20_000) }])
+  await expect.poll(() => readdir(folder)).toContain('1-4.segment')
+  await store.close()
+  database.setBack(1)
+  await rm(join(folder, '1-3.segment'))
+  expect((await open()).recovered.setBack).toMatch(/missing or too short/)
+})
+
+it('an empty write does not make a store forget that it was set back', async () => {
+  await writeAndDie(1, 2)
+  await stores.at(-1)!.close()
+  await rm(folder, { recursive: true })
+  await (await open()).store.write([])
+  expect((await open()).recovered.setBack).toMatch(/is gone/)
 })

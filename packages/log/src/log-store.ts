@@ -100,8 +100,8 @@ export interface LogStore {
   writeGenesis(genesis: Genesis): Promise<void>
   /**
    * Writes a batch atomically, and resolves when it is durable. The caller may make further calls in the meantime: they
-   * take effect in order, and the store may merge them. Until the promise resolves, the caller must not modify the byte
-   * arrays that it passed in.
+   * take effect in order, and the store may merge them. The caller must never modify the byte arrays that it passed in,
+   * because the store may keep them.
    *
    * If a write rejects with a StoreError (`fenced`, `disk_full`, `unavailable`), the store is dead: every later call
    * rejects with the same error and writes nothing. An impossible operation, such as an index below 1 or a truncation

@@ -15,7 +15,7 @@ import {
 } from '@synod/events'
 import { logIdentity, type LogStore, type LogStoreOptions, type VirtualLogOptions } from '@synod/log'
 import { restoreBackup, type Backup } from '@synod/log/backup'
-import { journaledLogStore } from '@synod/log-journal'
+import { journaledLogStore, withoutJournal } from '@synod/log-journal'
 import { lockFolder } from '@synod/local-servers'
 import type { TransportFactory, TransportOptions } from '@synod/transport'
 import { requireAllowed } from '../config/allowed-consensus.ts'
@@ -84,10 +84,10 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
   const certificates = given ?? openCertificates(config, configFile, (message) => warn(message, 'transport'))
   const transportFactory = await loadTransport(config, configFile)
   const addresses = new Map(Object.entries(config.peers).map(([id, { address }]) => [id, address]))
-  // Open the transport before the log takes over the store. Suppose that this node is started twice by mistake. The
-  // second process then fails here, because the address is in use, and the first process keeps the store.
   const genesis = await store.genesis()
   const founding = foundsTogether && genesis === undefined ? await foundingProtocol(config, configFile) : undefined
+  // Open the transport before the log takes over the store. Suppose that this node is started twice by mistake. The
+  // second process then fails here, because the address is in use, and the first process keeps the store.
   const transport = await transportFactory.open({
     self: config.id,
     addresses,
@@ -220,7 +220,7 @@ async function createJournaledStore(
   callbacks: Omit<LogStoreOptions, 'options'>,
 ): Promise<LogStore> {
   const folder = journalFolder(config, configFile)
-  if (folder === undefined) return createStore(config, configFile, callbacks)
+  if (folder === undefined) return withoutJournal(await createStore(config, configFile, callbacks))
   const { onCommit, ...storeCallbacks } = callbacks
   return journaledLogStore(await createStore(config, configFile, storeCallbacks), {
     folder,

@@ -1,4 +1,5 @@
 /** Cases for reclaiming pieces. They are part of the suite in log-store-conformance.ts. */
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Bytes } from '@synod/codec'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -218,7 +219,9 @@ export function reclaimCases(suite: LogStoreConformance, fixture: StoreFixture):
         for (let index = 201; !isOver; index++) await append(store, index, index)
       })()
       const reading = (async () => {
-        while (!isOver) {
+        for (let round = 1; !isOver; round++) {
+          // Reads from memory never leave the current turn of the event loop, so no write to a file could finish.
+          if (round % 100 === 0) await nextTurn()
           for (const { from, to } of pieces) {
             const found = await store.slices([from, to].map((index) => ({ epoch, index, offset: 5, length: 10 })))
             expect(found.map((bytes) => bytes && Uint8Array.from(bytes))).toEqual([entryOf(from).slice(5, 15), entryOf(to).slice(5, 15)])
