@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { KeyTree, leafOf } from '../src/subjects/key-tree.ts'
 
 const leaf = fc.oneof(fc.bigInt(0n, 2n ** 64n - 1n), fc.bigInt(0n, 7n), fc.bigInt(2n ** 56n - 2n, 2n ** 56n + 2n))
@@ -101,4 +101,12 @@ test('a tree is incomplete if the disk has swapped the contents of two parts', (
   const contents = contentsOf(tree)
   expect(new KeyTree(contents).isComplete).toBe(true)
   expect(new KeyTree([...contents, [1, contents.get(2)!], [2, contents.get(1)!]]).isComplete).toBe(false)
+})
+
+test('forgetting many keys at once, as in an old copy of the tree, does not copy the part for each key', () => {
+  const tree = KeyTree.fromRoot(randomBytes(32))
+  tree.forgetAll(Array.from({ length: 200 }, (_, subject) => leafOf(`customer-${subject}`, 0) >> 8n))
+  using concat = vi.spyOn(Buffer, 'concat')
+  const { length } = tree.parts.get(1)!.subarray()
+  expect(concat.mock.results.reduce((sum, { value }) => sum + (value as Buffer).length, 0)).toBeLessThan(3 * length)
 })

@@ -48,16 +48,12 @@ class Members {
   }
 }
 
-function keyStoreOf(contents: Map<string, Bytes>): KeyStore {
-  return memoryKeyStore(contents)
-}
-
 test('a majority has the keys on disk before they are used', async () => {
   const members = new Members()
   const disks = [new Map<string, Bytes>(), new Map<string, Bytes>(), new Map<string, Bytes>()]
   const [a, b, c] = [
-    await members.open('a', keyStoreOf(disks[0]!)),
-    await members.open('b', keyStoreOf(disks[1]!)),
+    await members.open('a', memoryKeyStore(disks[0]!)),
+    await members.open('b', memoryKeyStore(disks[1]!)),
     await members.open('c'),
   ]
   b.isDown = c.isDown = true
@@ -86,26 +82,26 @@ test('a node that has lost its keys gets those of the others, without the forgot
   // Forget so many subjects that the tree does not fit into one page.
   for (let customer = 0; customer < 1500; customer++) a.keys.forget(`customer-${customer}`, 0)
   const disk = new Map<string, Bytes>()
-  const b = await members.open('b', keyStoreOf(disk), tree)
+  const b = await members.open('b', memoryKeyStore(disk), tree)
   expect(b.keys.isComplete).toBe(true)
   expect(b.keys.key('customer-7', 0)).toBeUndefined()
   expect(b.keys.key('customer-7', 1)).toEqual(a.keys.key('customer-7', 1))
   // After a restart, b finds the keys on its own disk, without asking a.
   a.isDown = true
-  const again = await members.open('b', keyStoreOf(disk), tree)
+  const again = await members.open('b', memoryKeyStore(disk), tree)
   expect(again.keys.key('customer-7000', 0)).toEqual(a.keys.key('customer-7000', 0))
 })
 
 test('a forgotten key leaves the disk if the node crashed after saving its part and before saving the trunk', async () => {
   const disk = new Map<string, Bytes>()
-  const a = await new Members().open('a', keyStoreOf(disk))
+  const a = await new Members().open('a', memoryKeyStore(disk))
   const tree = await a.keys.offer(['a'])
   a.keys.use(tree)
   const oldTrunk = disk.get(`${tree}-0`)!
   a.keys.forget('customer-7', 0)
   await a.keys.close()
   const crashed = new Map([...disk, [`${tree}-0`, oldTrunk]])
-  const again = await new Members().open('a', keyStoreOf(crashed))
+  const again = await new Members().open('a', memoryKeyStore(crashed))
   again.forgotten.set('customer-7', { count: 1 })
   again.keys.use(tree)
   await again.keys.close()
@@ -114,14 +110,14 @@ test('a forgotten key leaves the disk if the node crashed after saving its part 
 
 test('the keys in a snapshot replace the saved keys, even if the node has forgotten more keys in a discarded history', async () => {
   const disk = new Map<string, Bytes>()
-  const a = await new Members().open('a', keyStoreOf(disk))
+  const a = await new Members().open('a', memoryKeyStore(disk))
   const tree = await a.keys.offer(['a'])
   a.keys.use(tree)
   const [pages, key] = [[...a.keys.pages()], a.keys.key('customer-7', 0)]
   a.keys.forget('customer-7', 0)
   await a.keys.close()
   // A snapshot is installed before the keys are opened.
-  const keys = new NodeKeys({ store: keyStoreOf(disk), forgotten: new Map(), scheduler: systemScheduler, onFailure: () => {} })
+  const keys = new NodeKeys({ store: memoryKeyStore(disk), forgotten: new Map(), scheduler: systemScheduler, onFailure: () => {} })
   for (const page of pages) await keys.addPage(page)
   await keys.open(tree)
   expect(keys.key('customer-7', 0)).toEqual(key)
@@ -148,7 +144,7 @@ test('a snapshot reads its keys page by page, and keys may be forgotten in betwe
 
 test('a node keeps its keys if it is started with the read side of another cluster', async () => {
   const disk = new Map<string, Bytes>()
-  const { keys } = await new Members().open('a', keyStoreOf(disk))
+  const { keys } = await new Members().open('a', memoryKeyStore(disk))
   const tree = await keys.offer(['a'])
   keys.use('ab'.repeat(16))
   await keys.close()
@@ -157,10 +153,10 @@ test('a node keeps its keys if it is started with the read side of another clust
 
 test('a node that is started with the journal folder of another cluster leaves the keys of that cluster alone', async () => {
   const disk = new Map<string, Bytes>()
-  const foreign = await (await new Members().open('a', keyStoreOf(disk))).keys.offer(['a'])
+  const foreign = await (await new Members().open('a', memoryKeyStore(disk))).keys.offer(['a'])
   const members = new Members()
   const own = await (await members.open('b')).keys.offer(['b'])
-  await (await members.open('c', keyStoreOf(disk), own)).keys.close()
+  await (await members.open('c', memoryKeyStore(disk), own)).keys.close()
   expect([...disk.keys()]).toEqual([`${foreign}-0`, `${own}-0`])
 })
 
@@ -195,9 +191,9 @@ test('a node whose files are damaged fetches the keys from its peers, instead of
   const tree = await a.keys.offer(['a'])
   a.keys.use(tree)
   for (let customer = 0; customer < 20; customer++) a.keys.forget(`customer-${customer}`, 0)
-  await members.open('b', keyStoreOf(disk), tree)
+  await members.open('b', memoryKeyStore(disk), tree)
   for (const name of disk.keys()) if (!name.endsWith('-0')) disk.delete(name)
-  const b = await members.open('b', keyStoreOf(disk), tree)
+  const b = await members.open('b', memoryKeyStore(disk), tree)
   const others = Array.from({ length: 500 }, (_, at) => `customer-${1000 + at}`)
   expect(others.filter((customer) => b.keys.key(customer, 0) === undefined)).toEqual([])
 })
@@ -303,6 +299,37 @@ test('if every node has lost the keys, the other data can still be backed up, an
   await keys.close()
 })
 
+test('a node without the keys still knows which keys are forgotten', async () => {
+  const { keys, forgotten } = await new Members().open('a')
+  forgotten.set('customer-7', { count: 1 })
+  keys.use('ab'.repeat(16))
+  expect(keys.key('customer-7', 0)).toBeUndefined()
+  expect(() => keys.key('customer-7', 1)).toThrow('the keys for personal data')
+  await keys.close()
+})
+
+test('a peer that cannot read its key files for a moment does not count as lacking the keys', async () => {
+  const [members, time] = [new Members(), new VirtualScheduler()]
+  members.scheduler = time
+  let isReadable = false
+  const read = (bytes: Bytes, from?: number, to?: number): Bytes => {
+    if (!isReadable) throw new Error('too many open files')
+    return bytes.subarray(from, to)
+  }
+  const save: KeyStore['save'] = async (_, bytes) => ({ length: bytes.length, subarray: (from, to) => read(bytes, from, to) })
+  const [holder, { keys }] = [await members.open('a', { ...memoryKeyStore(), save }), await members.open('b')]
+  const tree = await holder.keys.offer(['a'])
+  holder.keys.use(tree)
+  holder.keys.forget('customer-7', 0)
+  await time.run(1000)
+  keys.use(tree)
+  await time.run(5000)
+  expect(() => [...keys.pages()]).toThrow('still fetching the keys')
+  isReadable = true
+  await time.run(5000)
+  expect(keys.isComplete).toBe(true)
+})
+
 test('if every node has lost the keys, a peer that is silent while it waits for a snapshot can still get one', async () => {
   const [members, time] = [new Members(), new VirtualScheduler()]
   members.scheduler = time
@@ -318,8 +345,8 @@ test('if every node has lost the keys, a peer that is silent while it waits for 
 test('a dead node prevents backups without the keys only while it is a member', async () => {
   const [members, time, disk] = [new Members(), new VirtualScheduler(), new Map<string, Bytes>()]
   members.scheduler = time
-  const tree = await (await new Members().open('c', keyStoreOf(disk))).keys.offer(['c'])
-  const [{ keys }, , holder] = [await members.open('a'), await members.open('b'), await members.open('c', keyStoreOf(disk), tree)]
+  const tree = await (await new Members().open('c', memoryKeyStore(disk))).keys.offer(['c'])
+  const [{ keys }, , holder] = [await members.open('a'), await members.open('b'), await members.open('c', memoryKeyStore(disk), tree)]
   holder.isDown = true
   keys.use(tree)
   await time.run(5000)
@@ -341,13 +368,13 @@ test('a dead node prevents backups without the keys only while it is a member', 
 test('an old copy of the keys helps all nodes once its node has restarted, and does not bring back forgotten keys', async () => {
   const [members, time, copy] = [new Members(), new VirtualScheduler(), new Map<string, Bytes>()]
   members.scheduler = time
-  const tree = await (await new Members().open('a', keyStoreOf(copy))).keys.offer(['a'])
+  const tree = await (await new Members().open('a', memoryKeyStore(copy))).keys.offer(['a'])
   const [a] = [await members.open('a'), await members.open('b')]
   a.forgotten.set('customer-7', { count: 1 })
   a.keys.use(tree)
   await time.run(5000)
   expect(() => a.keys.key('customer-8', 0)).toThrow('restart that node')
-  await members.open('b', keyStoreOf(copy), tree)
+  await members.open('b', memoryKeyStore(copy), tree)
   await time.run(5000)
   expect([a.keys.key('customer-7', 0), a.keys.key('customer-8', 0)?.length]).toEqual([undefined, 32])
   expect([...a.keys.pages()]).toHaveLength(1)

@@ -108,6 +108,11 @@ export class KeyExchange {
     }
     const tree = this.#own.get(question.tree)
     if (tree === undefined) throw new Error('this node does not have these keys')
-    return encode(treePage, pageOf(question.tree, tree, question.from))
+    try {
+      return encode(treePage, pageOf(question.tree, tree, question.from))
+    } catch {
+      // A key file cannot be read. Do not answer, because the peer would take a refusal to mean that the keys are gone.
+      return undefined
+    }
   }
 }

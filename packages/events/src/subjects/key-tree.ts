@@ -118,10 +118,11 @@ export class KeyTree {
 
   /** Removes a part's subtree from the trunk, because that subtree is now stored in the part. */
   #cut(part: number): boolean {
-    const before = this.#parts.get(trunk)!
-    const after = without(before, firstLeafOf(part), trunkLevels)
-    this.#parts.set(trunk, after)
-    return after !== before
+    const nodes = this.#parts.get(trunk)!
+    const leaf = firstLeafOf(part)
+    if (nodeAbove(nodes, leaf) === undefined) return false
+    this.#parts.set(trunk, without(nodes, [leaf], trunkLevels))
+    return true
   }
 }
 
@@ -149,7 +150,7 @@ class ChangedPart implements SavedKeys {
   }
 
   subarray(from?: number, to?: number): Bytes {
-    if (this.forgotten.size > 0) this.nodes = withoutLeaves(this.nodes.subarray(), [...this.forgotten])
+    if (this.forgotten.size > 0) this.nodes = without(this.nodes.subarray(), [...this.forgotten], levels)
     this.forgotten = new Set()
     return this.nodes.subarray(from, to)
   }
@@ -216,39 +217,30 @@ function secretOf(nodes: SavedKeys, leaf: bigint, level: number): Buffer | undef
 }
 
 /**
- * Returns `nodes` without one subtree: the one that is rooted at this level and contains `leaf`. All secrets outside
- * that subtree can still be computed from the result.
+ * Returns `nodes` without the subtrees that are rooted at this level and contain the `leaves`. All secrets outside these
+ * subtrees can still be computed from the result. Each of the leaves must lie below one of the `nodes`.
  */
-function without(nodes: SavedKeys, leaf: bigint, level: number): SavedKeys {
-  const above = nodeAbove(nodes, leaf)
-  if (above === undefined) return nodes
-  const [left, right]: [Buffer[], Buffer[]] = [[], []]
-  let { secret } = above
-  for (let from = above.level; from < level; from++) {
-    const side = sideOf(leaf, from)
-    const children = childrenOf(secret)
-    const sibling = nodeOf(leaf ^ (1n << BigInt(levels - 1 - from)), from + 1, children[1 - side]!)
-    if (side === 1) left.push(sibling)
-    else right.unshift(sibling)
-    secret = children[side]
-  }
-  return Buffer.concat([nodes.subarray(0, above.at), ...left, ...right, nodes.subarray(above.at + nodeBytes)])
-}
-
-/**
- * Works like `without`, but removes several leaves and copies `nodes` only once. Each of the leaves must lie below one
- * of the `nodes`.
- */
-function withoutLeaves(nodes: Bytes, leaves: readonly bigint[]): Bytes {
+function without(nodes: SavedKeys, leaves: readonly bigint[], level: number): Bytes {
   const pieces: Bytes[] = []
-  let from = 0
+  /** Adds what is left of a subtree. `removed` lists the leaves to remove that lie in it. */
+  const split = (first: bigint, from: number, secret: Bytes, removed: readonly bigint[]): void => {
+    if (removed.length === 0) return void pieces.push(nodeOf(first, from, secret))
+    if (from >= level) return
+    const children = childrenOf(secret)
+    for (const side of [0, 1] as const) {
+      const below = removed.filter((leaf) => sideOf(leaf, from) === side)
+      split(first | (BigInt(side) << BigInt(levels - 1 - from)), from + 1, children[side], below)
+    }
+  }
+  let copiedTo = 0
   const byNode = Map.groupBy(leaves, (leaf) => nodeAbove(nodes, leaf)!.at)
   for (const [at, own] of [...byNode].toSorted(([one], [other]) => one - other)) {
-    const rest = own.reduce<SavedKeys>((left, leaf) => without(left, leaf, levels), nodeAt(nodes, at))
-    pieces.push(nodes.subarray(from, at), rest.subarray())
-    from = at + nodeBytes
+    const above = nodeAbove(nodes, own[0]!)!
+    pieces.push(nodes.subarray(copiedTo, at))
+    split(firstLeaf(own[0]!, above.level), above.level, above.secret, own)
+    copiedTo = at + nodeBytes
   }
-  return Buffer.concat([...pieces, nodes.subarray(from)])
+  return Buffer.concat([...pieces, nodes.subarray(copiedTo)])
 }
 
 /** Returns 0 if the path from a node at this level to the leaf goes to the left, and 1 if it goes to the right. */

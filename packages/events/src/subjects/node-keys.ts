@@ -47,7 +47,7 @@ export class NodeKeys {
   readonly #options: NodeKeysOptions
   /** The trees that this node has, by id. There can be several until the log decides on one. */
   readonly #trees = new Map<string, KeyTree>()
-  /** The ids of the trees that were already on disk when this node started. */
+  /** The ids of the complete trees that were already on disk when this node started. */
   readonly #foundOnDisk = new Set<string>()
   readonly #fetching = new Map<string, Promise<void>>()
   readonly #cached = new Map<string, { readonly keyVersion: number; readonly key: Bytes }>()
@@ -117,11 +117,13 @@ export class NodeKeys {
 
   /**
    * Returns this version of the subject's key, or undefined if that key has been forgotten. Throws an EventStoreError
-   * if this node has no keys.
+   * if the key is not forgotten, but this node has no keys.
    */
   key(subject: string, keyVersion: number): Bytes | undefined {
     const cached = this.#cached.get(subject)
     if (cached?.keyVersion === keyVersion) return cached.key
+    // Even without the keys, the node knows from the log which of them are forgotten.
+    if (!this.isComplete && keyVersion < (this.#options.forgotten.get(subject)?.count ?? 0)) return undefined
     const key = this.#usedTree().key(leafOf(subject, keyVersion))
     if (key === undefined) return undefined
     if (this.#cached.size >= cachedMax) this.#cached.clear()
