@@ -1,5 +1,6 @@
 export { atMost } from './at-most.ts'
 export { JobQueue } from './job-queue.ts'
+export { LinkedSignal } from './linked-signal.ts'
 export { nextTurn, pause } from './pause.ts'
 export type { Scheduler } from './scheduler.ts'
 export { systemScheduler, timerMsMax } from './system-scheduler.ts'

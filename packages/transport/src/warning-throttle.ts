@@ -20,14 +20,6 @@ export class WarningThrottle {
   }
 
   /**
-   * True if this reason is being tracked, so that its suppressed messages are counted. At most `reasonsMax` reasons are
-   * tracked at a time.
-   */
-  counts(reason: string): boolean {
-    return this.#reasons.has(reason)
-  }
-
-  /**
    * For callers that write the message themselves. Returns undefined if this message must be suppressed. Otherwise,
    * returns how many messages with this reason were suppressed since the last one that was written.
    */

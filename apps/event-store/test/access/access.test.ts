@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { get, type IncomingMessage } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { EventStoreError } from '@synod/events'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { AccessFile } from '../../src/node/access/access-file.ts'
@@ -204,6 +205,29 @@ test('a request that is refused because of bytesPerSecond does not count towards
   for (let retry = 0; retry < 5; retry++) expect(() => caller.spend(1)).toThrow('has reached its limit')
   vi.advanceTimersByTime(10)
   expect(() => [caller.spend(1), caller.spend(1)]).not.toThrow()
+})
+
+test('an append that is refused as too large does not count towards bytesPerSecond', async () => {
+  const store = new ScriptedStore()
+  const permitted = permittedStore(store, new Caller({ name: 'orders', rights: everything, bytesPerSecond: 1000 }))
+  const append = () => permitted.append({ writes: [{ stream: 's', expected: 'any', records: [new Uint8Array(1_000_000)] }] }, {})
+  using refusal = vi.spyOn(store, 'onAppend').mockRejectedValueOnce(new EventStoreError('too_large', 'the event is too large'))
+  await expect(append()).rejects.toMatchObject({ code: 'too_large' })
+  await append()
+  await expect(append()).rejects.toMatchObject({ code: 'busy' })
+  expect(refusal).toHaveBeenCalledTimes(2)
+})
+
+test('parallel reads count towards bytesPerSecond in full', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const store = new ScriptedStore()
+  store.onRead = async () => [storedWith(Buffer.alloc(1000, '1'))]
+  const permitted = permittedStore(store, new Caller({ name: 'orders', rights: everything, bytesPerSecond: 1000 }))
+  const read = () => permitted.readStream('s', { limit: 1, consistency: 'local' })
+  await Promise.all(Array.from({ length: 100 }, read))
+  vi.advanceTimersByTime(90_000)
+  await expect(read()).rejects.toMatchObject({ code: 'busy' })
 })
 
 test('a long replay locks a name out for at most ten seconds after it has ended', () => {

@@ -1,3 +1,6 @@
+import { once } from 'node:events'
+import { connectionPath } from '@synod/client-protocol'
+import { pino } from 'pino'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Audit } from '../../src/node/access/audit.ts'
 import { unauthenticated } from '../../src/node/http/http-error.ts'
@@ -14,6 +17,14 @@ test('if there are too many denials to log, the number of omitted ones is logged
   expect(logged).toHaveLength(100)
   vi.advanceTimersByTime(10_000)
   expect(logged.slice(100)).toEqual([expect.stringMatching(/^denied 30 more requests/)])
+})
+
+test('a burst of denials is reported even if the same caller is never denied again', () => {
+  const logged: string[] = []
+  const audit = new Audit({ event: (_kind: string, _fields: object, message: string) => void logged.push(message) } as never)
+  for (let number = 0; number < 50; number++) audit.denied({ name: '', address: '192.0.2.1', what: 'GET /events' }, 'who are you?')
+  vi.advanceTimersByTime(10_000)
+  expect(logged.slice(1)).toEqual([expect.stringMatching(/^denied 49 more requests/)])
 })
 
 test('the search of the log holds one entry at a time, because an entry may have 8 MiB', async () => {
@@ -64,4 +75,13 @@ test('a denied request is logged without its query, which may contain a token', 
   await using served = await serve({}, { access, audit: { denied, operated: () => undefined } })
   await ask(`${served.url}/events?access_token=hunter2`)
   expect(denied.mock.calls).toMatchObject([[{ what: 'GET /events' }, 'who are you?']])
+})
+
+test('an unexpected error while a client connection is being identified is logged', async () => {
+  vi.useRealTimers()
+  const lines: string[] = []
+  const access = { identify: () => Promise.reject(new Error('a damaged key')), close: () => undefined }
+  await using served = await serve({}, { access, logger: pino({}, { write: (line) => void lines.push(line) }) })
+  await once(new WebSocket(`${served.url}${connectionPath}`, 'synod.v1'), 'close')
+  expect(lines.join()).toContain('a damaged key')
 })

@@ -2,7 +2,7 @@
  * Runs the HTTP layer on a scripted store, whose answers are set by the test. This lets a test trigger behaviour that a
  * healthy cluster does not show on demand.
  */
-import { pino } from 'pino'
+import { pino, type Logger } from 'pino'
 import { encodeRecord, parseUuid, type Appended, type EventPayload, type ForgottenSubject, type StoredRecord } from '@synod/event-record'
 import { firstFormats, LogError, type Change } from '@synod/log'
 import {
@@ -166,6 +166,7 @@ export interface ServeOptions {
   readonly hosts?: readonly string[]
   readonly access?: Access
   readonly audit?: Pick<Audit, 'denied' | 'operated'>
+  readonly logger?: Logger
   /** The URL of n2. */
   readonly otherMember?: string
 }
@@ -195,9 +196,9 @@ export async function serve(
   const options: Parameters<typeof openHttpServer>[0] = {
     host: '127.0.0.1',
     port: 0,
+    logger: pino({ level: 'silent' }),
     ...more,
     limits: { ...nodeConfigSchema.shape.limits.parse({}), ...limits },
-    logger: pino({ level: 'silent' }),
     node: {
       id: 'n1',
       cluster: '0'.repeat(32),

@@ -12,7 +12,7 @@
  * is no quorum. In that case, the node waits until it reaches the place or a retry of the linearizable read succeeds.
  */
 import { LogError, type OrderedLog } from '@synod/log'
-import { pause, untilAborted } from '@synod/scheduler'
+import { LinkedSignal, pause, untilAborted } from '@synod/scheduler'
 import type { Consistency } from '@synod/event-record'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventMachine } from '../machine/event-machine.ts'
@@ -105,7 +105,8 @@ export class ReadBarrier {
    * node is cut off (`cutOffMs`), and therefore cannot tell whether it is up to date.
    */
   async untilCurrent(signal: AbortSignal): Promise<void> {
-    const ending = AbortSignal.any([this.#closing.signal, signal])
+    using linked = new LinkedSignal(this.#closing.signal, signal)
+    const ending = linked.signal
     const { scheduler } = this.#machine.index
     let progress = { position: this.#machine.position(), at: scheduler.now() }
     while (!ending.aborted && !(await this.#tryToLinearize(ending))) {
@@ -123,10 +124,10 @@ export class ReadBarrier {
         'busy',
         `${waitingReadsMax} reads are already waiting on this node, which is its limit: try again in a moment`,
       )
-    const ending = AbortSignal.any(signal === undefined ? [this.#closing.signal] : [this.#closing.signal, signal])
+    using ending = new LinkedSignal(this.#closing.signal, signal)
     this.#waiting++
     try {
-      await this.#reach(target, ending)
+      await this.#reach(target, ending.signal)
     } finally {
       this.#waiting--
     }

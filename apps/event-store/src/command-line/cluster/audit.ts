@@ -66,6 +66,6 @@ function textOf({ slot, time, principal, action, names }: Change): string {
   const bound = action === 'append' ? '' : 'not before'
   const when = `${time === undefined ? 'some time ago' : `${bound.padEnd(10)} ${time}`}  slot ${slot}`
   if (action === 'changeCluster')
-    return `${when}  the members or the protocol were changed: to see by whom, search the nodes' logs for "operated"`
+    return `${when}  a new epoch began, by itself or on request: to see who asked, search the nodes' logs for "operated"`
   return printable(`${when}  ${principal || 'somebody'} asked to ${actions[action] ?? action} ${names.join(', ')}`.trimEnd())
 }

@@ -24,17 +24,13 @@ export class Audit {
   }
 
   /**
-   * Logs a denied request. A caller who is denied repeatedly is logged every ten seconds, with the number of requests
-   * that were denied since the previous line. If too many callers are denied at the same time, the extra callers are
-   * not named, and their requests are only counted.
+   * Logs a denied request, but at most one in ten seconds for each caller, and at most a hundred in all. The remaining
+   * requests are only counted, and their number is logged ten seconds later.
    */
   denied(request: AuditedRequest, why: string): void {
     const who = `${request.name} ${request.address}`
     const suppressed = this.#throttle.tryEmit(who)
-    if (suppressed === undefined) {
-      if (!this.#throttle.counts(who)) this.#countOther()
-      return
-    }
+    if (suppressed === undefined) return this.#countOther()
     const { name, address, what } = request
     this.#log.event(
       'denied',
@@ -49,7 +45,7 @@ export class Audit {
       this.#log.event(
         'deniedOthers',
         { requests: this.#others },
-        `denied ${counted(this.#others, 'more request')}, from too many callers to list`,
+        `denied ${counted(this.#others, 'more request')}, which were not logged individually`,
       )
       this.#others = 0
     }, quietMilliseconds).unref()

@@ -1,6 +1,7 @@
 /** A caller represents the sender of a request, together with that sender's rights. */
 import type { StoredRecord } from '@synod/event-record'
 import { EventStoreError, type ReadOptions } from '@synod/events'
+import { LinkedSignal } from '@synod/scheduler'
 import { busy, HttpError } from '../http/http-error.ts'
 import { TokenBucket } from './token-bucket.ts'
 import { covers, type Rights } from './rights.ts'
@@ -38,7 +39,7 @@ export class Caller {
   readonly rights: Rights | undefined
   readonly #requests: TokenBucket
   readonly #bytes: TokenBucket
-  readonly #controller = new AbortController()
+  readonly #ending: LinkedSignal
   /**
    * Aborted when the caller's rights or credentials change, or expire. Every operation that was started with the old
    * rights or credentials has to end.
@@ -51,12 +52,13 @@ export class Caller {
     this.rights = rights
     this.#requests = parent === undefined ? new TokenBucket(requestsPerSecond) : parent.#requests
     this.#bytes = parent === undefined ? new TokenBucket(bytesPerSecond) : parent.#bytes
-    const { signal } = this.#controller
-    this.ended = parent === undefined ? signal : AbortSignal.any([parent.ended, signal])
+    this.#ending = new LinkedSignal(parent?.ended)
+    this.ended = this.#ending.signal
   }
 
   /**
    * Returns a new caller with a different name. It shares this caller's rights and limits, but can be ended separately.
+   * It must be ended at some point, because this caller keeps a reference to it until then.
    */
   as(name: string): Caller {
     return new Caller({ name, rights: this.rights }, this)
@@ -65,7 +67,7 @@ export class Caller {
   end(): void {
     // The caller may be a consumer in a group. An EventStoreError tells the group that the node ended the consumer.
     // With any other abort reason, the consumer's running handlers would count as failed attempts.
-    this.#controller.abort(new EventStoreError('unavailable', 'the rights or the token of this client have changed or expired'))
+    this.#ending.abort(new EventStoreError('unavailable', 'the rights or the token of this client have changed or expired'))
   }
 
   /** @throws HttpError 403 `forbidden` */
@@ -95,10 +97,17 @@ export class Caller {
     this.#bytes.take(bytes)
   }
 
-  /**
-   * Counts the bytes of events sent to the caller against the caller's rate limit. If that exceeds the limit, the
-   * caller's next requests are refused.
-   */
+  /** Takes back the bytes that `spend` has counted for a request, because the request was not carried out. */
+  refund(bytes: number): void {
+    this.#bytes.take(-bytes)
+  }
+
+  /** Counts the events of a read against the rate limit. If that exceeds the limit, the next requests are refused. */
+  chargeRead(events: readonly StoredRecord[]): void {
+    if (this.#bytes.isLimited) for (const { record } of events) this.#bytes.take(record.length)
+  }
+
+  /** Like `chargeRead`, for the events of a subscription or a group. These cause only a limited debt. */
   charge(events: readonly StoredRecord[]): void {
     if (!this.#bytes.isLimited) return
     for (const { record } of events) this.#bytes.borrow(record.length)

@@ -1,5 +1,6 @@
 import type { GroupStatus, StoredRecord } from '@synod/event-record'
-import type { ConsumerGroups, GroupConsumer, GroupMessage } from '@synod/events'
+import type { ConsumerGroups } from '@synod/events'
+import { LinkedSignal } from '@synod/scheduler'
 import type { Caller } from './caller.ts'
 import { covers, coversFilter, type Rights } from './rights.ts'
 
@@ -65,35 +66,23 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
       return groups.replay(group, { ...options, principal: caller.name })
     },
     consume(group, { signal, ...options }) {
-      const signals = signal === undefined ? [caller.ended] : [caller.ended, signal]
-      const consumer = groups.consume(group, { ...options, signal: AbortSignal.any(signals) })
+      const ending = new LinkedSignal()
+      const consumer = groups.consume(group, { ...options, signal: ending.signal })
       return {
-        messages: () =>
-          permittedMessages(
-            consumer,
-            () => readable(group),
-            (events) => admitEvents(group, events),
-          ),
+        async *messages() {
+          // Link the signal only now, so that nothing is left behind if the messages are never read.
+          using _linked = ending.follow(caller.ended, signal)
+          await readable(group)
+          for await (const message of consumer.messages()) {
+            // Check each event too, because the group may be deleted and recreated with a different filter.
+            if (message.kind === 'events') admitEvents(group, message.events)
+            yield message
+          }
+        },
         begin: (generation, positions) => consumer.begin(generation, positions),
         acknowledge: (generation, positions) => consumer.acknowledge(generation, positions),
         reject: (generation, position, rejection, reason) => consumer.reject(generation, position, rejection, reason),
       }
     },
-  }
-}
-
-/**
- * Yields the consumer's messages if the caller may read the group. Also checks the right to read each event, because
- * the group may be deleted and recreated with a different filter after the first check.
- */
-async function* permittedMessages(
-  consumer: GroupConsumer,
-  requireReadable: () => Promise<unknown>,
-  admitEvents: (events: readonly StoredRecord[]) => void,
-): AsyncGenerator<GroupMessage> {
-  await requireReadable()
-  for await (const message of consumer.messages()) {
-    if (message.kind === 'events') admitEvents(message.events)
-    yield message
   }
 }

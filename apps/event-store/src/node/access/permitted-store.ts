@@ -4,19 +4,24 @@
  * not when a command is applied. So a command has the same outcome on every node, even if their access files differ.
  */
 import { defaultStreamOrder, type EventFilter, type StoredRecord } from '@synod/event-record'
-import type {
-  AppendRequest,
-  EventStore,
-  QueryOptions,
-  QueryPage,
-  StreamRetention,
-  SubscribeOptions,
-  SubscriptionMessage,
+import {
+  EventStoreError,
+  type AppendRequest,
+  type EventStore,
+  type QueryOptions,
+  type QueryPage,
+  type StreamRetention,
+  type SubscribeOptions,
+  type SubscriptionMessage,
 } from '@synod/events'
+import { LinkedSignal } from '@synod/scheduler'
 import { filteredPage } from '../http/filtered-page.ts'
 import type { Caller } from './caller.ts'
 import { permittedGroups } from './permitted-groups.ts'
 import { narrowed } from './rights.ts'
+
+/** The errors with which a node refuses an append before it proposes it. */
+const unproposedCodes = new Set(['invalid_argument', 'too_large', 'busy'])
 
 /** Restricts the store to the caller's rights. If there is no access control, returns the store unwrapped. */
 export function permittedStore(store: EventStore, caller: Caller): EventStore {
@@ -33,7 +38,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
   }
   const charged = async <T extends readonly StoredRecord[]>(read: Promise<T>): Promise<T> => {
     const events = await read
-    caller.charge(events)
+    caller.chargeRead(events)
     return events
   }
   const query = async (options: QueryOptions): Promise<QueryPage> => {
@@ -42,14 +47,20 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
       ...caller.limitPage(options),
       filter: /* @fault filter-not-narrowed */ narrowedFilter(options.filter),
     })
-    caller.charge(page.events)
+    caller.chargeRead(page.events)
     return page
   }
   return {
     async append(request, options) {
       requireAppend(caller, request)
-      caller.spend(request.writes.reduce((sum, { records }) => sum + bytesOf(records), 0))
-      return store.append({ ...request, principal: caller.name }, options)
+      const bytes = request.writes.reduce((sum, { records }) => sum + bytesOf(records), 0)
+      caller.spend(bytes)
+      try {
+        return await store.append({ ...request, principal: caller.name }, options)
+      } catch (error) {
+        if (error instanceof EventStoreError && unproposedCodes.has(error.code)) caller.refund(bytes)
+        throw error
+      }
     },
     async readStream(stream, options) {
       caller.requireName('read', stream)
@@ -66,7 +77,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
       caller.requireName('read', stream)
       caller.spend(0)
       const info = await store.streamInfo(stream, options)
-      if (info.lastEvent !== undefined) caller.charge([info.lastEvent])
+      if (info.lastEvent !== undefined) caller.chargeRead([info.lastEvent])
       return info
     },
     async listStreams(options) {
@@ -120,8 +131,8 @@ async function* permittedSubscription(
 ): AsyncGenerator<SubscriptionMessage> {
   const { signal, ...options } = permit()
   caller.spend(0)
-  const signals = signal === undefined ? [caller.ended] : [caller.ended, signal]
-  for await (const message of store.subscribe({ ...options, signal: AbortSignal.any(signals) })) {
+  using ending = new LinkedSignal(caller.ended, signal)
+  for await (const message of store.subscribe({ ...options, signal: ending.signal })) {
     if (message.kind === 'events') caller.charge(message.events)
     yield message
   }

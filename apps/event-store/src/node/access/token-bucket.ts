@@ -26,10 +26,12 @@ export class TokenBucket {
   }
 
   /**
-   * Takes `amount` from the bucket, after `isEmpty` has returned false. The full amount is taken even if fewer tokens
-   * are left. The balance is then negative, and the bucket counts as empty until it is positive again.
+   * Takes `amount` from the bucket. The full amount is taken even if fewer tokens are left. The balance is then
+   * negative, and the bucket counts as empty until it is positive again.
    */
   take(amount: number): void {
+    if (!this.isLimited) return
+    this.#refill()
     this.#left -= amount
   }
 

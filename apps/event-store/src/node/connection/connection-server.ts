@@ -139,7 +139,10 @@ export class ConnectionServer {
     try {
       return await (this.#options.access ?? openAccess).identify(request)
     } catch (error) {
-      return toHttpError(error) ?? new HttpError(500, 'internal', 'this node failed to check the credential: see its log')
+      const refusal = toHttpError(error)
+      if (refusal !== undefined) return refusal
+      this.#warn('unforeseen', 'the credential of a client could not be checked', { err: error })
+      return new HttpError(500, 'internal', 'this node failed to check the credential: see its log')
     }
   }
 
