@@ -3,6 +3,7 @@
  * transaction that also increments the page count, so the count is right even after a crash. The mark (mark.ts) is set
  * after the last page.
  */
+import { markColumns, markOf } from './mark.ts'
 import { applySessionSettings, connectionOptions, isLockTimeout, PostgresClient } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
@@ -100,8 +101,8 @@ export class Restoration implements MachineRestoration {
   async #begin(): Promise<void> {
     const schema = this.#schema
     await this.#client.query('begin')
-    const { rows: marks } = await this.#client.query<{ boot: string }>(`update "${schema}".mark set boot = boot + 1 returning boot`)
-    this.#boot = Number(marks[0]?.boot)
+    const { rows: marks } = await this.#client.query(`update "${schema}".mark set boot = boot + 1 returning ${markColumns}`)
+    this.#boot = markOf(marks[0]).boot
     const { rows } = await this.#client.query<RestorationColumns>(`select name, pages, is_finished from "${schema}".restoration`)
     const [found] = rows
     if (found?.name === this.#name) {

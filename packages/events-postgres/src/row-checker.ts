@@ -131,8 +131,6 @@ export class RowChecker {
     try {
       await client.connect()
       await applySessionSettings(client, { max_parallel_workers_per_gather: '0' })
-      // Make Postgres stop counting when the connection is closed. Postgres on Windows refuses this setting.
-      await client.query('set client_connection_check_interval = 500').catch(() => {})
       return await runLongStatement(client, this.#options, text)
     } finally {
       await client.end()

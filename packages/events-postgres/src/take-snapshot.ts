@@ -6,12 +6,11 @@
  * when the read side is next opened. If another session holds a lock on the table, the table is kept, and the next
  * snapshot reuses it.
  */
-import { applySessionSettings, connectionOptions, dropUnlessLocked, PostgresClient } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, copyOut, dropUnlessLocked, PostgresClient } from '@synod/postgres-schema'
 import type { Bytes } from '@synod/codec'
 import { ReadSideError, snapshotHeader } from '@synod/events'
 import type { MachineSnapshot } from '@synod/log'
 import type pg from 'pg'
-import { to as copyTo } from 'pg-copy-streams'
 import { copyPages, countIn, form } from './copy-pages.ts'
 import { checkMark, markColumns, markOf, type OwnedMark } from './mark.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
@@ -65,7 +64,7 @@ export async function takeSnapshot(
     let pageCount = 0
     for (const table of tableNames) {
       let found = 0
-      for await (const page of copyPages(table, client.query(copyTo(copyStatement(schema, table, 'to stdout'))))) {
+      for await (const page of copyPages(table, client.query(copyOut(copyStatement(schema, table, 'to stdout'))))) {
         found += countIn(table, page)
         clearTimeout(timer)
         await reads.pool.query(`insert into "${schema}".snapshot_pages (number, bytes) values ($1, $2)`, [pageCount++, page])

@@ -29,7 +29,8 @@ export function isNullColumn(error: unknown): error is pg.DatabaseError & { read
  * key (23505) means that a copied table has two rows for one slot (salvage-piece.ts).
  */
 export function isSlotDamage(error: unknown): boolean {
-  if (!(error instanceof pg.DatabaseError)) return false
+  // A fatal error is about the connection, not about a table. Some poolers use XX000 when they refuse a connection.
+  if (!(error instanceof pg.DatabaseError) || error.severity === 'FATAL') return false
   return /^(XX00[012]|58030|58P01|23505)$/.test(error.code ?? '') || (isNullColumn(error) && error.column === 'checksum')
 }
 

@@ -1,7 +1,11 @@
-import { Socket } from 'node:net'
+import { once } from 'node:events'
+import { connect, createServer, Socket, type AddressInfo } from 'node:net'
+import { Readable } from 'node:stream'
 import { testDatabase } from '@synod/local-servers'
-import { openPool, readRows } from '@synod/postgres-schema'
+import { postgresLogStore } from '@synod/log-postgres'
+import { copyOut, openPool, readRows } from '@synod/postgres-schema'
 import { expect, test } from 'vitest'
+import { decided, slot } from './store-fixture.ts'
 
 test('a connection that is lost during a read fails the read, and not the process', async () => {
   await using database = await testDatabase()
@@ -27,4 +31,39 @@ test('a connection that is lost during a read fails the read, and not the proces
   process.off('uncaughtException', onUncaught)
   expect(uncaught).toEqual([])
   await pool.end()
+})
+
+test('a pooler that refuses a connection with XX000 does not make the store give up its votes', async () => {
+  await using database = await testDatabase()
+  const { connectionString, port } = database
+  const open = async (through: string) => {
+    const store = postgresLogStore({ connectionString: through })
+    return store.open('n1').finally(() => store.close())
+  }
+  const first = postgresLogStore({ connectionString })
+  await first.open('n1')
+  await first.write([slot(1), slot(2), decided(1)])
+  await first.close()
+  const refusal = Buffer.from('SFATAL\0CXX000\0Mmax clients reached\0\0')
+  let connections = 0
+  await using pooler = createServer((client) => {
+    client.on('error', () => {})
+    // The store reads its undecided slots on its third connection.
+    if (++connections === 3) client.once('data', () => client.end(Buffer.concat([Buffer.of(0x45, 0, 0, 0, refusal.length + 4), refusal])))
+    else client.pipe(connect(port, '127.0.0.1').on('error', () => {})).pipe(client)
+  })
+  await once(pooler.listen(0, '127.0.0.1'), 'listening')
+  const pooled = connectionString.replace(`:${port}/`, `:${(pooler.address() as AddressInfo).port}/`)
+  await expect(open(pooled)).rejects.toMatchObject({ code: 'unavailable' })
+  expect((await open(connectionString)).setBack).toBeUndefined()
+})
+
+test('a COPY ends without an error if the next packet is already waiting', async () => {
+  const packets = [Buffer.from('c\0\0\0\u{4}'), Buffer.from('the next message')]
+  const stream = new Readable({ read() {} }).on('data', () => {})
+  const copy = copyOut('copy')
+  copy.submit({ stream, query() {} } as never)
+  stream.read = () => packets.shift() ?? null
+  stream.resume = () => stream
+  expect(await copy.toArray()).toEqual([])
 })

@@ -5,7 +5,7 @@
  * converting to and from text would cost more than all the other work.
  */
 import type pg from 'pg'
-import { to as copyTo } from 'pg-copy-streams'
+import { to as copyTo, type CopyToStreamQuery } from 'pg-copy-streams'
 import { withClient } from './pool.ts'
 
 export const copySignature = Buffer.from('PGCOPY\n\u{ff}\r\n\0\0\0\0\0\0\0\0\0', 'latin1')
@@ -15,12 +15,22 @@ export const copyTrailer = Buffer.of(255, 255)
 /** The bytes of each field, as views into the output of COPY. A null field is undefined. */
 export type CopiedRow = readonly (Buffer | undefined)[]
 
+/** Returns the output of a `copy … to stdout` statement as a stream. Pass the stream to `client.query` to start it. */
+export function copyOut(statement: string): CopyToStreamQuery {
+  const copy = copyTo(statement) as CopyToStreamQuery & { _buffer: unknown; _parse(chunk: Buffer): boolean }
+  // pg-copy-streams 7.0.0 keeps reading from the socket after the end of the COPY, and throws if another packet is
+  // waiting there. At that end, it drops `_buffer`. It stops reading if `_parse` returns false.
+  const parse = copy._parse.bind(copy)
+  copy._parse = (chunk) => parse(chunk) && copy._buffer !== null
+  return copy
+}
+
 /**
  * Runs a query without parameters on a connection from the pool, and returns its rows. Errors from pg are passed on.
  */
 export function readRows(pool: pg.Pool, query: string): Promise<readonly CopiedRow[]> {
   return withClient(pool, async (client) => {
-    const copy: ReturnType<typeof copyTo> & { callback?: () => void } = client.query(copyTo(`copy (${query}) to stdout (format binary)`))
+    const copy: CopyToStreamQuery & { callback?: () => void } = client.query(copyOut(`copy (${query}) to stdout (format binary)`))
     try {
       return [...copiedRows(Buffer.concat((await copy.toArray()) as Buffer[]), copySignature.length)]
     } finally {

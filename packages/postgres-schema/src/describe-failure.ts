@@ -21,7 +21,9 @@ export function describeFailure(error: unknown): PostgresFailure {
     code === 'XX002' ||
     (code === '58P01' && cause.message.includes('base/')) ||
     (code === 'XX000' && cause.message.includes('bad magic number'))
-  return { cause, code, isDamaged, detail: `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
+  // If a host has several addresses, the error has no message of its own.
+  const message = cause instanceof AggregateError ? cause.errors.map((each: Error) => each.message).join('; ') : cause.message
+  return { cause, code, isDamaged, detail: `${message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
 }
 
 /** Errors from pg itself and from PgBouncer have no specific code, so they are recognised by their message. */

@@ -1,5 +1,5 @@
 export { arrayLiteral, packRows } from './array-parameters.ts'
-export { copiedRows, copySignature, copyTrailer, endOfRow, readRows } from './copy-rows.ts'
+export { copiedRows, copyOut, copySignature, copyTrailer, endOfRow, readRows } from './copy-rows.ts'
 export type { CopiedRow } from './copy-rows.ts'
 export { describeFailure } from './describe-failure.ts'
 export { dropUnlessLocked } from './drop-unless-locked.ts'

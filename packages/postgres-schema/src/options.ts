@@ -28,6 +28,12 @@ export function checkOptions<D extends { readonly schema: string }>(
   const url = URL.parse(connectionString.replace('@/', '@socket/'))
   if (url === null || url.searchParams.getAll('port').some((port) => !/^\d*$/.test(port) || Number(port) > 65_535))
     throw invalid('connectionString', 'a URL with one host and a valid port, as in postgres://user:password@host:port/database')
+  try {
+    // pg accepts a bare `%`, unless it looks like the beginning of an encoded character.
+    for (const encoded of `${url.username}:${url.password}`.match(/(%[\da-f]{2})+/gi) ?? []) decodeURIComponent(encoded)
+  } catch {
+    throw invalid('connectionString', 'a URL whose user and password are percent-encoded (%25 for %)')
+  }
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {
     if (!(name in defaults))
