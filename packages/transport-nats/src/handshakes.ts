@@ -67,7 +67,7 @@ export class Handshakes {
     this.#server = new TlsServer({
       credentials: options.credentials,
       onSecure: (socket, checkIdentity) => this.#onAccepted(socket, checkIdentity),
-      onFailed: () => {}, // the other node logs the reason
+      onFailed: () => {}, // if the other node has rejected our certificate, it logs the reason
     })
   }
 

@@ -235,7 +235,9 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   #onUnproven({ from }: KnownMessage): void {
     this.counts.messagesUnproven++
     const what = `${this.self} gets messages on ${this.#subject} that do not prove that ${from} has sent them`
-    this.#throttle.warn('unproven', `${what}: turn on tls in the config of ${from}, or find out who else publishes there`)
+    const why = `${what}: turn on tls in the config of ${from}, or find out who else publishes there`
+    this.links.get(from)?.onRefusal(why)
+    this.#throttle.warn('unproven', why)
   }
 
   #decode(bytes: Bytes): KnownMessage | undefined {

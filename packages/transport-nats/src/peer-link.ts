@@ -157,9 +157,8 @@ export class PeerLink implements Link<string> {
   }
 
   /**
-   * Called when an instance of the peer has named the subject on which it listens. A link that is down tries the peer's
-   * possible subjects in turn. An answer does not say which subject it is for. So a late answer can bring the link up
-   * when the link has already moved on to a wrong subject. This method switches the link to the right subject.
+   * Switches the link to the subject on which an instance of the peer says that it listens. The link may be on a wrong
+   * subject, because it tries the possible subjects in turn while it is down, and an answer may arrive late.
    */
   onListening(instance: number, subject: string): void {
     const turn = this.#subjects.indexOf(subject)

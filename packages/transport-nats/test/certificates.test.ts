@@ -112,6 +112,12 @@ test("a node with another node's certificate is refused, and both nodes report w
   expect(n1.refusals?.()).toEqual(new Map())
 })
 
+test('a node that requires TLS reports why it has no link to a peer without TLS', async () => {
+  const n1 = await open('n1', certificates.of('n1'))
+  await nodes.open('n2')
+  await expect.poll(() => n1.refusals?.().get('n2'), { timeout: 10_000 }).toMatch(/turn on tls in the config of n2/)
+})
+
 test.each(['with', 'without'])('a copy of a member on another subject is ignored, %s certificates', async (how) => {
   const credentialsOf = (node: string) => (how === 'with' ? { credentials: certificates.of(node) } : {})
   const warn = (message: string): void => void warned.push(message)

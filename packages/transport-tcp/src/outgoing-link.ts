@@ -244,7 +244,8 @@ export class OutgoingLink implements Link<Address> {
     const { peer } = this.#parts
     const why = explainTlsError(error, peer)
     if (why !== undefined) this.#refuse(why)
-    else if (isRequired) this.#refuse(`it does not answer with TLS (${error.code}): turn on tls in the config of ${peer}`)
+    else if (isRequired)
+      this.#refuse(`the TLS handshake was cut off (${error.code}): start ${peer} if it is down, or else turn on tls in its config`)
     else this.#isPlainNext = true
   }
 
@@ -308,7 +309,7 @@ function explainRefusal({ verdict, self: there }: Answer, { self, peer }: Outgoi
     notAPeer: `${there} does not know ${self}: add ${self} to its config, or to the cluster if ${self} is new`,
     wrongVersion: `${there} runs a different version: upgrade the older of the two nodes`,
     otherCluster: `${there} belongs to another cluster: correct the address of ${peer} in the config of ${self}`,
-    notYou: `${there} is connected to another process that is ${self}, so this process is running on a copy of ${self}'s database. Stop this process, or give it addresses that lead only to its own peers`,
+    notYou: `${there} has found another process at the address of ${self}, so this process is probably running on a copy of ${self}'s database. Stop this process, or give it addresses that lead only to its own peers`,
     unproven: `${there} does not accept the certificate of ${self}, and its log says why`,
     notFound: `${there} cannot reach ${self} at its known address. If this continues, correct the address of ${self} in the config of ${there}`,
   }[verdict]

@@ -27,7 +27,8 @@ export class TlsAcceptor {
     const { credentials, onReady, onRefused } = options
     this.#parts = options
     if (credentials === undefined) return
-    const onFailed = (why: string): void => onRefused(`because the other side ended the TLS handshake (${why}). Its own log says why`)
+    const onFailed = (why: string): void =>
+      onRefused(`because the TLS handshake did not finish (${why}). If the log of the other side gives no reason, raise greetingMsMax`)
     this.#tls = new TlsServer({ credentials, onSecure: onReady, onFailed })
   }
 

@@ -67,7 +67,7 @@ test('a copy at another address is refused with a reason, and the original stays
   // No process listens at the address that n1 knows for n2, so n1 does not accept the copy as n2.
   await vi.waitFor(() => expect(copy.refusals?.().get('n1')).toMatch(/cannot reach n2 at its known address/), 10_000)
   const original = await nodes.open('n2')
-  await vi.waitFor(() => expect(copy.refusals?.().get('n1')).toMatch(/connected to another process that is n2/), 10_000)
+  await vi.waitFor(() => expect(copy.refusals?.().get('n1')).toMatch(/found another process at the address of n2/), 10_000)
   await vi.waitFor(() => {
     original.send('n1', new TextEncoder().encode('original'))
     expect(heard).toContain('original')
