@@ -3,10 +3,10 @@
  * file. Never give a node the authority's key, because anybody who has that key can pretend to be any node.
  */
 import { createPrivateKey, hash, X509Certificate } from 'node:crypto'
-import { lstatSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeId } from '@synod/codec'
-import { isMissing, makeFolder, writeWhole } from '@synod/durable-files'
+import { isLink, isMissing, makeFolder, writeWhole } from '@synod/durable-files'
 import { CertificateError } from './certificate-error.ts'
 import type { CertificateRequest } from './issue-certificate.ts'
 import { authorityName, clientName, nodeName } from './names.ts'
@@ -87,7 +87,7 @@ export class CertificateFolder {
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${this.authority} expired on ${expiresAt.toISOString()}. To replace the authority, see docs/security.md`)
     // Replacing a link would leave the old certificate in its target. Following it could make root overwrite any file.
-    if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true)
+    if (isLink(path))
       throw new CertificateError(`${path} is a link: remove it, run this command again, and copy the new file to where the link pointed`)
     const { issueCertificate } = await loadIssuer()
     const issued = await issueCertificate({ ...request, authority })

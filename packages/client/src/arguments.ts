@@ -27,8 +27,7 @@ export function toStream(stream: unknown): string {
   return toName(stream, 'a stream')
 }
 
-export function toExpected(expected: unknown): ExpectedMessage {
-  if (expected === undefined) return 'any'
+export function toExpected(expected: unknown = 'any'): ExpectedMessage {
   if (isPlace(expected)) return Number(expected)
   for (const word of expectedWords) if (word === expected) return word
   throw wrongArgument('expected', `${expectedWords.join(', ')} or a revision as a bigint from 0n to 2n**53n-1n`, expected)
@@ -65,9 +64,8 @@ export function toStart(from: unknown, after: unknown): SubscriptionStart {
 }
 
 /** Checks a limit. Returns Infinity if no limit is given. */
-export function toLimit(limit: unknown): number {
-  if (limit === undefined || limit === Infinity) return Infinity
-  return toCount(limit, 'limit')
+export function toLimit(limit: unknown = Infinity): number {
+  return limit === Infinity ? limit : toCount(limit, 'limit')
 }
 
 /** Checks that the value is an integer from 1 to `max`. */
@@ -176,8 +174,7 @@ export function toOptions<O extends SignalOption>(options: O, ...keys: readonly 
   throw wrongArgument('signal', 'an AbortSignal', options.signal)
 }
 
-function toItems(items: unknown): readonly QueryItem[] | undefined {
-  if (items === undefined) return undefined
+function toItems(items: unknown = []): readonly QueryItem[] | undefined {
   const list = toArray(items, 'items').map((item) => {
     const { types, tags } = toStrictObject(item, 'an item of a query', ['types', 'tags'])
     return { types: toTexts(types, 'types'), tags: toTexts(tags, 'tags') }

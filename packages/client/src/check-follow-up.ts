@@ -1,3 +1,4 @@
+import { whyDotSegment, whySystemName } from '@synod/event-record'
 import { toStream } from './arguments.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import { EventCodec } from './event-codec.ts'
@@ -17,10 +18,12 @@ export function checkFollowUp(stream: string, event: NewEvent, due: Date): void 
   toStream(stream)
   void new EventCodec().encode([event])
   // For an ordinary append, these rules are left to the node.
-  for (const name of [stream, event.type])
-    if (name.startsWith('$')) throw new InvalidArgumentError(`${JSON.stringify(name)}: names that begin with $ are reserved for the system`)
-  for (const name of [stream, event.subject])
-    if (name === '.' || name === '..') throw new InvalidArgumentError(`a stream or a subject cannot be named ${JSON.stringify(name)}`)
+  const why =
+    whySystemName('stream', stream) ??
+    whySystemName('type', event.type) ??
+    whyDotSegment('stream', stream) ??
+    whyDotSegment('subject', event.subject)
+  if (why !== undefined) throw new InvalidArgumentError(why)
   if (event.tags?.includes('')) throw new InvalidArgumentError('a tag of a follow-up must not be empty')
   // The whole event is stored as JSON, including the keys that an append ignores, such as `position`.
   toJson(event, 'the follow-up')

@@ -130,14 +130,14 @@ export class ByteWriter {
   /** Overwrites the four bytes at `at`. Use it for a length that is known only after the data has been written. */
   setU32(at: number, value: number): this {
     checkU32(value)
-    if (!(at >= 0 && at + 4 <= this.length)) throw new RangeError(`four bytes at ${at} of ${this.length}`)
+    if (!(at >= 0 && at + 4 <= this.length)) throw outOfRange(at, this.length - 4)
     putU32(this.#buffer, this.#start + at, value)
     return this
   }
 
   /** Discards everything after the first `length` bytes. */
   truncate(length: number): this {
-    if (!(length >= 0 && length <= this.length)) throw new RangeError(`cannot cut ${this.length} bytes to ${length}`)
+    if (!(length >= 0 && length <= this.length)) throw outOfRange(length, this.length)
     this.#at = this.#start + length
     return this
   }

@@ -49,6 +49,10 @@ export function isMissing(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false }) === undefined
 }
 
+export function isLink(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true
+}
+
 /**
  * Fills `bytes` from an open file, beginning at the position `at`. If the file ends first, the remaining bytes stay as
  * they are. A single `readSync` is not enough, because it may return fewer bytes than the file has.

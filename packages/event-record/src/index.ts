@@ -28,6 +28,7 @@ export {
   withoutData,
   type EncryptedData,
 } from './personal-data.ts'
+export { whyDotSegment, whySystemName } from './reserved-names.ts'
 export { readTraceparent, toTraceparent, type TraceContext } from './traceparent.ts'
 export { drawUuid, formatUuid, parseUuid } from './uuid.ts'
 export * from './consumer-group.ts'

@@ -56,17 +56,7 @@ export function describe(value: unknown): string {
   return (JSON.stringify(value) ?? String(value)).slice(0, 64)
 }
 
-/**
- * Streams and event types whose names begin with `$` belong to the system: callers can read them, but not write them.
- * This rule applies only to callers. The format of commands and records allows every name, so that the system can use
- * these names later.
- */
-export function refuseSystemName(what: string, name: string): void {
-  if (name.startsWith('$')) throw invalid(`${what} ${JSON.stringify(name)}: names that begin with $ are reserved for the system`)
-}
-
-/** Most URL libraries treat `.` and `..` as relative path segments, even if they are percent-encoded. */
-export function refuseDotSegment(what: string, name: string | undefined): void {
-  if (name === '.' || name === '..')
-    throw invalid(`a ${what} cannot be named ${JSON.stringify(name)}, because no URL can refer to such a ${what}`)
+/** Throws if there is a reason for a refusal, such as the result of `whySystemName`. */
+export function refuse(why: string | undefined): void {
+  if (why !== undefined) throw invalid(why)
 }

@@ -1,21 +1,9 @@
 import { execFile, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import {
-  chownSync,
-  closeSync,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { chownSync, closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { isMissing, syncFolder, writeWhole } from '@synod/durable-files'
+import { isLink, isMissing, syncFolder, writeWhole } from '@synod/durable-files'
 import type { PostgresPrograms } from './find-postgres.ts'
 import { freePort } from './free-port.ts'
 import { readSmallFile } from './read-small-file.ts'
@@ -67,7 +55,7 @@ export function serverEnvironment({ environment }: PostgresPrograms): NodeJS.Pro
  */
 export async function ensureCluster(folder: string, programs: PostgresPrograms, durable: boolean): Promise<ClusterRecord> {
   if (!isMissing(join(folder, recordName))) return readRecord(folder)
-  if (lstatSync(folder, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
+  if (isLink(folder)) {
     throw new ServerError(
       'data_folder_foreign',
       `${folder} is a link, but its target holds no database: mount the disk that it points to, or remove the link to create a new database`,

@@ -39,7 +39,11 @@ test('a store that is closed while its database opens does not take over the jou
   const inner = memoryLogStore(new MemoryDisk())
   const store = journaledLogStore(inner, { folder })
   const open = inner.open.bind(inner)
-  inner.open = (...owner) => open(...owner).finally(() => store.close())
+  inner.open = async (...owner) => {
+    const recovered = await open(...owner)
+    await store.close()
+    return recovered
+  }
   await expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' })
   expect(await readdir(folder)).toEqual([])
 })
@@ -54,7 +58,8 @@ test('reclaiming a piece does not overtake a pending write to that piece', async
   await store!.write([slot(1), slot(2), slot(3), { op: 'decidedThrough', epoch: 1, index: 3 }])
   await Promise.all([store!.write([slot(1)]), store!.reclaim(1, store!.pieces(1, 2)[0]!, ReadableStream.from([]))])
   await store!.close()
-  await expect(reopened!.open('n1').finally(() => reopened!.close())).resolves.toMatchObject({ epochs: [{ reclaimedThrough: 1 }] })
+  expect(await reopened!.open('n1')).toMatchObject({ epochs: [{ reclaimedThrough: 1 }] })
+  await reopened!.close()
 })
 
 test('copying continues after the database has failed to report its checkpoint', async () => {

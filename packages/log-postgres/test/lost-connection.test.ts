@@ -38,7 +38,8 @@ test('a pooler that refuses a connection with XX000 does not make the store give
   const { connectionString, port } = database
   const open = async (through: string) => {
     const store = postgresLogStore({ connectionString: through })
-    return store.open('n1').finally(() => store.close())
+    await using _closing = { [Symbol.asyncDispose]: () => store.close() }
+    return await store.open('n1')
   }
   const first = postgresLogStore({ connectionString })
   await first.open('n1')

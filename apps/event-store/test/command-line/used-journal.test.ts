@@ -89,3 +89,16 @@ test('an idle node tells the doctor that its journal folder was replaced by a co
     await node.close()
   }
 })
+
+test('a node whose journal was turned off does not vote, because its store may lack writes', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
+  const store = { package: adapters, options: { disk: crypto.randomUUID() } }
+  const { file } = await writeSoloConfig(folder.path, { store, journal: { folder: 'journal' } })
+  await runSynodHere(['init', '--config', file], [])
+  await runUntil('serving', file)
+  const config = readNodeConfig((await writeSoloConfig(folder.path, { store, journal: 'none' })).file)
+  const node = await composeNode(config, file, { onFailure: () => {}, warn: () => {} })
+  const { state, why } = node.log.status()
+  await node.close()
+  expect({ state, why }).toEqual({ state: 'recovering', why: expect.stringContaining('its journal was turned off') as string })
+})

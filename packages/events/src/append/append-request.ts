@@ -10,6 +10,8 @@ import {
   recordIdOffset,
   stampRecord,
   subjectFormOf,
+  whyDotSegment,
+  whySystemName,
   withoutData,
   withPrincipal,
   type AppendCondition,
@@ -19,17 +21,7 @@ import {
   type StreamWrite,
 } from '@synod/event-record'
 import { digestBytes, encodeAppendCommand, type AppendCommand, type CommandWrite, type Condition } from './append-command.ts'
-import {
-  checkExpected,
-  checkInteger,
-  checkName,
-  checkPrincipal,
-  checkStreamName,
-  checkText,
-  describe,
-  refuseDotSegment,
-  refuseSystemName,
-} from '../check-arguments.ts'
+import { checkExpected, checkInteger, checkName, checkPrincipal, checkStreamName, checkText, describe, refuse } from '../check-arguments.ts'
 import { checkItems, termCount } from '../read/event-filter.ts'
 import { invalid, tooLarge } from '../event-store-error.ts'
 import { findDuplicateId } from './append-judge.ts'
@@ -92,8 +84,8 @@ function checkWrite(write: StreamWrite, at: number, limits: EventLimits): Comman
   if (typeof write !== 'object' || write === null) throw invalid(`write ${at} must be an object, not ${describe(write)}`)
   const { stream, expected = 'any', records } = write
   checkStreamName(stream, limits)
-  refuseSystemName('stream', stream)
-  refuseDotSegment('stream', stream)
+  refuse(whySystemName('stream', stream))
+  refuse(whyDotSegment('stream', stream))
   checkExpected(expected)
   if (!Array.isArray(records) || records.length === 0)
     throw invalid(`the write to stream ${JSON.stringify(stream)} must have a list of at least one event`)
@@ -190,13 +182,13 @@ function checkEvent(body: RecordBody, at: number, limits: EventLimits): number {
   const { type, data, contentType, metadata, metadataContentType, tags, subject, principal } = body
   if (principal !== undefined) throw invalid(`event ${at} must not have a principal, because the node sets it`)
   let bytes = checkName(`type of event ${at}`, type, limits.typeBytesMax)
-  refuseSystemName(`type of event ${at},`, type)
+  refuse(whySystemName(`type of event ${at},`, type))
   checkContentType(`contentType of event ${at}`, contentType)
   checkContentType(`metadataContentType of event ${at}`, metadataContentType)
   if (tags.length > limits.tagsMax) throw tooLarge(`tags of event ${at}`, tags.length, limits.tagsMax)
   for (const tag of tags) bytes += checkName(`a tag of event ${at}`, tag, limits.tagBytesMax)
   if (subject !== undefined) checkText(`subject of event ${at}`, subject, formatLimits.subjectBytesMax)
-  refuseDotSegment('subject', subject)
+  refuse(whyDotSegment('subject', subject))
   bytes += data.length + (metadata?.length ?? 0)
   if (bytes > limits.eventBytesMax) throw tooLarge(`bytes of event ${at}`, bytes, limits.eventBytesMax)
   return bytes

@@ -1,6 +1,6 @@
 /** Changes the retention of streams: validates the caller's request, proposes it, and translates the verdict. */
-import type { Consistency, Expected, StreamMetadata, StreamMetadataState } from '@synod/event-record'
-import { checkConsistency, checkExpected, checkStreamName, refuseSystemName } from '../check-arguments.ts'
+import { whySystemName, type Consistency, type Expected, type StreamMetadata, type StreamMetadataState } from '@synod/event-record'
+import { checkConsistency, checkExpected, checkStreamName, refuse } from '../check-arguments.ts'
 import { EventStoreError, invalid, failRead, tombstoned, WrongExpectedRevisionError } from '../event-store-error.ts'
 import type { ChangeOptions, StreamRetention } from '../event-store.ts'
 import type { StoreParts } from '../open-event-store.ts'
@@ -50,7 +50,7 @@ export class StoreRetention implements StreamRetention {
 
   #check(stream: string, { signal }: ChangeOptions): void {
     checkStreamName(stream, this.#parts.limits)
-    refuseSystemName('stream', stream)
+    refuse(whySystemName('stream', stream))
     if (signal?.aborted === true) throw new EventStoreError('aborted', 'the change was aborted before it began: nothing was changed')
   }
 
