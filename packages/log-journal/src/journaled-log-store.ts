@@ -39,7 +39,7 @@ import { JournalFolder, segmentsIn } from './journal-folder.ts'
 import { linkKey, linkOperation } from './journal-link.ts'
 import type { JournalOperation } from './journal-record.ts'
 import { JournalWriter } from './journal-writer.ts'
-import { lastBoot, unusedSegments } from './recover-journal.ts'
+import { lastBoot } from './recover-journal.ts'
 import { replayJournal } from './replay-journal.ts'
 import type { SegmentFile } from './segment-file.ts'
 import { SegmentReleaser } from './segment-releaser.ts'
@@ -51,7 +51,8 @@ export interface JournalOptions {
   /**
    * A soft limit on the total size of the journal's files, including spare ones. Normally, a segment is kept until a
    * database checkpoint in the inner store covers its records. Above this limit, the oldest segments are released
-   * earlier, as soon as the inner store has their records. The limit is checked after each copy. Default 1 GiB.
+   * earlier, as soon as the inner store has their records. The limit is checked by `open`, and after each copy. Default
+   * 1 GiB.
    */
   readonly bytesMax?: number
   /** The size of a segment. Default 16 MiB. */
@@ -157,9 +158,7 @@ class JournaledLogStore implements LogStore {
     const journal = link?.journal ?? randomBytes(16).toString('hex')
     // Without a lock, another process may have opened the journal since `open` looked at the segments.
     const boot = Math.max(found.boot, lastBoot(segments) + 1)
-    const unused = unusedSegments(segments, journal)
-    const former = segments.filter((segment) => !unused.includes(segment)).map(({ path }) => path)
-    const releaser = new SegmentReleaser(this.#inner, folder, this.#options.bytesMax ?? 1024 ** 3, former)
+    const releaser = new SegmentReleaser(this.#inner, folder, this.#options.bytesMax ?? 1024 ** 3)
     const writer = await JournalWriter.begin({
       folder,
       journal,
@@ -169,8 +168,7 @@ class JournaledLogStore implements LogStore {
     })
     this.#isLinked = link !== undefined
     this.#opened = { releaser, writer, journal, checker: new StoreOperationChecker(recovered.epochs) }
-    // The releaser only acts after a write. Without this, a node that keeps failing to start would fill its disk.
-    for (const { path } of unused) folder.release(path)
+    releaser.onOpened(segments, journal, writer.sequence)
     return { ...recovered, boot }
   }
 

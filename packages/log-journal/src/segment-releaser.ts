@@ -6,10 +6,11 @@
  */
 import type { LogStore } from '@synod/log'
 import type { JournalFolder } from './journal-folder.ts'
+import { lastBoot, unusedSegments, type FoundSegment } from './recover-journal.ts'
 
 interface FilledSegment {
   readonly path: string
-  /** The number of the last record of the segment, or 0 for a segment of an earlier boot. */
+  /** The number of the last record of the segment. For a segment of an earlier boot, see `onOpened`. */
   readonly last: number
   /**
    * The position in the inner store's write-ahead log (WAL) that a checkpoint must reach to cover this segment. It is
@@ -24,18 +25,17 @@ export class SegmentReleaser {
   readonly #store: Pick<LogStore, 'writeAheadLog'>
   readonly #folder: JournalFolder
   readonly #bytesMax: number
-  readonly #filled: FilledSegment[]
+  readonly #filled: FilledSegment[] = []
   #checkedAt = -Infinity
   /** The inner store's last known checkpoint, from which it would read its WAL after a crash. */
   #neededFrom = 0
   #bytes = 0
   #failures = 0
 
-  constructor(store: Pick<LogStore, 'writeAheadLog'>, folder: JournalFolder, bytesMax: number, former: readonly string[]) {
+  constructor(store: Pick<LogStore, 'writeAheadLog'>, folder: JournalFolder, bytesMax: number) {
     this.#store = store
     this.#folder = folder
     this.#bytesMax = bytesMax
-    this.#filled = former.map((path) => ({ path, last: 0 }))
   }
 
   /** The last measured total size of the journal's files. */
@@ -46,6 +46,23 @@ export class SegmentReleaser {
   /** The number of failed attempts to read the inner store's checkpoint or to release a segment. */
   get failures(): number {
     return this.#failures
+  }
+
+  /**
+   * Takes over the segments of earlier boots, once the new boot has a segment of its own. `sequence` is the last record
+   * of the journal, which the inner store already has.
+   *
+   * Some segments are released at once, because a node that keeps failing before its first copy would otherwise fill
+   * its disk. These are the unused segments, and the oldest ones if the journal exceeds `bytesMax`. The segments of the
+   * last boot that wrote records are kept, for the reason given at `onFilled`.
+   */
+  onOpened(former: readonly FoundSegment[], journal: string, sequence: number): void {
+    const unused = unusedSegments(former, journal)
+    for (const { path } of unused) this.#folder.release(path)
+    const used = former.filter((segment) => !unused.includes(segment))
+    const newest = lastBoot(used.filter(({ header }) => header.journal === journal))
+    for (const { path, header } of used) this.onFilled(path, header.boot >= newest ? sequence : 0)
+    this.#release(sequence)
   }
 
   /**

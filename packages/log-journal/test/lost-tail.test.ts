@@ -311,6 +311,21 @@ describe('starts that fail before they write', () => {
   })
 })
 
+it('starts that die before their first copy keep the journal within its limit', async () => {
+  await writeAndDie(1, 1)
+  for (let index = 2; index <= 20; index++) {
+    const inner = database.store()
+    const store = journaledLogStore(inner, { folder, segmentBytes: 16 * 1024, bytesMax: 64 * 1024 })
+    expect((await store.open('n1')).setBack).toBeUndefined()
+    inner.write = () => Promise.reject(new Error('the process is dead'))
+    await store.write([slot(index)])
+    await store.close()
+  }
+  expect((await readdir(folder)).filter((name) => name.endsWith('.segment')).length).toBeLessThanOrEqual(6)
+  const { recovered } = await open()
+  expect([recovered.setBack, indexes(recovered)]).toEqual([undefined, upTo(20)])
+})
+
 it('the loss of a segment that was made for an oversized record is noticed', async () => {
   const { store } = await open()
   for (const index of [1, 2]) await store.write([slot(index)])

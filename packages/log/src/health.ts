@@ -23,9 +23,15 @@ function splitText(self: NodeId, { members, isOurs, isChosen }: Split, isAvailab
   return `an epoch was ended by force at ${others} without ${self}, which still has its entries but serves no requests: give it an empty database and journal folder, start it, and add it to the cluster again (synod members add ${self})`
 }
 
-function noQuorumText(difference: string | undefined): string {
-  if (difference === undefined) return 'this node cannot reach a quorum of the cluster'
-  return `${difference}, so they ignore each other. Find the wrong node with synod compare, and stop it before you start another member, which could adopt either history`
+/** The reason that an unavailable node gives if it does not know of a more specific one. */
+export const noQuorumReason = 'this node cannot reach a quorum of the cluster'
+
+/** Returns the message for two nodes whose histories differ, while no majority shares either history. */
+function disagreementText(difference: string | undefined): string | undefined {
+  return (
+    difference &&
+    `${difference}, so they ignore each other. Decide which node is wrong (synod compare shows the first difference), and keep it stopped when you start another member, which could adopt either history`
+  )
 }
 
 /** Determines whether this node can serve in the running epoch, and if not, why. */
@@ -69,7 +75,7 @@ export class Health {
     if (isFollowed && (diverged !== undefined || setBack !== undefined))
       return { state: diverged === undefined ? 'recovering' : 'diverged', ...(why !== undefined && { why }) }
     if (!available && scheduler.now() - this.#unavailableSince >= graceMs)
-      return { state: 'unavailable', why: why ?? noQuorumText(this.#undecided()) }
+      return { state: 'unavailable', why: disagreementText(this.#undecided()) ?? why ?? noQuorumReason }
     const behind = record.base + decidedHigh - state.slot
     return behind > behindSlots
       ? { state: 'catchingUp', why: `${behind} decided slots have not been applied here yet` }

@@ -10,6 +10,7 @@ export type { Epoch, Index, Slot } from './slot.ts'
 export { EpochChain } from './epochs/epoch-chain.ts'
 export type { Change, WantedProtocol } from './members/change.ts'
 export { logIdentity, votersMax, type Configuration, type Genesis } from './members/configuration.ts'
+export { noQuorumReason } from './health.ts'
 export { foundCluster } from './members/found-cluster.ts'
 export { firstFormats, knownFormats, type Formats } from './formats.ts'
 

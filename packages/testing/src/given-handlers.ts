@@ -59,7 +59,7 @@ export async function reactToEvents<E extends EventType>(
     const followUp: TestedReaction<E>['followUp'] = async (stream, next, time) => {
       checkFollowUp(stream, next, 'at' in time ? time.at : new Date(time.after))
       // A real reactor stores the follow-up as JSON at once, so later changes to the event have no effect.
-      followUps.push({ stream, event: JSON.parse(JSON.stringify(next)) as NewEvent<E>, ...time })
+      followUps.push({ stream, event: JSON.parse(JSON.stringify(next)) as NewEvent<E>, ...structuredClone(time) })
     }
     await handle(event, { key: event.id, attempt: 1, followUp })
   }

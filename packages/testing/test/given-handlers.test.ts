@@ -114,14 +114,18 @@ test.each<object>([{ types: ['StudentEnrolled'] }, { categories: 'course' }, { i
   },
 )
 
-test('a follow-up keeps its data if the handler reuses the event, as it does in a real reactor', async () => {
+test('a follow-up keeps its data and time if the handler reuses them, as it does in a real reactor', async () => {
   const followUps = await given(enrolled as GivenEvent).react({
     async handle(_, { followUp }) {
       const event = { type: 'T', data: { reminder: 0 } }
-      for (event.data.reminder of [1, 2]) await followUp('a', event, { after: 0 })
+      const at = new Date()
+      for (event.data.reminder of [1, 2]) {
+        at.setTime(event.data.reminder)
+        await followUp('a', event, { at })
+      }
     },
   })
-  expect(followUps.map(({ event }) => event.data)).toEqual([{ reminder: 1 }, { reminder: 2 }])
+  expect(followUps).toMatchObject([1, 2].map((reminder) => ({ event: { data: { reminder } }, at: new Date(reminder) })))
 })
 
 test('a follow-up without a stream is refused, as it is by a real reactor', async () => {

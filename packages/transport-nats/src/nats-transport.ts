@@ -236,7 +236,9 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     this.counts.messagesUnproven++
     const what = `${this.self} gets messages on ${this.#subject} that do not prove that ${from} has sent them`
     const why = `${what}: turn on tls in the config of ${from}, or find out who else publishes there`
-    this.links.get(from)?.onRefusal(why)
+    // Keep an existing reason. If the peer's certificate was refused, the peer may try again without TLS.
+    const link = this.links.get(from)
+    link?.onRefusal(link.refusal ?? why)
     this.#throttle.warn('unproven', why)
   }
 

@@ -118,6 +118,18 @@ test('a node that requires TLS reports why it has no link to a peer without TLS'
   await expect.poll(() => n1.refusals?.().get('n2'), { timeout: 10_000 }).toMatch(/turn on tls in the config of n2/)
 })
 
+test('the reason for a refused certificate stays if the peer also tries without TLS', async () => {
+  const n1 = await open('n1', certificates.of('n1'))
+  const files = certificates.of('n3')
+  await open('n3', { isRequired: false, nameOf: (node) => files.nameOf(node), current: () => certificates.of('n2').current() })
+  const reason = (): string | undefined => n1.refusals?.().get('n3')
+  await expect.poll(reason, { timeout: 10_000, interval: 1 }).toMatch(/^its certificate names/)
+  for (let round = 0; round < 3; round++) {
+    await counted(n1, { messagesUnproven: n1.counters().messagesUnproven! + 1 })
+    expect(reason()).toMatch(/^its certificate names/)
+  }
+})
+
 test.each(['with', 'without'])('a copy of a member on another subject is ignored, %s certificates', async (how) => {
   const credentialsOf = (node: string) => (how === 'with' ? { credentials: certificates.of(node) } : {})
   const warn = (message: string): void => void warned.push(message)

@@ -193,7 +193,7 @@ function cannotListen({ self, address, options }: IncomingOptions, cause: unknow
       { cause },
     )
   const what = options.listenHost === undefined ? 'its address' : `its listenHost, ${options.listenHost},`
-  const advice = reason === 'EACCES' ? 'use a port of 1024 or above' : `${what} must belong to this machine`
+  const advice = reason === 'EACCES' ? 'this process needs the permission to use that port' : `${what} must belong to this machine`
   const message = `${self} cannot listen on ${address.text} (${String(reason ?? cause)}): ${advice}`
   return new TransportError('unavailable', message, { cause })
 }

@@ -3,7 +3,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { get, type IncomingMessage } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { EventStoreError } from '@synod/events'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { AccessFile } from '../../src/node/access/access-file.ts'
@@ -207,24 +206,16 @@ test('a request that is refused because of bytesPerSecond does not count towards
   expect(() => [caller.spend(1), caller.spend(1)]).not.toThrow()
 })
 
-test('an append that is refused as too large does not count towards bytesPerSecond', async () => {
-  const store = new ScriptedStore()
-  const permitted = permittedStore(store, new Caller({ name: 'orders', rights: everything, bytesPerSecond: 1000 }))
-  const append = () => permitted.append({ writes: [{ stream: 's', expected: 'any', records: [new Uint8Array(1_000_000)] }] }, {})
-  using refusal = vi.spyOn(store, 'onAppend').mockRejectedValueOnce(new EventStoreError('too_large', 'the event is too large'))
-  await expect(append()).rejects.toMatchObject({ code: 'too_large' })
-  await append()
-  await expect(append()).rejects.toMatchObject({ code: 'busy' })
-  expect(refusal).toHaveBeenCalledTimes(2)
-})
-
-test('parallel reads count towards bytesPerSecond in full', async () => {
+test.each(['a stream', 'parked events'])('parallel reads of %s count towards bytesPerSecond in full', async (what) => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
   const store = new ScriptedStore()
-  store.onRead = async () => [storedWith(Buffer.alloc(1000, '1'))]
+  const event = storedWith(Buffer.alloc(1000, '1'))
+  store.onRead = async () => [event]
+  store.groups.onParked = async () => [{ event, partition: 0, attempts: 1, reason: 'failed' }]
   const permitted = permittedStore(store, new Caller({ name: 'orders', rights: everything, bytesPerSecond: 1000 }))
-  const read = () => permitted.readStream('s', { limit: 1, consistency: 'local' })
+  const read = (): Promise<unknown> =>
+    what === 'a stream' ? permitted.readStream('s', { limit: 1, consistency: 'local' }) : permitted.groups.parked('g', { limit: 1 })
   await Promise.all(Array.from({ length: 100 }, read))
   vi.advanceTimersByTime(90_000)
   await expect(read()).rejects.toMatchObject({ code: 'busy' })
@@ -234,7 +225,7 @@ test('a long replay locks a name out for at most ten seconds after it has ended'
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
   const caller = new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 1000 })
-  caller.charge([storedWith(Buffer.alloc(1_000_000, '1'))])
+  caller.chargeDelivered([storedWith(Buffer.alloc(1_000_000, '1'))])
   vi.advanceTimersByTime(9_900)
   expect(() => caller.spend(0)).toThrow('has reached its limit')
   vi.advanceTimersByTime(200)
@@ -257,7 +248,7 @@ test('idle time does not add to a bytesPerSecond allowance that is already full'
   onTestFinished(() => void vi.useRealTimers())
   const caller = new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 1000 })
   vi.advanceTimersByTime(3_600_000)
-  caller.charge([storedWith(Buffer.alloc(10_000, '1'))])
+  caller.chargeDelivered([storedWith(Buffer.alloc(10_000, '1'))])
   expect(() => caller.spend(0)).toThrow('has reached its limit')
   vi.advanceTimersByTime(10_000)
   expect(() => caller.spend(0)).not.toThrow()

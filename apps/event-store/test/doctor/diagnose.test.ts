@@ -503,6 +503,13 @@ describe('the doctor finds', () => {
     expect(finding!.steps[0]!.what).toMatch(/^First /)
   })
 
+  test.each([down('n2'), node('n2', { state: 'starting' })])("a running node's own reason before it advises a start: $state", (n2) => {
+    const [finding] = diagnose(cluster({ n1: node('n1', { state: 'unavailable', why: 'the histories differ' }), n2, n3: down('n3') }))
+    expect(finding!.meaning).toMatch(/n1 says: the histories differ\.$/)
+    expect(finding!.meaning).not.toMatch(/Nothing/)
+    expect(finding!.steps[0]!.what).toMatch(/^First /)
+  })
+
   test('why the last node with a store does not serve, because with external durability it may not need the others', () => {
     const wiped = (id: string): ObservedNode => node(id, { state: 'wiped' })
     const n1 = node('n1', { state: 'unavailable', why: 'NATS is down' })
@@ -538,7 +545,7 @@ describe('the doctor finds', () => {
 
   test.each([
     'its certificate has expired. Make a new one',
-    'it does not answer with TLS (ECONNRESET): turn on tls in the config of n3',
+    'the TLS handshake was cut off (ECONNRESET): start n3 if it is down, or else turn on tls in its config',
     'n3 runs a different version: upgrade the older of the two nodes',
   ])('why a peer refuses a connection, without blaming its correct address: %s', (why) => {
     const [finding] = diagnose(cluster({ n1: node('n1', { checkup: checkup('n1', { links: linksTo('n3', { why }) }) }) }))

@@ -1,4 +1,5 @@
 /** Finds out why no node accepts appends. If the cluster still accepts appends, reports the nodes that are missing. */
+import { noQuorumReason } from '@synod/log'
 import { quoteForShell } from '../../quote-for-shell.ts'
 import { step, type Finding, type Step } from './finding.ts'
 import { hasBrokenEpoch, isSilent, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
@@ -7,6 +8,7 @@ import { listed, type Site } from './site.ts'
 /** States in which a node has no valid store or no vote, so starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged', 'learning'])
 const askAgain = 'Then run the doctor again.'
+const otherCausesFirst = step('First fix the other causes: those that the nodes name, and those that the doctor reports below.')
 
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
   const { nodes } = cluster
@@ -37,13 +39,14 @@ function hasExternalDurability({ mode }: ObservedCluster): boolean {
 function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quorumSize: number, site: Site): Finding {
   const spare = nodes.filter(({ state }) => state === 'serving').length - quorumSize
   const isRunning = nodes.some(({ state }) => state === 'serving' || state === 'catchingUp')
-  const others = isRunning ? ` The others continue${spare > 0 ? '' : ', but if one more fails, appends stop'}.` : ''
+  const said = isRunning ? [] : reasonsOf(nodes)
+  const others = isRunning ? [`The others continue${spare > 0 ? '' : ', but if one more fails, appends stop'}.`] : said
   return {
     name: 'nodeDown',
     about: id,
     what: `${id} does not answer at ${url}.`,
-    meaning: `Its process, its machine or the network is down, or it has moved.${others}`,
-    steps: site.start(id),
+    meaning: ['Its process, its machine or the network is down, or it has moved.', ...others].join(' '),
+    steps: [...(said.length > 0 ? [otherCausesFirst] : []), ...site.start(id)],
   }
 }
 
@@ -78,14 +81,11 @@ function noQuorum(cluster: ObservedCluster, site: Site): Finding {
       steps: [step(`First fix the foreignStore problem on ${namesOf(foreign)}. ${askAgain}`)],
     }
   const harmless = lost.flatMap(safeSteps)
+  const said = reasonsOf(nodes)
   if (down.length === 0 && nodes.length - lost.length < quorumSize)
     return {
       ...common,
-      meaning: [
-        needed,
-        'Too many of them have no valid store or no vote.',
-        ...reasonsOf(nodes.filter((node) => !lost.includes(node))),
-      ].join(' '),
+      meaning: [needed, 'Too many of them have no valid store or no vote.', ...said].join(' '),
       steps: [...harmless, ...withoutLost(nodes, lost, site)],
     }
   if (down.length === 0 && missing > 0)
@@ -100,28 +100,18 @@ function noQuorum(cluster: ObservedCluster, site: Site): Finding {
   if (down.length === 0)
     return {
       ...common,
-      meaning: [needed, 'Nothing that was acknowledged is lost.', ...reasonsOf(nodes)].join(' '),
+      meaning: [needed, 'Nothing that was acknowledged is lost.', ...said].join(' '),
       steps: [step('Look at what each node says about its state:', site.synod('status --once'))],
     }
-  if (missing + down.length <= 0)
-    return {
-      ...common,
-      meaning: [needed, `Enough of them are running, so the absence of ${namesOf(down)} is not the only cause.`, ...reasonsOf(nodes)].join(
-        ' ',
-      ),
-      steps: [
-        step('First do what the running nodes say, and fix any other problem that the doctor reports.'),
-        ...bringBack(down, site),
-        ...harmless,
-      ],
-    }
+  const hasOtherCause = said.length > 0 || missing + down.length <= 0
+  const outlook = hasOtherCause
+    ? `The absence of ${namesOf(down)} is not the only cause.`
+    : 'Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.'
+  const warning = `Some acknowledged events may now exist only on ${namesOf(down)}, so do not delete or replace any store there.`
   return {
     ...common,
-    meaning:
-      lost.length + setBack.length > 0
-        ? `${needed} Some acknowledged events may now exist only on ${namesOf(down)}, so do not delete or replace any store there.`
-        : `${needed} Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.`,
-    steps: [...bringBack(down, site), ...harmless],
+    meaning: [needed, lost.length + setBack.length > 0 ? warning : outlook, ...said].join(' '),
+    steps: [...(hasOtherCause ? [otherCausesFirst] : []), ...bringBack(down, site), ...harmless],
   }
 }
 
@@ -134,9 +124,10 @@ function bringBack(down: readonly ObservedNode[], site: Site): readonly Step[] {
   ]
 }
 
-/** Returns one sentence for each reason that the nodes give for their state. */
+/** Returns one sentence for each specific reason that the unavailable nodes give for their state. */
 function reasonsOf(nodes: readonly ObservedNode[]): readonly string[] {
-  return [...Map.groupBy(nodes, ({ why }) => why)].flatMap(([why, giving]) =>
+  const unavailable = nodes.filter(({ state, why }) => state === 'unavailable' && why !== noQuorumReason)
+  return [...Map.groupBy(unavailable, ({ why }) => why)].flatMap(([why, giving]) =>
     why === undefined ? [] : [`${namesOf(giving)} ${giving.length === 1 ? 'says' : 'say'}: ${why}.`],
   )
 }

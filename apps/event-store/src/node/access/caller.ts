@@ -97,18 +97,13 @@ export class Caller {
     this.#bytes.take(bytes)
   }
 
-  /** Takes back the bytes that `spend` has counted for a request, because the request was not carried out. */
-  refund(bytes: number): void {
-    this.#bytes.take(-bytes)
-  }
-
   /** Counts the events of a read against the rate limit. If that exceeds the limit, the next requests are refused. */
   chargeRead(events: readonly StoredRecord[]): void {
     if (this.#bytes.isLimited) for (const { record } of events) this.#bytes.take(record.length)
   }
 
-  /** Like `chargeRead`, for the events of a subscription or a group. These cause only a limited debt. */
-  charge(events: readonly StoredRecord[]): void {
+  /** Like `chargeRead`, for the events of a subscription or a consumer. The debt that these can cause is limited. */
+  chargeDelivered(events: readonly StoredRecord[]): void {
     if (!this.#bytes.isLimited) return
     for (const { record } of events) this.#bytes.borrow(record.length)
   }

@@ -27,10 +27,10 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     if (!coversFilter(rights.read, status.definition.filter)) refuseGroup(group)
     return status
   }
-  /** Checks that the caller may read the events, and counts them against its rate limit. */
-  const admitEvents = (group: string, events: readonly StoredRecord[]): void => {
+  /** Returns the events if the caller may read all of them. */
+  const permitted = (group: string, events: readonly StoredRecord[]): readonly StoredRecord[] => {
     if (!events.every(({ stream }) => covers(rights.read, stream))) refuseGroup(group)
-    caller.charge(events)
+    return events
   }
   return {
     async put(group, definition) {
@@ -55,10 +55,8 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     async parked(group, options) {
       await readable(group)
       const parked = await groups.parked(group, options)
-      admitEvents(
-        group,
-        parked.map(({ event }) => event),
-      )
+      const events = parked.map(({ event }) => event)
+      caller.chargeRead(permitted(group, events))
       return parked
     },
     async replay(group, options) {
@@ -75,7 +73,7 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
           await readable(group)
           for await (const message of consumer.messages()) {
             // Check each event too, because the group may be deleted and recreated with a different filter.
-            if (message.kind === 'events') admitEvents(group, message.events)
+            if (message.kind === 'events') caller.chargeDelivered(permitted(group, message.events))
             yield message
           }
         },

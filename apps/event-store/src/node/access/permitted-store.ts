@@ -4,24 +4,20 @@
  * not when a command is applied. So a command has the same outcome on every node, even if their access files differ.
  */
 import { defaultStreamOrder, type EventFilter, type StoredRecord } from '@synod/event-record'
-import {
-  EventStoreError,
-  type AppendRequest,
-  type EventStore,
-  type QueryOptions,
-  type QueryPage,
-  type StreamRetention,
-  type SubscribeOptions,
-  type SubscriptionMessage,
+import type {
+  AppendRequest,
+  EventStore,
+  QueryOptions,
+  QueryPage,
+  StreamRetention,
+  SubscribeOptions,
+  SubscriptionMessage,
 } from '@synod/events'
 import { LinkedSignal } from '@synod/scheduler'
 import { filteredPage } from '../http/filtered-page.ts'
 import type { Caller } from './caller.ts'
 import { permittedGroups } from './permitted-groups.ts'
 import { narrowed } from './rights.ts'
-
-/** The errors with which a node refuses an append before it proposes it. */
-const unproposedCodes = new Set(['invalid_argument', 'too_large', 'busy'])
 
 /** Restricts the store to the caller's rights. If there is no access control, returns the store unwrapped. */
 export function permittedStore(store: EventStore, caller: Caller): EventStore {
@@ -53,14 +49,8 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
   return {
     async append(request, options) {
       requireAppend(caller, request)
-      const bytes = request.writes.reduce((sum, { records }) => sum + bytesOf(records), 0)
-      caller.spend(bytes)
-      try {
-        return await store.append({ ...request, principal: caller.name }, options)
-      } catch (error) {
-        if (error instanceof EventStoreError && unproposedCodes.has(error.code)) caller.refund(bytes)
-        throw error
-      }
+      caller.spend(request.writes.reduce((sum, { records }) => sum + bytesOf(records), 0))
+      return store.append({ ...request, principal: caller.name }, options)
     },
     async readStream(stream, options) {
       caller.requireName('read', stream)
@@ -133,7 +123,7 @@ async function* permittedSubscription(
   caller.spend(0)
   using ending = new LinkedSignal(caller.ended, signal)
   for await (const message of store.subscribe({ ...options, signal: ending.signal })) {
-    if (message.kind === 'events') caller.charge(message.events)
+    if (message.kind === 'events') caller.chargeDelivered(message.events)
     yield message
   }
 }
