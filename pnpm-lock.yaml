@@ -1235,6 +1235,9 @@ importers:
       '@synod/codec':
         specifier: workspace:*
         version: link:../codec
+      '@synod/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
       '@synod/transport':
         specifier: workspace:*
         version: link:../transport

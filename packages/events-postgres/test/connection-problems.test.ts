@@ -52,7 +52,8 @@ test('the error gives the reason if none of the addresses of a host answers', as
 
 test('a password with a percent sign that is not encoded is an invalid option', () => {
   expect(() => postgresReadSide({ connectionString: 'postgres://user:50%de@127.0.0.1:1/synod' })).toThrow(/%25 for %/)
-  expect(() => postgresReadSide({ connectionString: 'postgres://user:50%off@127.0.0.1:1/synod' })).not.toThrow()
+  expect(() => postgresReadSide({ connectionString: 'postgres://user:secret@127.0.0.1:1/50%de' })).toThrow(/%25 for %/)
+  expect(() => postgresReadSide({ connectionString: 'postgres://user:50%off%de@127.0.0.1:1/synod' })).not.toThrow()
 })
 
 test('a restoration into a read side that has lost its mark does not blame another process', async () => {

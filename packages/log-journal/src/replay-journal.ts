@@ -31,7 +31,8 @@ export async function replayJournal(store: LogStore, opened: Recovered, segments
     return { recovered: state.recovered(isUnknown ? unknownJournal : undefined), link: undefined }
   }
   const own = segments.filter(({ header }) => header.journal === link.journal)
-  if (own.length === 0) return { recovered: state.recovered('the journal that belongs to its database is gone'), link: undefined }
+  if (own.length === 0)
+    return { recovered: { ...state.recovered('the journal that belongs to its database is gone'), isJournalAbsent: true }, link: undefined }
   const replay = new Replay(store, state, link)
   // Check whether a later boot has replaced this journal with a new one. The files of the replaced journal may still
   // exist, because they have not been released yet.

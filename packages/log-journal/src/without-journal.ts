@@ -18,7 +18,8 @@ export function withoutJournal(inner: LogStore): LogStore {
       const link = storedLink(found)
       const isLinked = link !== undefined && 'journal' in link
       linkedIn = isLinked ? found.boot : undefined
-      return new RecoveredState(found).recovered(found.setBack ?? (isLinked ? turnedOff : undefined))
+      const state = new RecoveredState(found)
+      return isLinked ? { ...state.recovered(turnedOff), isJournalAbsent: true } : state.recovered()
     },
     async write(operations) {
       if (linkedIn === undefined || operations.length === 0) return inner.write(operations)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { StoreError, type StoreOperation } from '@synod/log'
 import { logStoreConformance } from '@synod/log/conformance'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
-import { journaledLogStore } from '@synod/log-journal'
+import { journaledLogStore, openSegment, type SegmentFile } from '@synod/log-journal'
 import { expect, onTestFinished, test } from 'vitest'
 
 logStoreConformance({
@@ -46,6 +46,22 @@ test('a store that is closed while its database opens does not take over the jou
   }
   await expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' })
   expect(await readdir(folder)).toEqual([])
+})
+
+test('a store that is closed while it begins its first segment leaves no file open', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'synod-journal-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  let files = 0
+  const openFile = (path: string): SegmentFile => {
+    const file = openSegment(path)
+    files++
+    void store.close()
+    return { write: (...given) => file.write(...given), close: () => void (files--, file.close()) }
+  }
+  const store = journaledLogStore(memoryLogStore(new MemoryDisk()), { folder, segmentBytes: 64 * 1024, openFile })
+  await expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' })
+  await store.close()
+  expect(files).toBe(0)
 })
 
 test('reclaiming a piece does not overtake a pending write to that piece', async () => {

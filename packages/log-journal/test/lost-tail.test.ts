@@ -301,6 +301,16 @@ describe('starts that fail before they write', () => {
     expect([recovered.setBack, indexes(recovered)]).toEqual([undefined, upTo(writes)])
   })
 
+  it('keep every file of a journal that the database does not know', async () => {
+    await writeAndDie(1, 5)
+    await stores.at(-1)!.close()
+    await failToStart(1)
+    const before = await segments()
+    database.setBack(0)
+    await failToStart(2)
+    expect(await segments()).toEqual(expect.arrayContaining(before))
+  })
+
   it('leave no files behind in a store that was set back, and keep it set back', async () => {
     await writeAndDie(1, 5)
     await stores.at(-1)!.close()

@@ -233,6 +233,11 @@ export interface Recovered {
    * restored. The value gives the reason. If it is set, the node must not vote with this store.
    */
   readonly setBack?: string
+  /**
+   * True if the reason for `setBack` is that the store was opened without its journal. As long as nothing is written,
+   * opening it again with the journal loses nothing.
+   */
+  readonly isJournalAbsent?: boolean
   /** The epochs for which anything is stored, in ascending order. Epoch 0 has only `meta`. */
   readonly epochs: readonly RecoveredEpoch[]
 }

@@ -1,6 +1,7 @@
+import type { NodeId } from '@synod/codec'
 import { PlaceholderLog } from './placeholder-log.ts'
 import { recoverState } from './entries/applier.ts'
-import { logIdentity, hasVote } from './members/configuration.ts'
+import { hasVote, logIdentity, type Voter } from './members/configuration.ts'
 import { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
@@ -45,6 +46,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     return placeholder
   }
   const voters = savedChain(found)?.current.configuration.voters ?? []
+  if (!keepsHistory) refuseAbsentJournal(self, found, voters.length > 0 ? voters : founding.configuration.voters)
   const trusted = keepsHistory ? trustedIncarnation(founding, voters) : undefined
   const { genesis, setBack } = await currentIncarnation(options.store, founding, found, options.nonce, trusted)
   const diverged = await divergence(options.store, found, keepsHistory)
@@ -136,6 +138,19 @@ function historyAdvice(reclaimed: Slot): string {
   return reclaimed === 0
     ? 'to keep its history, drop its read side (the schema synod_events), and start it with --keep-history again'
     : `use --keep-history on another node, or restore this node's log and read side from the same copy. Do not drop its read side: slots up to ${reclaimed} were reclaimed, so it cannot be rebuilt`
+}
+
+/**
+ * Throws a StoreError if the node was started without its journal, and the other voters are too few to replace the writes
+ * in it. The node's first write would give up the journal for good, although it may only be in another folder.
+ */
+function refuseAbsentJournal(self: NodeId, { isJournalAbsent, setBack }: Recovered, voters: readonly Voter[]): void {
+  const others = voters.filter(({ node }) => node !== self)
+  if (isJournalAbsent !== true || others.length * 2 > voters.length) return
+  throw new StoreError(
+    'unsafe_settings',
+    `${self} may lack acknowledged events, because ${setBack}. Start ${self} with its journal again: check "journal" in its config, and that the disk is mounted. If the journal is lost for good, or you have turned it off after a clean stop, start ${self} once with --keep-history`,
+  )
 }
 
 async function openStore<O>({ store, self, cluster }: VirtualLogOptions<O>): Promise<Recovered | StoreError> {

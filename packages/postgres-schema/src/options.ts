@@ -1,3 +1,4 @@
+import pg from 'pg'
 import { typeParsers } from './type-parsers.ts'
 
 /**
@@ -28,12 +29,7 @@ export function checkOptions<D extends { readonly schema: string }>(
   const url = URL.parse(connectionString.replace('@/', '@socket/'))
   if (url === null || url.searchParams.getAll('port').some((port) => !/^\d*$/.test(port) || Number(port) > 65_535))
     throw invalid('connectionString', 'a URL with one host and a valid port, as in postgres://user:password@host:port/database')
-  try {
-    // pg accepts a bare `%`, unless it looks like the beginning of an encoded character.
-    for (const encoded of `${url.username}:${url.password}`.match(/(%[\da-f]{2})+/gi) ?? []) decodeURIComponent(encoded)
-  } catch {
-    throw invalid('connectionString', 'a URL whose user and password are percent-encoded (%25 for %)')
-  }
+  if (hasWrongEncoding(connectionString)) throw invalid('connectionString', 'a URL that is percent-encoded (%25 for %)')
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {
     if (!(name in defaults))
@@ -47,6 +43,16 @@ export function checkOptions<D extends { readonly schema: string }>(
     if (name.endsWith('Ms') && Number(value) > 2_147_483_647) throw invalid(name, 'at most 2147483647')
   }
   return { ...defaults, ...Object.fromEntries(set), connectionString }
+}
+
+/** Asks pg, because it accepts a bare `%` in some cases. Any other problem is reported when a connection is made. */
+function hasWrongEncoding(connectionString: string): boolean {
+  try {
+    void new pg.Client({ connectionString })
+    return false
+  } catch (error) {
+    return error instanceof URIError
+  }
 }
 
 /** Returns the options for a pg connection. Postgres shows `name` in its list of connections. */

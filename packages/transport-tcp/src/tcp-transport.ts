@@ -12,6 +12,7 @@
  * Frames sent from one callback leave together in one write. A frame is never kept for later. If there is no
  * connection, the frame is dropped, because it would be outdated by the time the connection is back.
  */
+import { LinkedSignal } from '@synod/scheduler'
 import type { Bytes, NodeId } from '@synod/codec'
 import { checkNodeId, LinkedTransport, WarningThrottle, TransportError, type Credentials, type LinkState } from '@synod/transport'
 import type { TransportFactory, TransportOptions } from '@synod/transport'
@@ -127,7 +128,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
    * which leaves enough time to answer the greeting.
    */
   #callBack(greeted: Hello): Promise<Verdict> {
-    const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(Math.floor(this.#local.options.greetingMsMax / 2))])
+    const { signal } = new LinkedSignal(this.#closing.signal, AbortSignal.timeout(Math.floor(this.#local.options.greetingMsMax / 2)))
     const addresses = this.links.get(greeted.from)?.addresses ?? []
     return callBack({ ...this.#local, greeted, addresses, signal })
   }

@@ -2,7 +2,9 @@
  * Publishes all packages to a registry on this machine, and uses them like somebody who has never seen this repository:
  * `npx synod start` in an empty folder, `npm install @synod/client`, and the first code example in the README.
  */
+import { once } from 'node:events'
 import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { get, type IncomingMessage } from 'node:http'
 import { stripTypeScriptTypes } from 'node:module'
 import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
@@ -48,6 +50,13 @@ test('npx synod start is ready soon and prints no warning, with its data in the 
   expect(cluster.printed()).not.toMatch(/warn|deprecated|experimental|error/i)
   expect(cluster.readyMilliseconds).toBeLessThan(readyMillisecondsMax * busy)
   expect(existsSync(join(user.folder, '.synod', 'cluster.json'))).toBe(true)
+})
+
+test('on the oldest Node, a page from another site cannot open a client connection', async () => {
+  const headers = { origin: 'https://example.com', connection: 'Upgrade', upgrade: 'websocket' }
+  const asked = get({ host: '127.0.0.1', port: running().port, path: '/connection', headers, agent: false })
+  const [answer] = (await once(asked, 'response')) as [IncomingMessage]
+  expect(answer.resume().statusCode).toBe(403)
 })
 
 test("the README's first code example runs with the installed client, in Node, Bun and Deno", { timeout: 180_000 }, async () => {

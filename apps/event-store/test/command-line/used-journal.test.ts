@@ -90,15 +90,17 @@ test('an idle node tells the doctor that its journal folder was replaced by a co
   }
 })
 
-test('a node whose journal was turned off does not vote, because its store may lack writes', async () => {
+test.for(['none', { folder: 'mistyped' }])('a single node refuses to start with the journal %j, and so keeps its own', async (journal) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
   const store = { package: adapters, options: { disk: crypto.randomUUID() } }
-  const { file } = await writeSoloConfig(folder.path, { store, journal: { folder: 'journal' } })
-  await runSynodHere(['init', '--config', file], [])
-  await runUntil('serving', file)
-  const config = readNodeConfig((await writeSoloConfig(folder.path, { store, journal: 'none' })).file)
-  const node = await composeNode(config, file, { onFailure: () => {}, warn: () => {} })
-  const { state, why } = node.log.status()
-  await node.close()
-  expect({ state, why }).toEqual({ state: 'recovering', why: expect.stringContaining('its journal was turned off') as string })
+  const configure = async (wanted: unknown): Promise<string> => (await writeSoloConfig(folder.path, { store, journal: wanted })).file
+  const start = (file: string, keepsHistory: boolean) =>
+    composeNode(readNodeConfig(file), file, { onFailure: () => {}, warn: () => {}, keepsHistory })
+  await runSynodHere(['init', '--config', await configure({ folder: 'journal' })], [])
+  await runUntil('serving', await configure({ folder: 'journal' }))
+  await expect(start(await configure(journal), false)).rejects.toThrow(/Start n1 with its journal again.* --keep-history/)
+  await runUntil('serving', await configure({ folder: 'journal' }))
+  const confirmed = await start(await configure(journal), true)
+  await expect.poll(() => confirmed.log.status().state, { timeout: 20_000 }).toBe('serving')
+  await confirmed.close()
 })

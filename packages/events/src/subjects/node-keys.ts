@@ -135,8 +135,12 @@ export class NodeKeys {
     const tree = this.#trees.get(this.#used ?? '')
     if (tree !== undefined) return tree
     const damage = this.#damagedFile === undefined ? '' : `${this.#damagedFile} is damaged, and `
+    const remedy =
+      this.#options.store === undefined
+        ? 'turn on the journal, whose folder holds them, and restart this node'
+        : 'put back the folder "keys" of a node and restart that node'
     const why = this.#exchange.isLost
-      ? `${damage}no node has the keys for personal data: put back the folder "keys" of a node and restart that node, or restore a backup from before the loss (docs/personal-data.md)`
+      ? `${damage}no node has the keys for personal data: ${remedy}, or restore a backup from before the loss (docs/personal-data.md)`
       : 'this node is still fetching the keys for personal data from its peers: ask another node'
     throw new EventStoreError('unavailable', why)
   }

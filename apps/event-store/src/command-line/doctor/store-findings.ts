@@ -44,9 +44,9 @@ const explained: Readonly<Record<string, Explained>> = {
   },
   recovering: {
     name: 'setBack',
-    what: 'has lost writes that it had acknowledged, because its store is an older copy or its end was damaged.',
+    what: 'may have lost writes that it had acknowledged.',
     meaning:
-      'The node recovers those writes from the others, and gets its vote back automatically as soon as a majority of all members are serving. But something is wrong with its disk, or somebody restored a backup of its database.',
+      'The node recovers those writes from the others, and gets its vote back automatically as soon as a majority of all members are serving. Unless you have turned off or moved its journal, something is wrong with its disk, or somebody restored a backup of its database.',
     steps: ({ id }, site) => [site.on(id, 'look for disk errors:', 'journalctl --dmesg --priority err --lines 20')],
   },
   learning: {
