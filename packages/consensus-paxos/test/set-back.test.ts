@@ -195,7 +195,7 @@ test('a member of a cloned cluster that has continued separately gives none of i
   await cluster.scheduler.run(10_000)
   expect(cluster.node('n2').list).toEqual(numbers(12))
   expect(cluster.warnings.join()).toMatch(/n2 ignores n3 until/)
-  expect(cluster.node('n2').log.status().why).toMatch(/^n2 and n3 have applied different entries .* when you start another member/)
+  expect(cluster.node('n2').log.status().why).toMatch(/^n2 and n3 have applied different entries .* before you start another member/)
   await cluster.start('n1')
   await cluster.until(() => cluster.node('n3').log.status().state === 'diverged')
   await cluster.until(() => cluster.warnings.join().includes('A majority shares the history of n2: stop n3'))

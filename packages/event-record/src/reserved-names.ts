@@ -1,6 +1,7 @@
 /**
- * The rules for names that callers may not write. The format of commands and records allows every name, so that the
- * system can use these names later. Each function returns why the name is refused, or undefined if it is allowed.
+ * Checks for names that callers may not use when they write. These rules apply only to callers: the format of commands
+ * and records allows every name, so that the system can use the reserved ones later. Each function returns why the name
+ * is refused, or undefined if it is allowed.
  */
 
 /** Streams and event types whose names begin with `$` belong to the system. Callers can read them, but not write them. */

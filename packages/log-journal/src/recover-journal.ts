@@ -73,9 +73,9 @@ function hasSuccessor({ path, header }: FoundSegment): boolean {
 }
 
 /**
- * Returns the segments of boots that wrote no records. They can be released as soon as a later boot of `journal` has
- * begun, because its headers contain the same information. The segments of another journal are only included if that
- * journal has no records at all: it may belong to a database that the node is not connected to at the moment.
+ * Returns the segments of boots that wrote no records. They can be released once a later boot of `journal` has a
+ * segment, because that segment's header makes their headers redundant. If another journal has any records, all its
+ * segments are left out, because it may belong to a database that the node is not connected to at the moment.
  */
 export function unusedSegments(segments: readonly FoundSegment[], journal: string): readonly FoundSegment[] {
   const groups = Map.groupBy(segments, ({ header }) => (header.journal === journal ? header.boot : header.journal))

@@ -10,7 +10,10 @@ import { lastBoot, unusedSegments, type FoundSegment } from './recover-journal.t
 
 interface FilledSegment {
   readonly path: string
-  /** The number of the last record of the segment. For a segment of an earlier boot, see `onOpened`. */
+  /**
+   * The number of the last record of the segment. For a segment of an earlier boot, this is the last record of the
+   * journal if that boot wrote it, and 0 otherwise.
+   */
   readonly last: number
   /**
    * The position in the inner store's write-ahead log (WAL) that a checkpoint must reach to cover this segment. It is

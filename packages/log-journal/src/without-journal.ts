@@ -10,7 +10,7 @@ import { RecoveredState } from './recovered-state.ts'
 const turnedOff = 'its journal was turned off, and may contain writes that its database lacks'
 
 export function withoutJournal(inner: LogStore): LogStore {
-  /** The current boot number, as long as the store is still linked to a journal. */
+  /** The current boot number while the store is still linked to a journal. Otherwise undefined. */
   let linkedIn: number | undefined
   const own: Pick<LogStore, 'open' | 'write' | 'meta'> = {
     async open(...owner) {

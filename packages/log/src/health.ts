@@ -30,7 +30,7 @@ export const noQuorumReason = 'this node cannot reach a quorum of the cluster'
 function disagreementText(difference: string | undefined): string | undefined {
   return (
     difference &&
-    `${difference}, so they ignore each other. Decide which node is wrong (synod compare shows the first difference), and keep it stopped when you start another member, which could adopt either history`
+    `${difference}, so they ignore each other. Decide which node is wrong (synod compare shows the first difference), and stop it before you start another member. Otherwise, that member could adopt the wrong history`
   )
 }
 

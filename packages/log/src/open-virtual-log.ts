@@ -141,8 +141,9 @@ function historyAdvice(reclaimed: Slot): string {
 }
 
 /**
- * Throws a StoreError if the node was started without its journal, and the other voters are too few to replace the writes
- * in it. The node's first write would give up the journal for good, although it may only be in another folder.
+ * Throws a StoreError if the node was started without its journal, and the other voters do not form a majority from
+ * which it could recover. Its first write would abandon the journal for good, even if the journal is simply in another
+ * folder.
  */
 function refuseAbsentJournal(self: NodeId, { isJournalAbsent, setBack }: Recovered, voters: readonly Voter[]): void {
   const others = voters.filter(({ node }) => node !== self)

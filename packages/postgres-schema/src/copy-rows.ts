@@ -19,7 +19,8 @@ export type CopiedRow = readonly (Buffer | undefined)[]
 export function copyOut(statement: string): CopyToStreamQuery {
   const copy = copyTo(statement) as CopyToStreamQuery & { _buffer: unknown; _parse(chunk: Buffer): boolean }
   // pg-copy-streams 7.0.0 keeps reading from the socket after the end of the COPY, and throws if another packet is
-  // waiting there. At that end, it drops `_buffer`. It stops reading if `_parse` returns false.
+  // waiting there. The library sets `_buffer` to null when the COPY ends, and stops reading when `_parse` returns
+  // false. So return false once `_buffer` is null.
   const parse = copy._parse.bind(copy)
   copy._parse = (chunk) => parse(chunk) && copy._buffer !== null
   return copy

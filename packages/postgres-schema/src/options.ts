@@ -45,7 +45,10 @@ export function checkOptions<D extends { readonly schema: string }>(
   return { ...defaults, ...Object.fromEntries(set), connectionString }
 }
 
-/** Asks pg, because it accepts a bare `%` in some cases. Any other problem is reported when a connection is made. */
+/**
+ * Whether pg rejects the URL's percent-encoding. A check of our own could be too strict, because pg accepts a bare `%`
+ * in some cases.
+ */
 function hasWrongEncoding(connectionString: string): boolean {
   try {
     void new pg.Client({ connectionString })

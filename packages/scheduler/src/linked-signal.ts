@@ -1,4 +1,7 @@
-/** The signals that depend on each source. They share one listener, because adding a listener takes linear time. */
+/**
+ * The signals that depend on each source. Each source gets only one listener, because the time to add a listener grows
+ * with the number that the source already has.
+ */
 const dependants = new WeakMap<AbortSignal, Set<LinkedSignal>>()
 
 /**
@@ -41,7 +44,7 @@ function dependantsOf(source: AbortSignal): Set<LinkedSignal> {
   if (known !== undefined) return known
   const linked = new Set<LinkedSignal>()
   dependants.set(source, linked)
-  // `follow` looks at the sources again, and so finds the right reason.
+  // Without arguments, `follow` checks the existing sources, and aborts with the reason of the first aborted one.
   source.addEventListener('abort', () => linked.forEach((dependant) => dependant.follow()), { once: true })
   return linked
 }

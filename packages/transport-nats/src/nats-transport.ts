@@ -236,7 +236,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     this.counts.messagesUnproven++
     const what = `${this.self} gets messages on ${this.#subject} that do not prove that ${from} has sent them`
     const why = `${what}: turn on tls in the config of ${from}, or find out who else publishes there`
-    // Keep an existing reason. If the peer's certificate was refused, the peer may try again without TLS.
+    // Do not overwrite an earlier reason. A peer whose certificate was refused might retry without TLS, and this
+    // message would then hide the real cause.
     const link = this.links.get(from)
     link?.onRefusal(link.refusal ?? why)
     this.#throttle.warn('unproven', why)

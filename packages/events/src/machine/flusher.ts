@@ -19,7 +19,8 @@ import { slotBytes, type Tail } from './tail.ts'
 
 /**
  * If the applied slots contain nothing to flush, a flush still runs after this many slots, just to advance the read
- * side's mark. These flushes can be rare, because it costs next to nothing to apply these slots again after a restart.
+ * side's mark. There is no need to do this often, because such slots cost next to nothing to apply again after a
+ * restart.
  */
 const idleSlots = 4096
 

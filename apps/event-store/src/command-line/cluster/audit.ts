@@ -66,6 +66,6 @@ function textOf({ slot, time, principal, action, names }: Change): string {
   const bound = action === 'append' ? '' : 'not before'
   const when = `${time === undefined ? 'some time ago' : `${bound.padEnd(10)} ${time}`}  slot ${slot}`
   if (action === 'changeCluster')
-    return `${when}  a new epoch began, by itself or on request: to see who asked, search the nodes' logs for "operated"`
+    return `${when}  a new epoch began, automatically or on request. If somebody requested it, the nodes' logs name them: search for "operated"`
   return printable(`${when}  ${principal || 'somebody'} asked to ${actions[action] ?? action} ${names.join(', ')}`.trimEnd())
 }

@@ -8,7 +8,7 @@ import { listed, type Site } from './site.ts'
 /** States in which a node has no valid store or no vote, so starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged', 'learning'])
 const askAgain = 'Then run the doctor again.'
-const otherCausesFirst = step('First fix the other causes: those that the nodes name, and those that the doctor reports below.')
+const otherCausesFirst = step('First fix any problems that the nodes report above, and any that the doctor lists below.')
 
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
   const { nodes } = cluster

@@ -46,7 +46,7 @@ const explained: Readonly<Record<string, Explained>> = {
     name: 'setBack',
     what: 'may have lost writes that it had acknowledged.',
     meaning:
-      'The node recovers those writes from the others, and gets its vote back automatically as soon as a majority of all members are serving. Unless you have turned off or moved its journal, something is wrong with its disk, or somebody restored a backup of its database.',
+      'The node recovers those writes from the others, and gets its vote back automatically as soon as a majority of all members are serving. This state is expected if you turned off its journal or changed the journal folder. Otherwise, either its disk is faulty or somebody restored a backup of its database.',
     steps: ({ id }, site) => [site.on(id, 'look for disk errors:', 'journalctl --dmesg --priority err --lines 20')],
   },
   learning: {

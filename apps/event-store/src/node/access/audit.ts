@@ -24,8 +24,8 @@ export class Audit {
   }
 
   /**
-   * Logs a denied request, but at most one in ten seconds for each caller, and at most a hundred in all. The remaining
-   * requests are only counted, and their number is logged ten seconds later.
+   * Logs a denied request. Within ten seconds, it logs at most one request per caller, and at most a hundred in total.
+   * The remaining requests are only counted, and their number is logged ten seconds later.
    */
   denied(request: AuditedRequest, why: string): void {
     const who = `${request.name} ${request.address}`
@@ -45,7 +45,7 @@ export class Audit {
       this.#log.event(
         'deniedOthers',
         { requests: this.#others },
-        `denied ${counted(this.#others, 'more request')}, which were not logged individually`,
+        `denied ${counted(this.#others, 'more request')} without logging the details`,
       )
       this.#others = 0
     }, quietMilliseconds).unref()

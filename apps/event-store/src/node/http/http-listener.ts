@@ -174,7 +174,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     request.caller = isOpen ? anyone : await access.identify(request.raw)
     if (right !== undefined) request.caller.require(right)
     // Refuse a DELETE that has a body. If the body were ignored, a stream would be deleted without the check that the
-    // body asks for. Only wait if there may be a body, because the next request on the connection does not wait.
+    // body asks for. Await `hasContent` only if the headers announce a body. Otherwise, the next request on the
+    // connection could overtake this one.
     if (request.method === 'DELETE' && !request.is404 && hasBody(request.raw) && (await hasContent(request.raw)))
       throw invalidArgument('DELETE takes no body: put any options into the URL, for example ?hard=true&expected=7')
     // Do not run the route if the connection has ended in the meantime. If the client has disconnected, 'close' has
