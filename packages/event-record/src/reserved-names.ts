@@ -4,7 +4,9 @@
  * is refused, or undefined if it is allowed.
  */
 
-/** Streams and event types whose names begin with `$` belong to the system. Callers can read them, but not write them. */
+/**
+ * Streams and event types whose names begin with `$` belong to the system. Callers can read them, but not write them.
+ */
 export function whySystemName(what: string, name: string): string | undefined {
   return name.startsWith('$') ? `${what} ${JSON.stringify(name)}: names that begin with $ are reserved for the system` : undefined
 }

@@ -39,7 +39,8 @@ export async function replayJournal(store: LogStore, opened: Recovered, segments
   const { boot } = own.at(-1)!.header
   const isReplaced = segments.some((segment) => segment.header.boot > boot && hasRecords(segment))
   const why = (await replay.run(own)) ?? (isReplaced ? unknownJournal : undefined)
-  return { recovered: state.recovered(why), link: why === undefined ? replay.link : undefined }
+  const recovered = { ...state.recovered(why), ...(replay.isOutdated && { isJournalAbsent: true }) }
+  return { recovered, link: why === undefined ? replay.link : undefined }
 }
 
 class Replay {
@@ -50,6 +51,8 @@ class Replay {
   #bytes = 0
   /** The number of the last record that the store has, or that was replayed. */
   #reached: number
+  /** True if the journal ends before the store does. It may then be an old copy, and the real one may be elsewhere. */
+  isOutdated = false
 
   constructor(store: LogStore, state: RecoveredState, link: JournalLink) {
     this.#store = store
@@ -94,7 +97,8 @@ class Replay {
     if (last > this.#reached) return describeGap(this.#reached + 1, last)
     // @fault lost-file-of-the-journal-believed
     if (isEndLost(segments, lastSegment)) return `files of its journal after record ${last} are missing or too short`
-    if (last < this.#link.sequence) return `its journal ends at record ${last}, but its database has record ${this.#link.sequence}`
+    this.isOutdated = last < this.#link.sequence
+    if (this.isOutdated) return `its journal ends at record ${last}, but its database has record ${this.#link.sequence}`
     return undefined
   }
 

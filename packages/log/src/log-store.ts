@@ -234,8 +234,8 @@ export interface Recovered {
    */
   readonly setBack?: string
   /**
-   * True if the reason for `setBack` is that the store was opened without its journal. As long as nothing is written,
-   * opening it again with the journal loses nothing.
+   * True if the reason for `setBack` is that the store was opened without its journal, or with an old copy of it. As
+   * long as nothing is written, opening it again with the right journal loses nothing.
    */
   readonly isJournalAbsent?: boolean
   /** The epochs for which anything is stored, in ascending order. Epoch 0 has only `meta`. */

@@ -150,7 +150,7 @@ function refuseAbsentJournal(self: NodeId, { isJournalAbsent, setBack }: Recover
   if (isJournalAbsent !== true || others.length * 2 > voters.length) return
   throw new StoreError(
     'unsafe_settings',
-    `${self} may lack acknowledged events, because ${setBack}. Start ${self} with its journal again: check "journal" in its config, and that the disk is mounted. If the journal is lost for good, or you have turned it off after a clean stop, start ${self} once with --keep-history`,
+    `${self} may lack acknowledged events, because ${setBack}. Start ${self} with its journal again: check "journal" in its config, and that the disk is mounted. If the journal is lost for good, or you have turned it off after a clean stop, start ${self} once with --keep-history (synod start: --keep-history ${self}). The keys for personal data are in the journal folder too`,
   )
 }
 

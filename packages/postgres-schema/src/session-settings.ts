@@ -37,8 +37,8 @@ export async function applySessionSettings(client: pg.ClientBase, own: Readonly<
      from unnest($1::text[], $2::text[]) as given (name, value) join pg_settings s on s.name = given.name`,
     [Object.keys(settings), Object.values(settings)],
   )
-  // Make Postgres end a statement when its connection is closed. Otherwise, every statement that times out while it waits
-  // for a lock would leave a session behind. Postgres refuses this setting on Windows, and before version 14.
+  // Make Postgres end a statement when its connection is closed. Otherwise, every statement that times out while it
+  // waits for a lock would leave a session behind. Postgres refuses this setting on Windows, and before version 14.
   await client.query('set client_connection_check_interval = 500').catch((error: unknown) => {
     if (!(error instanceof pg.DatabaseError && ['22023', '42704'].includes(error.code ?? ''))) throw error
   })

@@ -19,7 +19,9 @@ export class LinkedSignal implements Disposable {
     this.follow(...sources)
   }
 
-  /** Adds sources. If several of them are aborted at once, the signal gets the reason of the one that was added first. */
+  /**
+   * Adds sources. If several of them are aborted at once, the signal gets the reason of the one that was added first.
+   */
   follow(...sources: readonly (AbortSignal | undefined)[]): this {
     this.#sources.push(...sources.filter((source) => source !== undefined))
     const aborted = this.#sources.find((source) => source.aborted)

@@ -3,10 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { keyFolder } from '@synod/events'
 import { BackupFolder } from '@synod/log/backup'
+import { journaledLogStore } from '@synod/log-journal'
 import { expect, test } from 'vitest'
 import { composeNode } from '../../src/node/compose-node.ts'
 import { readNodeConfig } from '../../src/config/read-node-config.ts'
 import { checkUp } from '../../src/node/check-up.ts'
+import { store as memoryStore } from '../fixtures/memory-adapters.ts'
 import { adapters } from '../fixtures/solo-config.ts'
 import { writeSoloConfig } from '../fixtures/write-solo-config.ts'
 import { runSynodHere } from './run-synod-here.ts'
@@ -90,17 +92,44 @@ test('an idle node tells the doctor that its journal folder was replaced by a co
   }
 })
 
-test.for(['none', { folder: 'mistyped' }])('a single node refuses to start with the journal %j, and so keeps its own', async (journal) => {
+test.for(['none', { folder: 'mistyped' }, { folder: 'stale' }])(
+  'a single node refuses to start with the journal %j, and so keeps its own',
+  async (journal) => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
+    const store = { package: adapters, options: { disk: crypto.randomUUID() } }
+    const configure = async (wanted: unknown): Promise<string> => (await writeSoloConfig(folder.path, { store, journal: wanted })).file
+    const start = (file: string, keepsHistory: boolean) =>
+      composeNode(readNodeConfig(file), file, { onFailure: () => {}, warn: () => {}, keepsHistory })
+    await runSynodHere(['init', '--config', await configure({ folder: 'journal' })], [])
+    await runUntil('serving', await configure({ folder: 'journal' }))
+    cpSync(join(folder.path, 'journal'), join(folder.path, 'stale'), { recursive: true })
+    await runUntil('serving', await configure({ folder: 'journal' }))
+    await expect(start(await configure(journal), false)).rejects.toThrow(/Start n1 with its journal again.* --keep-history/)
+    await runUntil('serving', await configure({ folder: 'journal' }))
+    const confirmed = await start(await configure(journal), true)
+    await expect.poll(() => confirmed.log.status().state, { timeout: 20_000 }).toBe('serving')
+    await confirmed.close()
+  },
+)
+
+test.for([
+  { members: 2, outcome: /Start n1 with its journal again/ },
+  { members: 3, outcome: /^recovering$/ },
+])('a node whose journal was turned off does not vote in a cluster of $members', async ({ members, outcome }) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
-  const store = { package: adapters, options: { disk: crypto.randomUUID() } }
-  const configure = async (wanted: unknown): Promise<string> => (await writeSoloConfig(folder.path, { store, journal: wanted })).file
-  const start = (file: string, keepsHistory: boolean) =>
-    composeNode(readNodeConfig(file), file, { onFailure: () => {}, warn: () => {}, keepsHistory })
-  await runSynodHere(['init', '--config', await configure({ folder: 'journal' })], [])
-  await runUntil('serving', await configure({ folder: 'journal' }))
-  await expect(start(await configure(journal), false)).rejects.toThrow(/Start n1 with its journal again.* --keep-history/)
-  await runUntil('serving', await configure({ folder: 'journal' }))
-  const confirmed = await start(await configure(journal), true)
-  await expect.poll(() => confirmed.log.status().state, { timeout: 20_000 }).toBe('serving')
-  await confirmed.close()
+  const options = { disk: crypto.randomUUID() }
+  const peerOf = (number: number) => ({ address: `n${number}`, url: `http://127.0.0.1:${number}`, incarnation: String(number).repeat(32) })
+  const peers = Object.fromEntries(Array.from({ length: members }, (_, at) => [`n${at + 1}`, peerOf(at + 1)]))
+  const { file } = await writeSoloConfig(folder.path, { store: { package: adapters, options }, peers })
+  await runSynodHere(['init', '--config', file], [])
+  const journaled = journaledLogStore(memoryStore.create({ options }), { folder: join(folder.path, 'journal') })
+  await journaled.open('n1')
+  await journaled.write([{ op: 'meta', epoch: 1, key: 'any', value: Uint8Array.of(1) }])
+  await journaled.close()
+  const started = composeNode(readNodeConfig(file), file, { onFailure: () => {}, warn: () => {} }).then(async (node) => {
+    const { state } = node.log.status()
+    await node.close()
+    return state
+  })
+  expect(await started.catch(String)).toMatch(outcome)
 })

@@ -506,7 +506,7 @@ describe('the doctor finds', () => {
   test.each([down('n2'), node('n2', { state: 'starting' })])("a running node's own reason before it advises a start: $state", (n2) => {
     const [finding] = diagnose(cluster({ n1: node('n1', { state: 'unavailable', why: 'the histories differ' }), n2, n3: down('n3') }))
     expect(finding!.meaning).toMatch(/n1 says: the histories differ\.$/)
-    expect(finding!.meaning).not.toMatch(/Nothing/)
+    expect(finding!.meaning).not.toMatch(/Nothing|only cause/)
     expect(finding!.steps[0]!.what).toMatch(/^First /)
   })
 

@@ -217,8 +217,8 @@ function secretOf(nodes: SavedKeys, leaf: bigint, level: number): Buffer | undef
 }
 
 /**
- * Returns `nodes` without the subtrees that are rooted at this level and contain the `leaves`. All secrets outside these
- * subtrees can still be computed from the result. Each of the leaves must lie below one of the `nodes`.
+ * Returns `nodes` without the subtrees that are rooted at this level and contain the `leaves`. All secrets outside
+ * these subtrees can still be computed from the result. Each of the leaves must lie below one of the `nodes`.
  */
 function without(nodes: SavedKeys, leaves: readonly bigint[], level: number): Bytes {
   const pieces: Bytes[] = []

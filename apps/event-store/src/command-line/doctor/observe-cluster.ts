@@ -51,8 +51,8 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
   // Prefer the answer of a serving node, and then the latest epoch. A node that was removed, or that was cut off during
   // a change, still reports the previous members.
   const best = known.toSorted((a, b) => Number(isServing(b)) - Number(isServing(a)) || b.epoch - a.epoch)[0] ?? first
-  // Use only answers from the same epoch as `best`, because a member's URL may change between epochs. `best` comes last,
-  // so that it replaces any other answer from the same node.
+  // Use only answers from the same epoch as `best`, because a member's URL may change between epochs. `best` comes
+  // last, so that it replaces any other answer from the same node.
   const latest = [...new Map([...known, best].filter(({ epoch }) => epoch === best.epoch).map((view) => [view.id, view])).values()]
   const current = await Promise.all(latest.map((view) => withOwnUrlTried(view, latest, ask)))
   const members = (current.find(({ id }) => id === best.id) ?? best).nodes.map((node) => withLikeliestUrl(node, current))

@@ -8,7 +8,7 @@ import { listed, type Site } from './site.ts'
 /** States in which a node has no valid store or no vote, so starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged', 'learning'])
 const askAgain = 'Then run the doctor again.'
-const otherCausesFirst = step('First fix any problems that the nodes report above, and any that the doctor lists below.')
+const otherCausesFirst = step('First check whether the nodes report another problem above, or the doctor lists one below. If so, fix it.')
 
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
   const { nodes } = cluster
@@ -103,15 +103,16 @@ function noQuorum(cluster: ObservedCluster, site: Site): Finding {
       meaning: [needed, 'Nothing that was acknowledged is lost.', ...said].join(' '),
       steps: [step('Look at what each node says about its state:', site.synod('status --once'))],
     }
-  const hasOtherCause = said.length > 0 || missing + down.length <= 0
-  const outlook = hasOtherCause
-    ? `The absence of ${namesOf(down)} is not the only cause.`
-    : 'Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.'
+  const isEnough = missing + down.length <= 0
+  const promise =
+    'Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.'
+  // Promise nothing if a node gives a reason of its own, because that reason may be a disagreement between two nodes.
+  const outlook = isEnough ? [`The absence of ${namesOf(down)} is not the only cause.`] : said.length > 0 ? [] : [promise]
   const warning = `Some acknowledged events may now exist only on ${namesOf(down)}, so do not delete or replace any store there.`
   return {
     ...common,
-    meaning: [needed, lost.length + setBack.length > 0 ? warning : outlook, ...said].join(' '),
-    steps: [...(hasOtherCause ? [otherCausesFirst] : []), ...bringBack(down, site), ...harmless],
+    meaning: [needed, ...(lost.length + setBack.length > 0 ? [warning] : outlook), ...said].join(' '),
+    steps: [...(isEnough || said.length > 0 ? [otherCausesFirst] : []), ...bringBack(down, site), ...harmless],
   }
 }
 
