@@ -56,6 +56,13 @@ test('a password with a percent sign that is not encoded is an invalid option', 
   expect(() => postgresReadSide({ connectionString: 'postgres://user:50%off%de@127.0.0.1:1/synod' })).not.toThrow()
 })
 
+test.each(['sslMode=verify-full', 'channel_binding=require', 'require_auth=scram-sha-256', 'application_name=a?sslmode=verify-full'])(
+  'a parameter that pg would ignore is refused, because the connection would be unprotected: %s',
+  (parameter) => {
+    expect(() => postgresReadSide({ connectionString: `postgres://user:secret@db/synod?${parameter}` })).toThrow(/sslmode=verify-full/)
+  },
+)
+
 test('a restoration into a read side that has lost its mark does not blame another process', async () => {
   await using database = await testDatabase()
   const side = readSideOn(database.connectionString)

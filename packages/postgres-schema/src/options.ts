@@ -1,6 +1,11 @@
 import pg from 'pg'
 import { typeParsers } from './type-parsers.ts'
 
+/** The parameters that a connection string may have. */
+const parameters = `host port user password options application_name fallback_application_name client_encoding ssl sslmode
+  sslrootcert sslcert sslkey sslnegotiation uselibpqcompat connect_timeout statement_timeout lock_timeout query_timeout
+  idle_in_transaction_session_timeout`.split(/\s+/)
+
 /**
  * Checks the options of a store: a connection string, the name of a schema, and whole numbers. Absent options get their
  * defaults. If an option is invalid, throws the error that `invalid` returns. `invalid` is called with the name of the
@@ -29,6 +34,12 @@ export function checkOptions<D extends { readonly schema: string }>(
   const url = URL.parse(connectionString.replace('@/', '@socket/'))
   if (url === null || url.searchParams.getAll('port').some((port) => !/^\d*$/.test(port) || Number(port) > 65_535))
     throw invalid('connectionString', 'a URL with one host and a valid port, as in postgres://user:password@host:port/database')
+  // pg silently ignores other parameters. A misspelled `sslmode` would therefore leave the connection unencrypted.
+  if (url.searchParams.keys().some((name) => !parameters.includes(name)) || /\?.*\?ssl/i.test(url.search))
+    throw invalid(
+      'connectionString',
+      `a URL with no parameters other than ${parameters.join(', ')}, joined by &. For TLS, use sslmode=verify-full`,
+    )
   if (hasWrongEncoding(connectionString)) throw invalid('connectionString', 'a URL that is percent-encoded (%25 for %)')
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {

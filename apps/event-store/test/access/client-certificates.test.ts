@@ -1,8 +1,10 @@
 /** Tests clients that prove who they are with a certificate signed by the cluster's authority. */
+import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { request, type RequestOptions } from 'node:https'
 import { text } from 'node:stream/consumers'
 import { join } from 'node:path'
+import { connect } from 'node:tls'
 import { TestCertificates } from '@synod/certificates/testing'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { FrameClient } from '../connection/frame-client.ts'
@@ -70,6 +72,15 @@ test('a certificate is refused if it is missing, has an unknown name, is from an
   strangers.remove()
   const { cert, key } = certificates.of('n2').current()
   expect(await asked('/events', { cert, key })).toMatchObject({ status: 401, message: expect.stringContaining('not a client certificate') })
+})
+
+test('a client cannot renegotiate, which would let it replace its verified certificate with a forged one', async () => {
+  const { ca } = certificates.of('n1').current()
+  const socket = connect({ host: '127.0.0.1', port: node.port, ca, maxVersion: 'TLSv1.2', ...(await shown('order service')) })
+  await once(socket.resume(), 'secureConnect')
+  const outcome = await new Promise((resolve) => socket.on('error', resolve).renegotiate({}, () => resolve('renegotiated')))
+  socket.destroy()
+  expect(outcome).toMatchObject({ code: 'ERR_SSL_NO_RENEGOTIATION' })
 })
 
 test('a node does not ask for certificates unless its config says so', async () => {

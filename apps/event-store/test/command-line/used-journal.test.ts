@@ -118,10 +118,14 @@ test.for([
 ])('a node whose journal was turned off does not vote in a cluster of $members', async ({ members, outcome }) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-journal-'))
   const options = { disk: crypto.randomUUID() }
-  const peerOf = (number: number) => ({ address: `n${number}`, url: `http://127.0.0.1:${number}`, incarnation: String(number).repeat(32) })
+  const peerOf = (number: number) => ({
+    address: `n${number}`,
+    url: `http://127.0.0.1:${number}`,
+    incarnation: crypto.randomUUID().replaceAll('-', ''),
+  })
   const peers = Object.fromEntries(Array.from({ length: members }, (_, at) => [`n${at + 1}`, peerOf(at + 1)]))
   const { file } = await writeSoloConfig(folder.path, { store: { package: adapters, options }, peers })
-  await runSynodHere(['init', '--config', file], [])
+  expect(await runSynodHere(['init', '--config', file], [])).toMatchObject({ err: '', code: 0 })
   const journaled = journaledLogStore(memoryStore.create({ options }), { folder: join(folder.path, 'journal') })
   await journaled.open('n1')
   await journaled.write([{ op: 'meta', epoch: 1, key: 'any', value: Uint8Array.of(1) }])

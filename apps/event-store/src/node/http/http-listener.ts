@@ -237,11 +237,11 @@ function createApp(options: ListenerOptions, { shouldUpgrade, refuse, isRunning 
     requireHostHeader: false,
     shouldUpgradeCallback: shouldUpgrade,
   }
-  // If client certificates are enabled, ask clients for one, but do not require it in the handshake, because each
-  // request is authenticated separately. Turn off TLS session tickets, because a client could use a ticket to resume an
-  // earlier session without having its certificate checked again.
+  // If client certificates are enabled, ask clients for one, but do not require it, because a client may use a token.
   const asksForCertificate = clientCertificates && access !== openAccess
-  const secureOptions = asksForCertificate ? constants.SSL_OP_NO_TICKET : 0
+  // A certificate is verified only in the first full handshake. With a session ticket, a client could skip that
+  // handshake. With a renegotiation, it could swap in a forged certificate, and the socket would stay `authorized`.
+  const secureOptions = constants.SSL_OP_NO_RENEGOTIATION | (asksForCertificate ? constants.SSL_OP_NO_TICKET : 0)
   const tlsOptions = {
     handshakeTimeout: handshakeMillisecondsMax,
     ...(asksForCertificate && { requestCert: true, rejectUnauthorized: false }),
