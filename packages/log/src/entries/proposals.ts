@@ -164,7 +164,6 @@ export class Proposals<O> {
         this.#counters.offeredAgain += open.length
         return batch
       }
-      this.#batches.delete(batch.number)
     }
     return undefined
   }
@@ -226,6 +225,9 @@ export class Proposals<O> {
         ? { kind: 'never', why: 'notServing' }
         : { kind: 'unknown', why },
     )
+    // Forget a batch that nobody waits for. Its commands no longer count against the limits, but would stay in memory.
+    const { batch } = proposal
+    if (batch?.proposals.every(({ settled }) => settled) === true) this.#batches.delete(batch.number)
   }
 
   #settle(proposal: Proposal<O>, outcome: Outcome<O>): void {
