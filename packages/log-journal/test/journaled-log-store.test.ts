@@ -56,7 +56,13 @@ test('a store that is closed while it begins its first segment leaves no file op
     const file = openSegment(path)
     files++
     void store.close()
-    return { write: (...given) => file.write(...given), close: () => void (files--, file.close()) }
+    return {
+      write: (...given) => file.write(...given),
+      close() {
+        files--
+        file.close()
+      },
+    }
   }
   const store = journaledLogStore(memoryLogStore(new MemoryDisk()), { folder, segmentBytes: 64 * 1024, openFile })
   await expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' })
