@@ -3,8 +3,8 @@ import { typeParsers } from './type-parsers.ts'
 
 /** The parameters that a connection string may have. */
 const parameters = `host port user password options application_name fallback_application_name client_encoding ssl sslmode
-  sslrootcert sslcert sslkey sslnegotiation uselibpqcompat connect_timeout statement_timeout lock_timeout query_timeout
-  idle_in_transaction_session_timeout`.split(/\s+/)
+  sslrootcert sslcert sslkey sslpassword sslnegotiation uselibpqcompat connect_timeout statement_timeout lock_timeout
+  query_timeout idle_in_transaction_session_timeout`.split(/\s+/)
 
 /**
  * Checks the options of a store: a connection string, the name of a schema, and whole numbers. Absent options get their
