@@ -3,7 +3,6 @@
  * transaction that also increments the page count, so the count is right even after a crash. The mark (mark.ts) is set
  * after the last page.
  */
-import { markColumns, markOf } from './mark.ts'
 import { applySessionSettings, connectionOptions, isLockTimeout, PostgresClient } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
@@ -11,6 +10,7 @@ import { ReadSideError, type ReadSideMark } from '@synod/events'
 import type { MachineRestoration } from '@synod/log'
 import { from as copyFrom } from 'pg-copy-streams'
 import { runLongStatement } from './long-statement.ts'
+import { markColumns, markOf } from './mark.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import { copyStatement, tableNames } from './tables.ts'

@@ -19,7 +19,7 @@ export function quorumFindings(cluster: ObservedCluster, site: Site): readonly F
   // after its peers are gone.
   const isEnough = nodes.length - down.length >= quorumSize
   // If a node is still starting, it is too early to say that there is no quorum.
-  if (isEnough && nodes.some(({ state }) => state === 'serving' || state === 'catchingUp' || state === 'starting'))
+  if (isEnough && (isAnyActive(nodes) || nodes.some(({ state }) => state === 'starting')))
     return down.map((node) => nodeDown(node, nodes, quorumSize, site))
   return [noQuorum(cluster, site)]
 }
@@ -32,13 +32,17 @@ export function isEpochLost(cluster: ObservedCluster): boolean {
   return nodes.some(hasBrokenEpoch) && (hasExternalDurability(cluster) || intact.length < quorumSizeOf(nodes))
 }
 
+function isAnyActive(nodes: readonly ObservedNode[]): boolean {
+  return nodes.some(({ state }) => state === 'serving' || state === 'catchingUp')
+}
+
 function hasExternalDurability({ mode }: ObservedCluster): boolean {
   return mode.endsWith('durability external')
 }
 
 function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quorumSize: number, site: Site): Finding {
   const spare = nodes.filter(({ state }) => state === 'serving').length - quorumSize
-  const isRunning = nodes.some(({ state }) => state === 'serving' || state === 'catchingUp')
+  const isRunning = isAnyActive(nodes)
   const said = isRunning ? [] : reasonsOf(nodes)
   const others = isRunning ? [`The others continue${spare > 0 ? '' : ', but if one more fails, appends stop'}.`] : said
   return {
