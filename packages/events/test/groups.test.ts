@@ -3,9 +3,9 @@ import { describe, expect, test, vi } from 'vitest'
 import { DeliveryDeadlines } from '../src/groups/delivery-deadlines.ts'
 import { GroupSettlement } from '../src/groups/group-settlement.ts'
 import { ByteReader } from '@synod/codec'
-import { StoreError, type Envelope } from '@synod/log'
+import { StoreError, type Envelope, type OrderedLog } from '@synod/log'
 import type { GroupDefinition, GroupRecord } from '@synod/event-record'
-import { EventStoreError, type EventStore, type GroupConsumer, type GroupMessage } from '@synod/events'
+import { EventStoreError, openEventStore, type EventStore, type GroupConsumer, type GroupMessage, type Verdict } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { encodeGroupCommand, readGroupCommand } from '../src/groups/group-command.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
@@ -614,6 +614,29 @@ describe('a consumer', () => {
     await expect.poll(() => store.groups.get('g')).toMatchObject({ parked: 2 })
     expect((await store.groups.parked('g', { limit: 9 })).map(({ event: { position } }) => position)).toEqual([1, 2])
     await reader.end()
+  })
+
+  test('reports a lost acknowledgement as stale, even if another consumer has parked the event since', async () => {
+    const { store, log, machine } = await open({ partitions: 1 })
+    await append(store, 'a')
+    const reader = new Reader(store)
+    const first = await reader.event()
+    const { generation } = reader
+    const other = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, node: 'n2', now: () => 1 })
+    vi.spyOn(log, 'propose').mockImplementationOnce(async () => {
+      const [instance, { seen }] = [...machine.index.groups.instances()][0]!
+      await log.propose({ version: 1, principal: '', body: encodeGroupCommand({ kind: 'expire', instance, seen }), blobs: [] })
+      const next = new Reader(other)
+      const again = await next.event()
+      next.consumer.reject(next.generation, again.position, 'park')
+      await next.until('settled', again.position)
+      await turns()
+      return { kind: 'unknown', why: 'timeout' }
+    })
+    reader.acknowledge(first)
+    expect(await reader.next()).toEqual({ kind: 'stale', generation, positions: [1] })
+    await other.close()
+    await store.close()
   })
 
   test('continues if a generation begins directly after it has parked the event that a full partition waited for', async () => {

@@ -74,7 +74,7 @@ export class GroupSettlement {
         feed.returned()
         continue
       }
-      const { settled = [], stale = [] } = Object.groupBy(feed.proposed(), (position) => (feed.view.isOpen(position) ? 'stale' : 'settled'))
+      const { settled = [], stale = [] } = Object.groupBy(feed.proposed(), (position) => (feed.isRecorded(position) ? 'settled' : 'stale'))
       this.#local.notify('settled', feed, settled)
       this.#local.notify('stale', feed, stale)
     }

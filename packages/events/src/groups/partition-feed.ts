@@ -87,7 +87,7 @@ export class PartitionFeed {
   #pending = empty()
   #inFlight = empty()
   /**
-   * The positions of failed events whose report may or may not have been applied. These events may have been parked
+   * The positions of open events whose failure report may or may not have been applied. These events may have been parked
    * without this node's knowledge.
    */
   readonly #uncertain = new Set<number>()
@@ -285,6 +285,7 @@ export class PartitionFeed {
     const { acknowledged, failures } = this.#inFlight
     this.#inFlight = empty()
     const settled = [...acknowledged]
+    for (const position of this.#uncertain) if (!this.view.isOpen(position)) this.#uncertain.delete(position)
     if (failures.size > 0) this.#parking.read(this.view.parked, this.#pending.acknowledged)
     for (const [position, failure] of failures) {
       // While the report was in flight, the event may have been acknowledged, or rejected again.
@@ -339,6 +340,15 @@ export class PartitionFeed {
   /** Returns the positions of the acknowledgements and failures in the report that is currently being proposed. */
   proposed(): readonly number[] {
     return [...this.#inFlight.acknowledged, ...this.#inFlight.failures.keys()]
+  }
+
+  /**
+   * Returns true if the replicated state shows the outcome that the current report has for this position. A parked event
+   * does not count as acknowledged: another consumer may have parked it in a later generation.
+   */
+  isRecorded(position: number): boolean {
+    const isStillParked = this.#inFlight.acknowledged.has(position) && this.view.parked.has(position)
+    return !this.view.isOpen(position) && !isStillParked
   }
 
   #take(read: StoredRecord, key: string): void {
