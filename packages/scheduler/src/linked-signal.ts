@@ -1,8 +1,4 @@
-/**
- * The signals that depend on each source. Each source gets only one listener, because the time to add a listener grows
- * with the number that the source already has.
- */
-const dependants = new WeakMap<AbortSignal, Set<LinkedSignal>>()
+import { whenAborted } from './when-aborted.ts'
 
 /**
  * A signal that is aborted as soon as one of its sources is aborted. Use it instead of `AbortSignal.any` if a source
@@ -13,6 +9,7 @@ const dependants = new WeakMap<AbortSignal, Set<LinkedSignal>>()
 export class LinkedSignal implements Disposable {
   readonly #controller = new AbortController()
   readonly #sources: AbortSignal[] = []
+  readonly #cancels: (() => void)[] = []
   readonly signal: AbortSignal = this.#controller.signal
 
   constructor(...sources: readonly (AbortSignal | undefined)[]) {
@@ -23,10 +20,10 @@ export class LinkedSignal implements Disposable {
    * Adds sources. If several of them are aborted at once, the signal gets the reason of the one that was added first.
    */
   follow(...sources: readonly (AbortSignal | undefined)[]): this {
-    this.#sources.push(...sources.filter((source) => source !== undefined))
-    const aborted = this.#sources.find((source) => source.aborted)
-    if (aborted !== undefined) this.abort(aborted.reason)
-    else for (const source of this.#sources) dependantsOf(source).add(this)
+    const added = sources.filter((source) => source !== undefined)
+    this.#sources.push(...added)
+    for (const source of added) this.#cancels.push(whenAborted(source, () => this.#check()))
+    this.#check()
     return this
   }
 
@@ -37,16 +34,11 @@ export class LinkedSignal implements Disposable {
 
   /** Stops following the sources, without aborting the signal. */
   [Symbol.dispose](): void {
-    for (const source of this.#sources) dependants.get(source)?.delete(this)
+    for (const cancel of this.#cancels) cancel()
   }
-}
 
-function dependantsOf(source: AbortSignal): Set<LinkedSignal> {
-  const known = dependants.get(source)
-  if (known !== undefined) return known
-  const linked = new Set<LinkedSignal>()
-  dependants.set(source, linked)
-  // Without arguments, `follow` checks the existing sources, and aborts with the reason of the first aborted one.
-  source.addEventListener('abort', () => linked.forEach((dependant) => dependant.follow()), { once: true })
-  return linked
+  #check(): void {
+    const aborted = this.#sources.find((source) => source.aborted)
+    if (aborted !== undefined) this.abort(aborted.reason)
+  }
 }

@@ -24,6 +24,17 @@ test('linked signals share one listener, and a source no longer reaches those th
   expect(linked.map(({ signal }) => signal.aborted)).toEqual([true, false, true])
 })
 
+test('a source loses its listener when the last linked signal is disposed of, and can be followed again', () => {
+  const source = new AbortController()
+  const first = new LinkedSignal(source.signal)
+  first[Symbol.dispose]()
+  expect(getEventListeners(source.signal, 'abort')).toHaveLength(0)
+  const second = new LinkedSignal(source.signal)
+  first[Symbol.dispose]()
+  source.abort()
+  expect([first.signal.aborted, second.signal.aborted]).toEqual([false, true])
+})
+
 test('if a listener of the first source aborts the second one, a linked signal gets the reason of the first', () => {
   const [first, second] = [new AbortController(), new AbortController()]
   first.signal.addEventListener('abort', () => second.abort('second'))

@@ -4,7 +4,7 @@
  * the same id, so it is executed at most once, no matter how often it is offered (executed-entries.ts).
  */
 import type { Bytes } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { whenAborted, type Scheduler } from '@synod/scheduler'
 import type { OfferOutcome } from '../loglet.ts'
 import { encodeEntry, envelopeBytes } from './entry-codec.ts'
 import type { EntryId, EntryOrigin, Envelope } from './entry.ts'
@@ -19,7 +19,8 @@ const pendingBytesMax = 64 * 1024 * 1024
 interface Proposal<O> {
   readonly command: Envelope
   readonly bytes: number
-  readonly signal: AbortSignal | undefined
+  /** Stops listening to the caller's abort signal. */
+  stopListening: (() => void) | undefined
   readonly settle: (outcome: Outcome<O>) => void
   /** The batch that contains the command. Undefined while the command is still in the queue. */
   batch: Batch<O> | undefined
@@ -44,7 +45,6 @@ export class Proposals<O> {
   readonly #scheduler: Scheduler
   readonly #offer: (entry: Bytes) => Promise<OfferOutcome>
   readonly #onBatch: NonNullable<VirtualLogOptions<O>['onBatch']>
-  readonly #signals = new AbortGroups<Proposal<O>>((proposal) => this.#giveUp(proposal, 'timeout'))
   /** The commands that are not in a batch yet. */
   #queue: Proposal<O>[] = []
   /** The batches that have not been applied yet, by number, ascending. */
@@ -94,8 +94,8 @@ export class Proposals<O> {
     if (signal?.aborted === true) return Promise.resolve({ kind: 'never', why: 'notServing' })
     this.#counters.proposed++
     return new Promise((settle) => {
-      const proposal: Proposal<O> = { command, bytes, signal, settle, batch: undefined, settled: false }
-      if (signal !== undefined) this.#signals.add(signal, proposal)
+      const proposal: Proposal<O> = { command, bytes, stopListening: undefined, settle, batch: undefined, settled: false }
+      if (signal !== undefined) proposal.stopListening = whenAborted(signal, () => this.#giveUp(proposal, 'timeout'))
       this.#open++
       this.#openBytes += bytes
       this.#queue.push(proposal)
@@ -235,44 +235,7 @@ export class Proposals<O> {
     proposal.settled = true
     this.#open--
     this.#openBytes -= proposal.bytes
-    if (proposal.signal !== undefined) this.#signals.delete(proposal.signal, proposal)
+    proposal.stopListening?.()
     proposal.settle(outcome)
-  }
-}
-
-/**
- * Groups waiting calls by their abort signal, so that each signal has only one listener. Hundreds of commands may share
- * a signal, and adding or removing a listener takes time proportional to the number of listeners.
- */
-class AbortGroups<T> {
-  readonly #onAbort: (waiting: T) => void
-  readonly #groups = new Map<AbortSignal, { readonly waiting: Set<T>; readonly listener: () => void }>()
-
-  constructor(onAbort: (waiting: T) => void) {
-    this.#onAbort = onAbort
-  }
-
-  /**
-   * Registers a call with its signal. The caller must eventually call `delete`, even if the signal has been aborted.
-   */
-  add(signal: AbortSignal, call: T): void {
-    const group = this.#groups.get(signal)
-    if (group !== undefined) {
-      group.waiting.add(call)
-      return
-    }
-    const waiting = new Set([call])
-    const listener = (): void => {
-      for (const each of waiting) this.#onAbort(each)
-    }
-    this.#groups.set(signal, { waiting, listener })
-    signal.addEventListener('abort', listener, { once: true })
-  }
-
-  delete(signal: AbortSignal, call: T): void {
-    const group = this.#groups.get(signal)
-    if (group === undefined || !group.waiting.delete(call) || group.waiting.size > 0) return
-    this.#groups.delete(signal)
-    signal.removeEventListener('abort', group.listener)
   }
 }
