@@ -12,7 +12,7 @@ import type { Handshake, Message } from './message.ts'
 import { MessageStream } from './message-stream.ts'
 import { Session, sessionBytes } from './session.ts'
 
-const handshakeMs = 2_000
+export const handshakeMs = 2_000
 /**
  * The maximum number of unfinished handshakes that other nodes have begun. If there are more, the oldest one is
  * abandoned.

@@ -9,7 +9,7 @@
 import { splitIntoBatches, type Bytes, type NodeId } from '@synod/codec'
 import type { Link, LinkState } from '@synod/transport'
 import type { PeerCounters } from './counters.ts'
-import type { Handshakes } from './handshakes.ts'
+import { handshakeMs, type Handshakes } from './handshakes.ts'
 import { encodeBye, encodeFrames, encodeHello, frameCost, framesMax, overheadBytesMax, type Head } from './message.ts'
 import type { NatsOptions } from './nats-options.ts'
 import type { ServerConnection } from './server-connection.ts'
@@ -62,6 +62,7 @@ export class PeerLink implements Link<string> {
   #answered = false
   #probesMissed = 0
   #refusal: string | undefined
+  #ticksSinceRefusal = 0
 
   constructor(options: PeerLinkOptions) {
     this.#parts = options
@@ -166,7 +167,9 @@ export class PeerLink implements Link<string> {
   }
 
   onRefusal(why: string): void {
-    if (!this.#up) this.#refusal = why
+    if (this.#up) return
+    this.#refusal = why
+    this.#ticksSinceRefusal = 0
   }
 
   /**
@@ -196,6 +199,7 @@ export class PeerLink implements Link<string> {
     }
     if (!this.#up) this.#turn = (this.#turn + 1) % this.#subjects.length
     this.#answered = false
+    this.#expireRefusal()
     this.hello()
   }
 
@@ -233,6 +237,15 @@ export class PeerLink implements Link<string> {
     this.#published = this.#confirmed = 0
     this.#refusal = undefined
     this.#down()
+  }
+
+  /**
+   * Forgets the reason for a refusal if the peer has had time to repeat it twice, but has not. The peer has probably
+   * gone down. A refusal can take a whole handshake on each of the peer's subjects to be repeated.
+   */
+  #expireRefusal(): void {
+    const ticksPerRound = this.#subjects.length * (Math.ceil(handshakeMs / this.#parts.options.pingMs) + 1)
+    if (++this.#ticksSinceRefusal > 2 * ticksPerRound) this.#refusal = undefined
   }
 
   #down(): void {

@@ -112,10 +112,12 @@ test("a node with another node's certificate is refused, and both nodes report w
   expect(n1.refusals?.()).toEqual(new Map())
 })
 
-test('a node that requires TLS reports why it has no link to a peer without TLS', async () => {
+test('a node that requires TLS reports why it has no link to a peer without TLS, until that peer is down', async () => {
   const n1 = await open('n1', certificates.of('n1'))
-  await nodes.open('n2')
+  const n2 = await nodes.open('n2')
   await expect.poll(() => n1.refusals?.().get('n2'), { timeout: 10_000 }).toMatch(/turn on tls in the config of n2/)
+  await n2.close()
+  await expect.poll(() => n1.refusals?.().size, { timeout: 15_000 }).toBe(0)
 })
 
 test('the reason for a refused certificate stays if the peer also tries without TLS', async () => {

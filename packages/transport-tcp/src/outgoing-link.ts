@@ -53,6 +53,8 @@ export class OutgoingLink implements Link<Address> {
   /** Whether the current attempt has failed in TLS, so that the next one tries the same address without TLS. */
   #isPlainNext = false
   #refusal: string | undefined
+  /** True if an attempt was refused in the current round. A round tries each address once. */
+  #isRefusedInRound = false
   #socket: Socket | undefined
   #retry: NodeJS.Timeout | undefined
   /** The bytes of the peer's answer to the greeting that have arrived so far. */
@@ -219,11 +221,18 @@ export class OutgoingLink implements Link<Address> {
     // on it.
     if (!wasUp && !this.#isPlain) this.#turn = (this.#turn + 1) % this.#addresses.length
     const isDelayed = wasUp || (!this.#isPlain && this.#turn === 0)
+    if (isDelayed) this.#endRound()
     this.#down()
     if (this.#closed) return
     const pause = isDelayed ? Math.min(reconnectMsMax, reconnectMsMin * 2 ** this.#failures++) : 0
     // The random part prevents nodes that were started together from connecting in lockstep.
     this.#retry = setTimeout(() => this.#dial(), pause * (0.5 + Math.random() / 2))
+  }
+
+  /** Forgets the reason for a refusal if it was not repeated in this round. The peer has probably gone down. */
+  #endRound(): void {
+    if (!this.#isRefusedInRound) this.#refusal = undefined
+    this.#isRefusedInRound = false
   }
 
   #down(): void {
@@ -291,6 +300,7 @@ export class OutgoingLink implements Link<Address> {
   #refuse(why: string): void {
     this.#parts.counters.dialsRejected++
     this.#refusal = why
+    this.#isRefusedInRound = true
     this.#warn(why)
     this.#socket?.destroy()
   }

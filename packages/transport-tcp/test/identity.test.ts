@@ -20,6 +20,16 @@ test('nodes of two clusters do not connect, even if their names match, and both 
   expect(warned.join('\n')).toMatch(/n2 refused a connection from .* by n1, which belongs to another cluster/)
 })
 
+test('the reason why a peer refused is no longer reported once that peer is down', async () => {
+  nodes = await Nodes.create('n1', 'n2')
+  const n1 = await nodes.open('n1', { logIdentity: new Uint8Array(16).fill(1) })
+  const n2 = await nodes.open('n2', { logIdentity: new Uint8Array(16).fill(2) })
+  await counted(n1, { dialsRejected: 1 })
+  expect(n1.refusals?.().size).toBe(1)
+  await n2.close()
+  await expect.poll(() => n1.refusals?.().size, { timeout: 10_000 }).toBe(0)
+})
+
 test('a node without a log identity connects to nodes of any cluster', async () => {
   nodes = await Nodes.create('n1', 'n2')
   const n1 = await nodes.open('n1', { logIdentity: new Uint8Array(16).fill(1) })
