@@ -5,7 +5,7 @@ import { memoryLogStore } from '@synod/log/memory'
 import { pause, systemScheduler, type Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it, onTestFinished } from 'vitest'
-import { isInstalling } from '../src/snapshot/install-snapshot.ts'
+import { installSnapshot, isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { fetchSnapshot } from '../src/snapshot/fetch-snapshot.ts'
 import { decodeReply, decodeRequest, encodeRequest } from '../src/snapshot/snapshot-messages.ts'
 import type { LogPeers } from '../src/peers/log-peers.ts'
@@ -123,6 +123,66 @@ it('a backup fails if its snapshot makes no progress for ten minutes', async () 
   expect(failure).toBeUndefined()
   await scheduler.run(20_000)
   expect(String(failure)).toContain('no progress for 600 seconds: check the disk')
+})
+
+/** Returns a source whose first step takes an hour, as if its disk had hung. */
+async function sourceWithHang() {
+  const { common, snapshots } = await openSources()
+  const scheduler = new VirtualScheduler()
+  const take: typeof snapshots.take = (onPage) => pause(scheduler, 3_600_000).then(() => snapshots.take(onPage))
+  const source = new SnapshotSource({ ...common, workShareMax: 0.5, scheduler, machine: { ...snapshots, take } })
+  const latest = async (): Promise<string> => decodeReply((await source.answer(encodeRequest({ kind: 'latest' })))!).kind
+  await latest()
+  await scheduler.run(3_601_000)
+  return { source, scheduler, latest }
+}
+
+it('a peer finishes its snapshot soon after its disk has recovered from a long hang', async () => {
+  const { scheduler, latest } = await sourceWithHang()
+  await scheduler.run(60_000)
+  expect(await latest()).toBe('ready')
+})
+
+it('closing a source ends the pause after a slow step', async () => {
+  const { source, scheduler } = await sourceWithHang()
+  let isClosed = false
+  void source.close().then(() => (isClosed = true))
+  await scheduler.run(100)
+  expect(isClosed).toBe(true)
+})
+
+it('aborting a backup ends the pause after a slow step', async () => {
+  const { common, snapshots } = await openSources()
+  const scheduler = new VirtualScheduler()
+  const source = new SnapshotSource({ ...common, scheduler, machine: snapshots })
+  const folder = { hasPage: async () => false, addPage: () => pause(scheduler, 90_000), add: () => Promise.reject(new Error('unused')) }
+  const ask = async (request: Bytes): Promise<Bytes> => (await source.answer(request, true))!
+  const stopping = new AbortController()
+  let failure: unknown
+  takeBackup({ folder, node: 'n1', ask, scheduler, signal: stopping.signal }).catch((error: unknown) => (failure = error))
+  await scheduler.run(92_000)
+  stopping.abort('stopped')
+  await scheduler.run(100)
+  expect(failure).toBe('stopped')
+})
+
+it('a failed installation reports why a snapshot was refused, even if the last peer that it asked is down', async () => {
+  const { able } = await openSources()
+  const disks = emptyDisks()
+  const store = memoryLogStore(disks.log)
+  onTestFinished(() => store.close())
+  let isDown = false
+  const installing = installSnapshot({
+    logIdentity: 'ff'.repeat(16),
+    store,
+    recovered: await store.open('n1'),
+    machine: new ListMachine(disks.list).snapshots,
+    scheduler: hurried,
+    failuresMax: 1,
+    ask: async (request) => (isDown ? Promise.reject(new Error('no answer')) : (await able.answer(request))!),
+    onRefused: () => (isDown = true),
+  })
+  await expect(installing).rejects.toMatchObject({ code: 'wrong_cluster' })
 })
 
 it('if no peer sends a snapshot, a new node soon starts without one', async () => {

@@ -148,3 +148,12 @@ it('a restoration that cannot begin closes its file', async () => {
   await expect(snapshotsOf('to').snapshots.restore('ab', taken.header)).rejects.toThrow('ENOSPC')
   expect((sync.mock.contexts[0] as FileHandle).fd).toBe(-1)
 })
+
+it('a copy that fails leaves no file behind', async () => {
+  const copy = async (to: string): Promise<number> => {
+    writeFileSync(to, 'half')
+    throw new Error('the disk is full')
+  }
+  await expect(takeFrom(fileSnapshots({ file: join(folder, 'state'), copy }))).rejects.toThrow('the disk is full')
+  expect(readdirSync(folder)).toEqual([])
+})

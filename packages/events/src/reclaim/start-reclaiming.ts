@@ -41,7 +41,7 @@ export interface Reclaiming {
 }
 
 /** The maximum number of passes to skip before checking an unchanged piece again. */
-const restPassesMax = 32
+const skipsMax = 32
 /** A piece counts as changed if the hidden fraction of its bytes has changed by at least this much. */
 const changedShare = 0.05
 /**
@@ -57,9 +57,9 @@ const fatal: readonly string[] = ['fenced', 'closed']
 interface LastCheck {
   readonly to: Slot
   readonly hiddenShare: number
-  /** `rest` is how many passes to skip before checking this piece again. `left` is how many of those passes remain. */
-  readonly rest: number
-  left: number
+  /** How many passes to skip before checking this piece again. */
+  readonly skips: number
+  skipsLeft: number
 }
 
 export function startReclaiming(options: ReclaimingOptions): Reclaiming {
@@ -159,8 +159,8 @@ class Reclaimer implements Reclaiming {
 
   #isDue({ from, to }: Piece): boolean {
     const found = this.#lastChecks.get(from)
-    if (found === undefined || found.to !== to || found.left === 0) return true
-    found.left--
+    if (found === undefined || found.to !== to || found.skipsLeft === 0) return true
+    found.skipsLeft--
     return false
   }
 
@@ -176,9 +176,9 @@ class Reclaimer implements Reclaiming {
     const before = this.#lastChecks.get(piece.from)
     if (hiddenShare < reclaimHiddenShareMin) {
       const isSame = before?.to === piece.to && Math.abs(before.hiddenShare - hiddenShare) < changedShare
-      const rest = isSame ? Math.min(restPassesMax, before.rest * 2 + 1) : 0
+      const skips = isSame ? Math.min(skipsMax, before.skips * 2 + 1) : 0
       if (this.#lastChecks.size >= rememberedMax) this.#lastChecks.clear()
-      this.#lastChecks.set(piece.from, { to: piece.to, hiddenShare: isSame ? before.hiddenShare : hiddenShare, rest, left: rest })
+      this.#lastChecks.set(piece.from, { to: piece.to, hiddenShare: isSame ? before.hiddenShare : hiddenShare, skips, skipsLeft: skips })
       return
     }
     this.#lastChecks.delete(piece.from)

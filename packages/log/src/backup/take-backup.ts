@@ -44,6 +44,8 @@ interface WantedPage {
 
 const preparingMs = 250
 const pauseFactor = 2
+/** Limits the pause after a slow transfer. It does not limit the pauses that `bytesPerSecondMax` requires. */
+const pauseMsMax = 10_000
 /**
  * The maximum number of attempts at a backup. Each attempt reads one snapshot from the node. A node may drop its
  * snapshot, for example if it restarts or if no page is requested for a long time. In that case, the backup begins
@@ -115,7 +117,7 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
     manifest = await peer.latest()
   }
   const wanted = wantedPages(manifest)
-  const pace = pacer(scheduler, options.bytesPerSecondMax)
+  const pace = pacer(scheduler, signal, options.bytesPerSecondMax)
   const progress = { pages: wanted.length, pagesStored: 0, bytes: 0 }
   const countStored = async (fetchedBytes: number): Promise<void> => {
     progress.bytes += fetchedBytes
@@ -167,17 +169,17 @@ function wantedPages({ logPages, machinePages }: Manifest): readonly WantedPage[
 
 /**
  * Returns a function that must be awaited after each transfer. That function waits until the average speed is within
- * the limit. It always waits at least `pauseFactor` times as long as the transfer took. This way, a busy node that
+ * the limit. It also waits `pauseFactor` times as long as the transfer took. This way, a busy node that
  * answers slowly gets fewer requests.
  */
-function pacer(scheduler: Scheduler, bytesPerSecondMax = Infinity): (bytes: number) => Promise<void> {
+function pacer(scheduler: Scheduler, signal: AbortSignal | undefined, bytesPerSecondMax = Infinity): (bytes: number) => Promise<void> {
   let due = scheduler.now()
   let begun = due
   return async (bytes) => {
     const now = scheduler.now()
     due = Math.max(due, now - 1000) + (bytes / bytesPerSecondMax) * 1000
-    const until = Math.max(due, now + (now - begun) * pauseFactor)
-    if (until > now) await pause(scheduler, until - now)
+    const until = Math.max(due, now + Math.min(pauseMsMax, (now - begun) * pauseFactor))
+    if (until > now) await pause(scheduler, until - now, signal)
     begun = scheduler.now()
   }
 }

@@ -40,21 +40,22 @@ export function fileSnapshots(options: FileSnapshotsOptions): MachineSnapshots {
   return {
     async take(onPage) {
       await rm(copied, { force: true })
-      const slot = await copy(copied)
-      const handle = await open(copied)
+      let handle: FileHandle | undefined
       const release = async (): Promise<void> => {
-        await handle.close()
+        await handle?.close()
         await rm(copied, { force: true })
       }
-      const page = (pageNumber: number): Promise<Bytes> => readPage(handle, pageNumber, pageBytes)
+      const page = (pageNumber: number): Promise<Bytes> => readPage(handle!, pageNumber, pageBytes)
       try {
+        const slot = await copy(copied)
+        handle = await open(copied)
         const { size } = await handle.stat()
         for (let pageNumber = 0; pageNumber * pageBytes < size; pageNumber++) await onPage(await page(pageNumber))
+        return { slot, header: encodeHeader(pageBytes), page, release }
       } catch (error) {
         await release()
         throw error
       }
-      return { slot, header: encodeHeader(pageBytes), page, release }
     },
     restore: async (name, header, digests = []) => restoreFile(options, name, decodeHeader(header), digests),
   }

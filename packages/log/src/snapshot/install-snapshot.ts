@@ -49,7 +49,10 @@ export interface InstallSnapshotOptions {
    * reject if no answer comes.
    */
   readonly ask: AskForSnapshot
-  /** The value that the store has under the key `installing` until the installation is complete. Must not be empty. */
+  /**
+   * The value that the store has under the key `installing` until the installation is complete. It must be neither empty
+   * nor equal to `snapshotNeeded`.
+   */
   readonly mark?: Bytes
   readonly scheduler?: Scheduler
   /**
@@ -91,6 +94,8 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
   const { scheduler = systemScheduler, failuresMax = 60, isOptional = false, signal, ask } = options
   const installation = new Installation(options)
   const peer = new PeerSnapshot(ask)
+  // The last error that says more than that a peer is down. Otherwise, a dead peer could hide the real problem.
+  let refusal: SnapshotError | undefined
   for (let [failures, best] = [0, 0]; ;) {
     signal?.throwIfAborted()
     try {
@@ -101,12 +106,13 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
       // Reset the count of failures after any progress. An attempt with a different snapshot installs the machine's
       // pages from the beginning, and repeating that work is not progress. For example, if an earlier attempt installed
       // 10 machine pages, a new attempt makes progress only from its 11th page.
-      if (installation.furthest > best) failures = 0
+      if (installation.furthest > best) [failures, refusal] = [0, undefined]
+      if (error.code !== 'unavailable') refusal = error
       best = installation.furthest
       const canSkip = isOptional && !installation.hasBegun
       if (++failures > (canSkip ? optionalFailuresMax : failuresMax)) {
         if (canSkip && error.code === 'unavailable') return options.recovered
-        throw error
+        throw refusal ?? error
       }
     }
     const pauseMs = Math.min(2000, 50 * 2 ** Math.min(failures, 10))

@@ -38,6 +38,8 @@ const ageMsMax = 12 * 3600 * 1000
 const servingMax = 4
 /** Like `workShareMax`, but for a snapshot that is taken only for a backup. A backup is not urgent. */
 const backupShareMax = 0.3
+/** The longest pause between two pages. Without this limit, an hour's hang would be followed by an hour's pause. */
+const pauseMsMax = 10_000
 /** After this long without a request for a page, we assume that no node is still installing the snapshot. */
 const installingMs = 30_000
 /** If taking a snapshot makes no progress for this long, a node that is waiting for it is sent to another peer. */
@@ -101,12 +103,12 @@ export class SnapshotSource {
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. Requests for a backup do not count. */
   #installedAt = -Infinity
-  /** True if the last snapshot was begun before the latest backup began. No backup may use such a snapshot. */
+  /** True from the start of a backup until the next snapshot is begun. A backup must not use an older snapshot. */
   #isOlderThanBackup = false
   /** True if a piece was replaced after the last snapshot was begun. */
   #isPieceReplaced = false
   #serving = 0
-  #isClosed = false
+  readonly #closing = new AbortController()
   readonly #counters = { snapshots_taken: 0, snapshots_failed: 0, snapshot_pages_sent: 0, snapshot_bytes_sent: 0 }
 
   constructor(options: SnapshotSourceOptions) {
@@ -143,7 +145,7 @@ export class SnapshotSource {
    * being answered. In that case, the requesting node gets no answer, and asks again.
    */
   async answer(request: Bytes, isBackup = false): Promise<Bytes | undefined> {
-    if (this.#isClosed || this.#serving >= servingMax) return undefined
+    if (this.#closing.signal.aborted || this.#serving >= servingMax) return undefined
     this.#serving++
     try {
       return encodeReply(await this.#answer(decodeRequest(request), isBackup))
@@ -157,7 +159,7 @@ export class SnapshotSource {
 
   /** Drops the snapshot. Must be called before the machine and the store are closed. Idempotent. */
   async close(): Promise<void> {
-    this.#isClosed = true
+    this.#closing.abort()
     await this.#taking
     await this.#release()
   }
@@ -275,7 +277,7 @@ export class SnapshotSource {
       this.#keep(this.#taken)
     } catch (error) {
       await machine?.release().catch(() => {}) // the first error is more useful
-      if (this.#isClosed) return
+      if (this.#closing.signal.aborted) return
       this.#failure = String(error)
       this.#counters.snapshots_failed++
       this.#options.warn(`a snapshot was requested, but it could not be taken: ${this.#failure}`)
@@ -320,10 +322,10 @@ export class SnapshotSource {
     const { scheduler } = this.#options
     let begun = scheduler.now()
     return async () => {
-      if (this.#isClosed) throw new StoreError('closed', 'the node is shutting down')
-      const pauseMs = ((scheduler.now() - begun) * (1 - shareMax)) / shareMax
+      const pauseMs = Math.min(pauseMsMax, ((scheduler.now() - begun) * (1 - shareMax)) / shareMax)
       this.#progressAt = scheduler.now() + pauseMs
-      if (pauseMs > 0) await pause(scheduler, pauseMs)
+      if (pauseMs > 0) await pause(scheduler, pauseMs, this.#closing.signal)
+      if (this.#closing.signal.aborted) throw new StoreError('closed', 'the node is shutting down')
       begun = scheduler.now()
     }
   }
