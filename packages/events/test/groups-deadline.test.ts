@@ -22,6 +22,8 @@ class World {
   readonly scheduler = new VirtualScheduler()
   store!: OpenedEventStore
   log!: SequentialLog<Verdict>
+  /** Opens another store on the same log. It plays the part of another node. */
+  openStore!: () => OpenedEventStore
 
   static async open(definition: GroupDefinition, streams: readonly string[]): Promise<World> {
     const world = new World()
@@ -29,7 +31,8 @@ class World {
     const machine = createEventMachine({ readSide: memoryReadSide(), scheduler })
     const log = await SequentialLog.open<Verdict>(machine)
     world.log = log
-    world.store = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, now: () => 1_700_000_000_000 })
+    world.openStore = () => openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, now: () => 1_700_000_000_000 })
+    world.store = world.openStore()
     await world.ask(world.groups.put('g', { partitions: 1, ...definition }))
     await world.append(...streams)
     return world
@@ -284,4 +287,64 @@ test('a handler that has failed after its deadline is no longer reported as runn
     expect((await world.ask(world.groups.get('g'))).why).toContain("is waiting in its consumer's process")
   }
   expect(told).toEqual(['1 #1', '1 #2'])
+})
+
+/** Starts a consumer that passes each event to `handle`. Returns a controller that ends the consumer. */
+function consume(world: World, handle: (event: GroupRecord, generation: number, consumer: GroupConsumer) => void): AbortController {
+  const ending = new AbortController()
+  const consumer = world.groups.consume('g', { room: () => 1_000_000, signal: ending.signal })
+  void (async () => {
+    for await (const message of consumer.messages())
+      if (message.kind === 'events') for (const told of message.events) handle(told, message.generation, consumer)
+  })()
+  return ending
+}
+
+test.each(['a', 'b', 'c', 'd'])('an event of stream %s that crashes a process with two consumers is parked', async (stream) => {
+  const world = await World.open({ partitions: 2, attemptsMax: 3 }, [stream])
+  const attempts: number[] = []
+  for (let crash = 0; crash < 10 && (await world.parked()).length === 0; crash++) {
+    const both = [0, 1].map(() =>
+      consume(world, ({ position, attempt }, generation, consumer) => {
+        attempts[crash] = attempt
+        consumer.begin(generation, [position])
+      }),
+    )
+    await world.scheduler.run(100)
+    for (const ending of both) ending.abort()
+    await world.scheduler.run(1000)
+  }
+  expect(attempts).toEqual([1, 2, 3])
+})
+
+test('raising attemptsMax lets a partition continue that has stopped for lack of room to park', async () => {
+  const world = await World.open({ attemptsMax: 1, parkedMax: 1 }, ['a', 'b'])
+  consume(world, ({ position, attempt }, generation, consumer) => {
+    if (attempt === 1) consumer.reject(generation, position, 'retry')
+    else consumer.acknowledge(generation, [position])
+  })
+  await world.scheduler.run(1000)
+  expect((await world.ask(world.groups.get('g'))).why).toContain('parkedMax is reached')
+  await world.ask(world.groups.put('g', { partitions: 1, attemptsMax: 100, parkedMax: 1 }))
+  await world.scheduler.run(10_000)
+  expect(await world.ask(world.groups.get('g'))).toMatchObject({ settled: 2, parked: 1 })
+})
+
+test('another node does not report a lack of progress while a replay is progressing', async () => {
+  const world = await World.open(
+    {},
+    Array.from({ length: 60 }, () => 'a'),
+  )
+  let isBroken = true
+  consume(world, ({ position }, generation, consumer) => {
+    if (isBroken) consumer.reject(generation, position, 'park')
+    else void world.sleep(500).then(() => consumer.acknowledge(generation, [position]))
+  })
+  await world.scheduler.run(5000)
+  isBroken = false
+  await world.ask(world.groups.replay('g', {}))
+  const other = world.openStore()
+  await world.scheduler.run(20_000)
+  const { settled, why } = await world.ask(other.groups.get('g'))
+  expect({ isReplaying: settled < 60, why }).toEqual({ isReplaying: true, why: undefined })
 })

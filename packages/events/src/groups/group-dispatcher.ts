@@ -118,7 +118,9 @@ export class GroupDispatcher {
     // Before the consumer leaves, report the progress of all its partitions, even if they have nothing to settle.
     this.#isProgressDue = true
     this.#isAfterSettlement = false
-    this.#pump()
+    // When a connection closes, its consumers are removed one after another. If the first one left at once, a new
+    // generation would begin, and the failed attempts of the others would not be counted.
+    queueMicrotask(() => this.#pump())
   }
 
   /** Ends every consumer with this error, and makes each one leave the group. */
@@ -243,7 +245,7 @@ export class GroupDispatcher {
   #checkFilter(consumer: LocalConsumer, { name, definition }: GroupView): void {
     const { filter, state, assignedGeneration } = consumer
     if (filter === undefined || state !== 'joined' || assignedGeneration !== undefined || hasFilter(definition, filter)) return
-    const what = `group ${JSON.stringify(name)} was created again with a different filter`
+    const what = `group ${JSON.stringify(name)} has a different filter than this consumer expects`
     this.remove(consumer, new EventStoreError('group_exists', `${what}: call put with the new definition, and then consume again`))
   }
 

@@ -107,13 +107,14 @@ export class GroupState implements GroupView {
   }
 
   change(parts: DefinitionParts): void {
+    const { attemptsMax } = this.definition
     this.#parts = parts
     this.definition = wholeDefinition(parts)
     this.isChanged = true
+    if (this.definition.attemptsMax > attemptsMax) this.#resumeStopped()
   }
 
   join(consumer: GroupConsumer): void {
-    if (this.consumers.has(consumer.id)) return
     this.consumers.set(consumer.id, consumer)
     this.isChanged = true
     this.#assign()
@@ -182,8 +183,14 @@ export class GroupState implements GroupView {
   #newGeneration(): void {
     this.generation++
     this.isChanged = true
-    // Resume the stopped partitions. A partition stops at an event if there is no room to park that event. The event is
-    // delivered again in the new generation, and may be acknowledged this time.
+    this.#resumeStopped()
+  }
+
+  /**
+   * Makes the stopped partitions decide again. A partition stops at an event if there is no room to park that event. If
+   * the event has attempts left, it can now be delivered again.
+   */
+  #resumeStopped(): void {
     for (const [partition, state] of this.partitions()) {
       if (state.stoppedAt === 0) continue
       state.stoppedAt = 0

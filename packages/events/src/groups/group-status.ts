@@ -58,7 +58,8 @@ function partitionStatus(
   local: Pick<GroupDispatcher, 'localPartition'> | undefined,
   at: StatusAt,
 ): PartitionStatus {
-  const { settled, parked, replayed, attempts } = view.partition(partition)
+  const state = view.partition(partition)
+  const { parked, replayed, attempts } = state
   const owner = view.owners[partition]
   const consumer = owner === undefined ? undefined : view.consumers.get(owner)?.name
   const known = local?.localPartition(partition)
@@ -69,7 +70,7 @@ function partitionStatus(
   const why = whyStuck(view, partition, known, at)
   return {
     partition,
-    settled: replayed.size === 0 ? settled : Math.min(settled, lowest(replayed.keys())! - 1),
+    settled: settledThrough(state),
     ...(consumer !== undefined && { consumer }),
     ...((known !== undefined || owner === undefined) && { inFlight: known?.inFlight ?? 0 }),
     parked: at.hidden.size === 0 ? parked.size : [...parked.keys()].filter((position) => !at.hidden.has(position)).length,
@@ -109,11 +110,16 @@ function whyStuckAtConsumer(position: number, { at, begunAt }: DeliveredEvent, n
 }
 
 function whyStuckElsewhere(view: GroupView, partition: number, { progress, now, instances }: StatusAt): string | undefined {
-  const since = progress.since(view.name, partition, view.partition(partition).settled)
+  const since = progress.since(view.name, partition, settledThrough(view.partition(partition)))
   if (since === undefined || now - since < stuckAfterMs) return undefined
   const consumer = view.consumers.get(view.owners[partition] ?? '')
   const node = instances.get(consumer?.instance ?? '')?.node ?? ''
   return `no progress for ${Math.round((now - since) / 1000)} s: its consumer is on node ${node}, so ask that node for the reason`
+}
+
+/** Returns the position up to which all events of the partition are settled, including the replayed ones. */
+function settledThrough({ settled, replayed }: PartitionView): number {
+  return Math.min(settled, (lowest(replayed.keys()) ?? Infinity) - 1)
 }
 
 function isCaughtUp({ settled, replayed }: PartitionView, head: number): boolean {
@@ -153,7 +159,7 @@ export class ProgressWatch {
         view.name,
         view.owners.map((_owner, partition) => {
           const state = view.partition(partition)
-          const { settled } = state
+          const settled = settledThrough(state)
           const known = seen?.[partition]
           return known?.settled === settled && !isCaughtUp(state, head) ? known : { settled, since: now }
         }),
