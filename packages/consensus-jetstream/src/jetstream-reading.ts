@@ -10,10 +10,12 @@ import { SequencerError, type SequencedMessage } from './sequencer.ts'
 
 const heartbeatMs = 250
 /**
- * The server counts as lost if it is silent for this long. The limit spans several heartbeats, because a busy server
- * may be late.
+ * Returns how long the server may be silent before it counts as lost. The limit spans several heartbeats, because a
+ * busy server may be late. It grows with `answerMsMax`, because a large message takes long to arrive on a slow link.
  */
-const silenceMsMax = 1250
+export function silenceMsMax(answerMsMax: number): number {
+  return Math.max(4 * heartbeatMs, answerMsMax) + heartbeatMs
+}
 
 /** Reading ends as soon as one of the signals aborts. The signal's reason becomes part of the error. */
 export async function* readStream(
@@ -22,7 +24,7 @@ export async function* readStream(
   from: number,
   ...signals: readonly AbortSignal[]
 ): AsyncIterable<SequencedMessage[]> {
-  const reading = new StreamReader(from, (stalled) => connection.publish(stalled))
+  const reading = new StreamReader(from, silenceMsMax(stream.answerMsMax), (stalled) => connection.publish(stalled))
   const subject = createInbox()
   const subscription = connection.subscribe(subject, {
     callback: (error, message) => (error === null ? reading.onMessage(message) : reading.end(error.message)),
@@ -59,10 +61,10 @@ class StreamReader {
   #wake: () => void = () => {}
   readonly #silence: NodeJS.Timeout
 
-  constructor(from: number, resume: (stalled: string) => void) {
+  constructor(from: number, silenceMs: number, resume: (stalled: string) => void) {
     this.#from = from
     this.#resume = resume
-    this.#silence = setTimeout(() => this.end('the server has stopped sending'), silenceMsMax)
+    this.#silence = setTimeout(() => this.end('the server has stopped sending'), silenceMs)
   }
 
   /**

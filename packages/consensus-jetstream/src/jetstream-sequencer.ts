@@ -8,7 +8,7 @@ import { messageOf, type Bytes } from '@synod/codec'
 import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
 import type { NatsServers } from '@synod/nats-dial/nats-url'
-import { readStream } from './jetstream-reading.ts'
+import { readStream, silenceMsMax } from './jetstream-reading.ts'
 import { isDenied, isLeaderMissing, hasNoResponders, JetstreamStream, streamName } from './jetstream-stream.ts'
 import type { JetstreamOptions } from './options.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerFactory, type SequencerOptions } from './sequencer.ts'
@@ -53,12 +53,12 @@ interface Link {
 export function jetstreamSequencers(options: JetstreamOptions, nats: NatsServers): SequencerFactory {
   return {
     mode: options.replicas === 1 ? 'R1 (no copy)' : `R${options.replicas}`,
-    prepare: (configuration) => prepare(configuration, options, nats),
+    prepare: (configuration, signal) => prepare(configuration, options, nats, signal),
     open: (opened) => new JetstreamSequencer(opened, options, nats),
   }
 }
 
-async function prepare(configuration: Configuration, options: JetstreamOptions, nats: NatsServers): Promise<void> {
+async function prepare(configuration: Configuration, options: JetstreamOptions, nats: NatsServers, signal?: AbortSignal): Promise<void> {
   const sequencer = new JetstreamSequencer({ configuration, self: 'prepare' }, options, nats)
   const electionDeadline = performance.now() + electionMsMax
   let deadline = performance.now() + prepareMsMax
@@ -68,7 +68,7 @@ async function prepare(configuration: Configuration, options: JetstreamOptions, 
         await sequencer.newest(0)
         return await sequencer.check()
       } catch (error) {
-        if (!(error instanceof SequencerError) || isDenied(error)) throw error
+        if (!(error instanceof SequencerError) || isDenied(error) || signal?.aborted === true) throw error
         const now = performance.now()
         const isElecting = isLeaderMissing(error)
         if (now > (isElecting ? electionDeadline : deadline)) throw error
@@ -118,6 +118,10 @@ class JetstreamSequencer implements Sequencer {
 
   get messageBytesMax(): number {
     return Math.min(this.#link?.connection.info?.max_payload ?? messageBytesMax, messageBytesMax)
+  }
+
+  get deliveryMsMax(): number {
+    return silenceMsMax(this.#options.answerMsMax)
   }
 
   publish(messages: readonly Bytes[], onRefused: (why: string) => void): boolean {

@@ -60,14 +60,14 @@ export class JetstreamStream {
   readonly name: string
   readonly #connection: NatsConnection
   readonly #replicas: number
-  readonly #answerMsMax: number
+  readonly answerMsMax: number
   readonly #manager: Promise<JetStreamManager>
 
   constructor(connection: NatsConnection, name: string, replicas: number, answerMsMax: number) {
     this.name = name
     this.#connection = connection
     this.#replicas = replicas
-    this.#answerMsMax = answerMsMax
+    this.answerMsMax = answerMsMax
     this.#manager = jetstreamManager(connection, { checkAPI: false, timeout: answerMsMax })
     // Avoids an unhandled rejection. The error still reaches every caller that awaits the manager later.
     this.#manager.catch(() => undefined)
@@ -106,7 +106,7 @@ export class JetstreamStream {
     elsewhere.set('Nats-Expected-Stream', 'none')
     const [{ config }] = await Promise.all([
       manager.streams.info(this.name),
-      this.#connection.request(this.name, '', { headers: elsewhere, timeout: this.#answerMsMax }),
+      this.#connection.request(this.name, '', { headers: elsewhere, timeout: this.answerMsMax }),
       this.#isListed(manager),
     ]).catch((error: unknown) => {
       throw asSequencerError(error, `the stream ${this.name} cannot be used`)

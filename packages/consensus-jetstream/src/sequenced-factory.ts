@@ -18,7 +18,7 @@ export function sequencedLoglet({ name, sequencers, durability, offerMsMax }: Se
     mode: durability === 'external' ? `${sequencers.mode}, durability external` : sequencers.mode,
     capabilities,
     survivors,
-    prepare: (configuration) => sequencers.prepare(configuration),
+    prepare: (configuration, signal) => sequencers.prepare(configuration, signal),
     open: (options) => new SequencedLoglet({ ...options, capabilities, sequencers, offerMsMax }),
   }
 }

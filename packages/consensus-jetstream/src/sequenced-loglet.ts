@@ -247,7 +247,7 @@ export class SequencedLoglet implements Loglet {
       return 'fewer than a majority of the voters receive the messages that this node reads from the stream'
     // This process may be a copy of a member, started at another address. Only the peers can detect that, because the
     // stream accepts entries from any process.
-    if (this.#replicas.isUnanswered) return 'no other voter has answered yet, and one has to confirm that this node is not a copy'
+    if (this.#replicas.isUnanswered) return 'another voter must confirm that this node is not a copy, and none has answered yet'
     return undefined
   }
 

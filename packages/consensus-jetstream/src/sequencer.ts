@@ -18,6 +18,8 @@ export interface SequencedMessage {
 export interface Sequencer {
   /** The largest message that the stream accepts, in bytes. */
   readonly messageBytesMax: number
+  /** How long a reader may have to wait for a message that the stream already has, in milliseconds. */
+  readonly deliveryMsMax: number
   /**
    * Sends the messages in the given order. The only way to know whether they have arrived is to read the stream.
    * Returns false if there is no connection and nothing was sent. `onRefused` is called at most once, if the engine
@@ -55,9 +57,9 @@ export interface SequencerFactory {
   readonly mode: string
   /**
    * Creates the stream unless it exists. On failure, rejects with an error that says how to fix the problem. Several
-   * nodes may call this at the same time.
+   * nodes may call this at the same time. It stops retrying when the signal aborts.
    */
-  prepare(configuration: Configuration): Promise<void>
+  prepare(configuration: Configuration, signal?: AbortSignal): Promise<void>
   open(options: SequencerOptions): Sequencer
 }
 

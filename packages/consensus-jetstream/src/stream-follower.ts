@@ -28,11 +28,6 @@ const retryMs = 50
  * catching up.
  */
 const shortStreamGraceMs = 10_000
-/**
- * If the stream has more messages but none arrive for this long, reading starts again. JetStream may have chosen a
- * replica that was behind, and such a replica does not resume delivery even after it has caught up.
- */
-const stallMs = 2500
 /** The stream counts as unusable after this many consecutive failures. A single late answer is tolerated. */
 const failuresMax = 2
 /**
@@ -201,7 +196,9 @@ export class StreamFollower {
       this.#shortSince = undefined
       this.#mismatches.onNewest(newest)
       const hasMore = newest > order.sequence || !order.isConfirmed
-      if (hasMore && scheduler.now() - (this.#waitingSince ?? Infinity) >= stallMs)
+      // If the stream has more messages but none arrive, start reading again. JetStream may have chosen a replica that
+      // was behind, and such a replica does not resume delivery even after it has caught up.
+      if (hasMore && scheduler.now() - (this.#waitingSince ?? Infinity) >= 2 * sequencer.deliveryMsMax)
         this.#reading.abort('the stream has more messages, but none of them arrived')
       return
     }

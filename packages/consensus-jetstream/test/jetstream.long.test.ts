@@ -1,4 +1,6 @@
+import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
+import { connect as connectSocket, createServer, type AddressInfo, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'
@@ -301,6 +303,38 @@ describe('one NATS server', () => {
     await leaderless.kill()
     await using _working = await startNats({ port, jetstream: true })
     expect(await outcome).toBe('created')
+  })
+
+  test('that has no leader is named as the problem when the creation of the stream is aborted', async () => {
+    const [port, routePort] = [await freePort(), await freePort()]
+    const cluster = { name: 'synod', port: routePort, routes: [`nats://127.0.0.1:${routePort}`] }
+    await using leaderless = await startNats({ port, jetstream: true, cluster })
+    vi.stubEnv('NATS_URL', leaderless.url)
+    const factory = loglet({ replicas: 1 })
+    const outcome = factory.prepare!(new LogletNodes(factory).configuration, AbortSignal.timeout(1000)).catch((error: unknown) => error)
+    expect(await Promise.race([outcome, sleep(20_000, 'still trying', { ref: false })])).toMatchObject({ name: 'SequencerError' })
+  })
+
+  test('behind a slow link delivers a large entry, if the options allow for that link', async () => {
+    const sockets: Socket[] = []
+    const bytesPerMs = 300
+    await using proxy = createServer((client) => {
+      const server = connectSocket(Number(one.servers[0]!.split(':')[1]), '127.0.0.1')
+      for (const socket of [client, server]) sockets.push(socket.on('error', () => {}))
+      client.pipe(server)
+      server.on('data', (chunk: Buffer) => {
+        server.pause()
+        void sleep(chunk.length / bytesPerMs).then(() => client.write(chunk, () => server.resume()))
+      })
+    })
+    using _ = { [Symbol.dispose]: () => sockets.forEach((socket) => socket.destroy()) }
+    await once(proxy.listen(0, '127.0.0.1'), 'listening')
+    vi.stubEnv('NATS_URL', `nats://127.0.0.1:${(proxy.address() as AddressInfo).port}`)
+    nodes = new LogletNodes(loglet({ replicas: 1, answerMsMax: 20_000, offerMsMax: 60_000 }), 1)
+    await nodes.start()
+    await nodes.available()
+    expect(await nodes.node('n1').loglet.offer(new Uint8Array(1_000_000))).toBe('offered')
+    await nodes.close()
   })
 
   test('that runs without JetStream is skipped in favour of the next server', async () => {

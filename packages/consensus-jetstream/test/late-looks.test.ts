@@ -10,6 +10,7 @@ test('a late answer describes the length of the stream at the time of the questi
   const answers: ((newest: number) => void)[] = []
   const sequencer: Sequencer = {
     messageBytesMax: 1024,
+    deliveryMsMax: 1250,
     publish: () => false,
     newest: () => new Promise((resolve) => answers.push(resolve)),
     read: () => {
@@ -41,6 +42,7 @@ test('an empty stream that cannot be read never counts as usable', async () => {
   const scheduler = new VirtualScheduler()
   const sequencer: Sequencer = {
     messageBytesMax: 1024,
+    deliveryMsMax: 1250,
     publish: () => false,
     newest: () => Promise.resolve(0),
     read: () => {

@@ -313,7 +313,7 @@ test('with durability external, a process that no peer answers publishes no entr
   for (const id of cluster.members) await cluster.crash(id)
   await cluster.startNode('n1')
   await cluster.scheduler.run(5000)
-  expect(why('n1')).toMatch(/^no other voter has answered/)
+  expect(why('n1')).toMatch(/^another voter must confirm/)
   expect(await cluster.node('n1').loglet.offer(Uint8Array.of(1))).toBe('refused')
   await cluster.startNode('n2')
   await cluster.until(() => why('n1') === undefined)

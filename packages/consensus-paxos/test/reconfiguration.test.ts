@@ -96,6 +96,13 @@ describe('switching the protocol', () => {
     expect(slot).toBe(log.status().applied)
   })
 
+  test('waits for a member that is still checking whether it can run the protocol', async () => {
+    cluster = await LogCluster.open()
+    cluster.loadMs.set('n3', 6000)
+    await expect(cluster.wait(cluster.node('n1').log.reconfigure(to('basic')))).rejects.toThrow('n3 is still checking')
+    expect(await change('n1', to('basic'))).toMatchObject({ epoch: 2 })
+  })
+
   test('to the one that already runs changes nothing', async () => {
     cluster = await LogCluster.open()
     expect(await change('n1', { kind: 'switch', protocol: 'paxos' })).toMatchObject({ epoch: 1 })
@@ -637,15 +644,17 @@ describe('changing the members', () => {
     expect(await change('n1', { kind: 'remove', node: 'n3' })).toMatchObject({ epoch: 2 })
   })
 
-  test('a removal needs no quorum of the remaining members if the protocol needs none', async () => {
-    cluster = await LogCluster.open()
+  test('a removal needs only two of the remaining members if the protocol needs no quorum', async () => {
+    cluster = await LogCluster.openFive()
     await change('n1', { kind: 'switch', protocol: 'external', protocolOptions: 'multi', acceptDurability: 'external' })
-    await cluster.crash('n3')
+    await cluster.converge()
+    await cluster.crash('n4')
+    await cluster.crash('n5')
     void cluster
       .node('n1')
       .log.reconfigure({ kind: 'remove', node: 'n2' })
       .catch(() => undefined)
-    await cluster.until(() => cluster.node('n1').log.status().epoch === 3)
+    await cluster.until(() => cluster.node('n1').log.status().epoch === 5)
   })
 
   test('a removal does not wait for a member that is down if the others are a quorum', async () => {

@@ -109,9 +109,10 @@ export interface LogletFactory {
   readonly survivors: SurvivorRules
   /**
    * Ensures that an epoch can begin with this configuration: the loglet must support these voters, and all external
-   * resources that it needs must exist. May be called repeatedly. On failure, rejects with an error that says how to
-   * fix the problem. If a factory has no such method, an epoch can begin with any configuration.
+   * resources that it needs must exist. May be called repeatedly, and on several nodes at once. On failure, rejects
+   * with an error that says how to fix the problem. When the signal aborts, it should stop retrying, and reject with its
+   * latest error. If a factory has no such method, an epoch can begin with any configuration.
    */
-  prepare?(configuration: Configuration): Promise<void>
+  prepare?(configuration: Configuration, signal?: AbortSignal): Promise<void>
   open(options: LogletOptions): Loglet
 }

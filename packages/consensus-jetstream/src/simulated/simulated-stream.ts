@@ -158,6 +158,7 @@ export class SimulatedStream {
 
 class SimulatedSequencer implements Sequencer {
   readonly messageBytesMax: number
+  readonly deliveryMsMax = 1250
   readonly #stream: SimulatedStream
   readonly #self: NodeId
   /** The node's scheduler. Its timers do not fire while the node is paused, so a paused node receives no messages. */

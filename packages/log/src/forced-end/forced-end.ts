@@ -24,7 +24,7 @@ export interface ForcedEndOptions extends LogParts {
   /** Whether the log has been closed or has failed. If so, waiting for the next epoch is pointless. */
   readonly hasEnded: () => boolean
   /** Ensures that an epoch with this configuration can be opened. `to` is present if the protocol changes. */
-  readonly prepareEpoch: (next: Configuration, to: WantedProtocol | undefined) => Promise<void>
+  readonly prepareEpoch: (next: Configuration, to: WantedProtocol | undefined, signal: AbortSignal | undefined) => Promise<void>
 }
 
 type ForceChange = Extract<Change, { kind: 'force' }>
@@ -71,7 +71,7 @@ export class ForcedEnd {
     if (isNeeded) {
       this.#isForcing = true
       try {
-        await this.#endByForce(without, to)
+        await this.#endByForce(without, to, signal)
       } finally {
         this.#isForcing = false
       }
@@ -106,14 +106,14 @@ export class ForcedEnd {
     return undefined
   }
 
-  async #endByForce(without: readonly NodeId[], to: WantedProtocol | undefined): Promise<void> {
+  async #endByForce(without: readonly NodeId[], to: WantedProtocol | undefined, signal: AbortSignal | undefined): Promise<void> {
     const { self, store, exchange, epochs, scheduler, hasEnded, prepareEpoch } = this.#options
     const { record, loglet, survivors: rules } = epochs.running
     const { configuration, base } = record
     if (rules === undefined) throw new LogError('refused', `${self} has no vote: send this to a member that has one`)
     const left = configuration.voters.filter(({ node }) => !without.includes(node))
     const next = { ...withProtocol(configuration, to ?? configuration), epoch: configuration.epoch + 1, voters: left, firstLeader: self }
-    await prepareEpoch(next, to)
+    await prepareEpoch(next, to, signal)
     const from = this.#options.state.slot - base
     if (from < 0) throw new LogError('unavailable', `${self} is still applying entries from before epoch ${configuration.epoch}: try again`)
     const states = new Map(

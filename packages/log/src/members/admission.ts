@@ -8,7 +8,7 @@ import { encodeEntriesQuestion, entriesAnswerCodec } from '../epochs/decided-ent
 import { firstFormats, formatsShape, formatsText, isKnown, type Formats } from '../formats.ts'
 import type { LogParts } from '../log-parts.ts'
 import { LogError } from '../ordered-log.ts'
-import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
+import { answerMs, SlowPeerError, type LogExchange } from '../peers/log-exchange.ts'
 import type { Slot } from '../slot.ts'
 import { readAnswer, removedError, type Change } from './change.ts'
 import { configurationShape, type Genesis, type Voter } from './configuration.ts'
@@ -69,6 +69,7 @@ async function waitForLearner(
 ): Promise<Joined> {
   const { epochs, scheduler } = options
   const { node } = change
+  let isProtocolChecked = isMember
   for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs)) {
     if (isCancelled()) throw new LogError('unavailable', problem)
     if (epochs.split?.members.includes(node) === true) {
@@ -76,28 +77,36 @@ async function waitForLearner(
       continue
     }
     try {
-      const learner = await askToJoin(options, change, isMember)
+      const learner = await askToJoin(options, change, isProtocolChecked)
+      isProtocolChecked = true
       const why = await whyNotReady(options, node, learner)
       if (why === undefined) return learner
       problem = why
     } catch (error) {
       if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
       if (!(error instanceof LogError && error.code === 'unavailable')) throw error
-      problem = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right? If it has exited, its log says why`
+      problem =
+        error instanceof SlowPeerError
+          ? error.message
+          : `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right? If it has exited, its log says why`
     }
   }
 }
 
 /** Asks the node to join, once. Rejects with a LogError `refused` if the node lacks the protocol or the formats. */
-async function askToJoin({ epochs, exchange, addressBook }: AdmissionOptions, change: Admission, isMember: boolean): Promise<Joined> {
+async function askToJoin(
+  { epochs, exchange, addressBook }: AdmissionOptions,
+  change: Admission,
+  isProtocolChecked: boolean,
+): Promise<Joined> {
   const { node } = change
   const [answer] = await Promise.all([
     exchange.ask(node, 'join', encode(configurationShape, epochs.chain.first.configuration), answerMs).then((joined) => {
       if (change.kind === 'add') addressBook.confirm(node, change.address)
       return joined
     }),
-    // Check that a new member can load the protocol. Otherwise, it would make the quorum larger without ever voting.
-    !isMember && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
+    // Check that a new member can run the protocol. Otherwise, it would make the quorum larger without ever voting.
+    !isProtocolChecked && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
   ])
   const learner = readAnswer(joinedShape, answer)
   const { formats = firstFormats } = epochs.running.record.configuration
@@ -169,16 +178,18 @@ export function answerJoin(exchange: LogExchange, { incarnation, configuration }
 }
 
 /**
- * Answers requests to confirm that this node can load the protocol of a configuration. If the node cannot load it, the
- * request is refused. If the configuration lists a different incarnation of this node, no answer is sent: the node has
- * lost its vote, and must not count towards the majority that confirms a switch of protocol. A node with an empty store
- * has no `incarnation`.
+ * Answers requests to confirm that this node can run the protocol of a configuration. The request is refused if the
+ * node cannot load the package, or cannot use an external service that the protocol needs. If the configuration lists a
+ * different incarnation of this node, no answer is sent: the node has lost its vote, and must not count towards the
+ * majority that confirms a switch of protocol. A node with an empty store has no `incarnation`.
  */
 export function answerPrepare(exchange: LogExchange, loadLoglet: LogParts['loadLoglet'], self: NodeId, incarnation?: string): void {
   exchange.answer('prepare', async (_, body) => {
-    const { protocol, protocolOptions, voters } = decode(configurationShape, body)
+    const configuration = decode(configurationShape, body)
+    const { protocol, protocolOptions, voters } = configuration
     if (voters.some((voter) => voter.node === self && voter.incarnation !== incarnation)) return undefined
-    await loadLoglet(protocol, protocolOptions)
+    const factory = await loadLoglet(protocol, protocolOptions)
+    await factory.prepare?.(configuration)
     return new Uint8Array(0)
   })
 }

@@ -13,7 +13,7 @@ import { configurationShape, votersMax, type Configuration, type Voter } from '.
 import { encodeEntry } from '../entries/entry-codec.ts'
 import { commonFormats, firstFormats, formatsShape, isKnown } from '../formats.ts'
 import { ForcedEnd, type ForcedEndOptions } from '../forced-end/forced-end.ts'
-import { answerMs } from '../peers/log-exchange.ts'
+import { answerMs, SlowPeerError } from '../peers/log-exchange.ts'
 import type { LogletFactory } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import { until } from '../waiting.ts'
@@ -31,7 +31,7 @@ export class Reconfiguration {
 
   constructor(options: ReconfigurationOptions) {
     this.#options = options
-    this.#forcedEnd = new ForcedEnd({ ...options, prepareEpoch: (next, to) => this.#prepareEpoch(next, to) })
+    this.#forcedEnd = new ForcedEnd({ ...options, prepareEpoch: (next, to, signal) => this.#prepareEpoch(next, to, signal) })
     // Answer only while this node is serving, so that an operator can still roll back an upgraded node that fails to
     // start serving. The answer allows the cluster to raise its formats for good, and after that, the previous build
     // can no longer run.
@@ -105,7 +105,7 @@ export class Reconfiguration {
       }
       if (configuration.voters.every(({ node }) => node !== self)) throw removedError(self)
       if (change.kind === 'remove') await this.#requireQuorum(next, change.node)
-      await this.#seal({ /* @fault two-members-changed-at-once */ ...next, epoch: configuration.epoch + 1 }, change)
+      await this.#seal({ /* @fault two-members-changed-at-once */ ...next, epoch: configuration.epoch + 1 }, change, signal)
     }
   }
 
@@ -124,20 +124,22 @@ export class Reconfiguration {
   }
 
   /**
-   * Resolves as soon as a majority of the remaining voters is known to be serving. Without that majority, the next
+   * Resolves as soon as a quorum of the remaining voters is known to be serving. Without that quorum, the next
    * epoch would be stuck, and could not even undo the removal.
    */
   async #requireQuorum(next: Configuration, leaving: NodeId): Promise<void> {
-    // With external durability, a minority of the nodes can continue, and must be able to remove the others.
-    if ((await this.#load(next)).capabilities.durability === 'external') return
     const { self, exchange } = this.#options
     const { voters } = next
+    // With external durability, a minority of the nodes can continue. But an epoch still needs two voters to begin,
+    // because a node serves only after a peer has confirmed that the node is not a copy.
+    const isExternal = (await this.#load(next)).capabilities.durability === 'external'
+    const quorum = isExternal ? Math.min(2, voters.length) : Math.floor(voters.length / 2) + 1
     const silent = new Set(voters.map(({ node }) => node))
     const answers = [...silent].map(async (node) => {
       // Only a node that is serving answers this question, so a node that has lost its vote does not count.
       if (node !== self) await exchange.ask(node, 'formats', new Uint8Array(0), answerMs)
       silent.delete(node)
-      if (silent.size * 2 >= voters.length) throw incompleteChangeError()
+      if (voters.length - silent.size < quorum) throw incompleteChangeError()
     })
     await Promise.any(answers).catch(() => {
       throw new LogError(
@@ -147,12 +149,12 @@ export class Reconfiguration {
     })
   }
 
-  async #seal(next: Configuration, change: Change): Promise<void> {
+  async #seal(next: Configuration, change: Change, signal: AbortSignal | undefined): Promise<void> {
     const { epochs, scheduler } = this.#options
     const { loglet } = epochs.running
     if (next.epoch > epochsMax)
       throw new LogError('refused', `this cluster has reached the limit of ${epochsMax} epochs: copy its events to a new cluster`)
-    await this.#prepareEpoch(next, change.kind === 'switch' ? change : undefined)
+    await this.#prepareEpoch(next, change.kind === 'switch' ? change : undefined, signal)
     const leader = loglet.status().leader ?? this.#options.self
     const firstLeader = next.voters.some(({ node }) => node === leader) ? leader : next.voters[0]!.node
     const outcome = await loglet.offer(encodeEntry({ kind: 'seal', next: { ...next, firstLeader } }))
@@ -171,18 +173,28 @@ export class Reconfiguration {
    * succeed before the seal is offered: if the current epoch ended and no node could open the next one, the log would
    * be stuck.
    */
-  async #prepareEpoch(next: Configuration, to: WantedProtocol | undefined): Promise<void> {
+  async #prepareEpoch(next: Configuration, to: WantedProtocol | undefined, signal: AbortSignal | undefined): Promise<void> {
     // Check that the configuration can be decoded. Every node would halt at a seal that it cannot decode, and would
     // halt there again after each restart.
     if (unlessMalformed(() => decode(configurationShape, encode(configurationShape, next))) === undefined)
       throw new LogError('refused', 'a name, an address or the options of the new configuration are too long')
     const factory = await this.#load(next)
-    if (to !== undefined) await this.#checkSwitch(factory, next, to)
+    if (to !== undefined && factory.capabilities.durability === 'external' && to.acceptDurability !== 'external')
+      throw new LogError(
+        'refused',
+        `${next.protocol} acknowledges an entry before a quorum of the nodes have it on disk: if that is acceptable, add --accept-durability external (over HTTP: "acceptDurability": "external")`,
+      )
     try {
-      await factory.prepare?.(next)
+      await factory.prepare?.(next, signal)
     } catch (cause) {
-      throw new LogError('refused', `${next.protocol} cannot begin epoch ${next.epoch}: ${(cause as Error).message}`, { cause })
+      const code = signal?.aborted === true ? 'unavailable' : 'refused'
+      throw new LogError(
+        code,
+        `${this.#options.self} cannot begin epoch ${next.epoch} with ${next.protocol}: ${(cause as Error).message}`,
+        { cause },
+      )
     }
+    if (to !== undefined) await this.#checkSwitch(next)
   }
 
   #load({ protocol, protocolOptions }: Configuration): Promise<LogletFactory> {
@@ -192,31 +204,25 @@ export class Reconfiguration {
     })
   }
 
-  /**
-   * Ensures that a majority of the members can load the new protocol's package, and that no member has reported a
-   * failure to load it. Also ensures that the operator has accepted external durability, if the protocol has it.
-   */
-  async #checkSwitch(factory: LogletFactory, next: Configuration, { acceptDurability }: WantedProtocol): Promise<void> {
+  /** Ensures that a majority of the members can run the new protocol, and that no member has reported that it cannot. */
+  async #checkSwitch(next: Configuration): Promise<void> {
     const { self, exchange } = this.#options
-    if (factory.capabilities.durability === 'external' && acceptDurability !== 'external')
-      throw new LogError(
-        'refused',
-        `${next.protocol} acknowledges an entry before a quorum of the nodes have it on disk: if that is acceptable, add --accept-durability external (over HTTP: "acceptDurability": "external")`,
-      )
     const question = encode(configurationShape, next)
     const others = next.voters.filter(({ node }) => node !== self)
-    const answers = await Promise.allSettled(others.map(({ node }) => exchange.ask(node, 'prepare', question, answerMs)))
-    let loaded = next.voters.length - others.length
-    for (const [at, answer] of answers.entries()) {
-      if (answer.status === 'fulfilled') loaded++
-      else if ((answer.reason as LogError).code === 'refused')
-        throw new LogError('refused', `${others[at]!.node} cannot load ${next.protocol}: ${(answer.reason as Error).message}`)
-    }
-    if (loaded * 2 <= next.voters.length)
+    const failures = new Map<NodeId, LogError>()
+    await Promise.all(
+      others.map(({ node }) => exchange.ask(node, 'prepare', question, answerMs).catch((error: LogError) => failures.set(node, error))),
+    )
+    for (const [node, { code, message }] of failures)
+      if (code === 'refused') throw new LogError('refused', `${node} cannot run ${next.protocol}: ${message}`)
+    if (failures.size * 2 >= next.voters.length)
       throw new LogError(
         'unavailable',
-        `a majority of the nodes must confirm that they can load ${next.protocol}, and too few have answered`,
+        `a majority of the nodes must confirm that they can run ${next.protocol}, and too few have answered`,
       )
+    // A node may need several seconds to find out that it cannot reach an external service.
+    for (const [node, error] of failures)
+      if (error instanceof SlowPeerError) throw new LogError('unavailable', `${node} is still checking whether it can run ${next.protocol}`)
   }
 }
 
