@@ -122,7 +122,7 @@ export type GroupNotice =
    */
   | { readonly kind: 'settled'; readonly generation: number; readonly positions: readonly number[] }
   /**
-   * These acknowledgements or rejections had no effect: they belong to an earlier generation, or to events that are not
-   * assigned to this consumer.
+   * These acknowledgements or rejections were not confirmed, so the events may be delivered again. They belong to an
+   * earlier generation, or to events that are not assigned to this consumer.
    */
   | { readonly kind: 'stale'; readonly generation: number; readonly positions: readonly number[] }

@@ -317,13 +317,17 @@ test.each(['a', 'b', 'c', 'd'])('an event of stream %s that crashes a process wi
   expect(attempts).toEqual([1, 2, 3])
 })
 
-test('raising attemptsMax lets a partition continue that has stopped for lack of room to park', async () => {
+test.each([1, 2])('raising attemptsMax resumes a partition that has no room to park, in consumer number %i', async (consumers) => {
   const world = await World.open({ attemptsMax: 1, parkedMax: 1 }, ['a', 'b'])
-  consume(world, ({ position, attempt }, generation, consumer) => {
-    if (attempt === 1) consumer.reject(generation, position, 'retry')
-    else consumer.acknowledge(generation, [position])
-  })
-  await world.scheduler.run(1000)
+  for (let started = 1; started <= consumers; started++) {
+    const ending = consume(world, ({ position, attempt }, generation, consumer) => {
+      if (attempt === 1) consumer.reject(generation, position, 'retry')
+      else consumer.acknowledge(generation, [position])
+    })
+    await world.scheduler.run(1000)
+    if (started < consumers) ending.abort()
+    await world.scheduler.run(1000)
+  }
   expect((await world.ask(world.groups.get('g'))).why).toContain('parkedMax is reached')
   await world.ask(world.groups.put('g', { partitions: 1, attemptsMax: 100, parkedMax: 1 }))
   await world.scheduler.run(10_000)

@@ -166,23 +166,33 @@ it('aborting a backup ends the pause after a slow step', async () => {
   expect(failure).toBe('stopped')
 })
 
-it('a failed installation reports why a snapshot was refused, even if the last peer that it asked is down', async () => {
-  const { able } = await openSources()
+it.for([
+  { replies: ['foreign', 'down'], message: "another cluster's log" },
+  { replies: ['unable', 'unable', 'down'], message: 'a damaged page' },
+  { replies: ['garbled', 'unable', 'unable'], message: 'a damaged page' },
+] as const)('a failed installation reports the last answer of a peer, after the replies $replies', async ({ replies, message }) => {
+  const { able, unable } = await openSources()
   const disks = emptyDisks()
   const store = memoryLogStore(disks.log)
   onTestFinished(() => store.close())
-  let isDown = false
+  const peers = {
+    foreign: async (request: Bytes) => (await able.answer(request))!,
+    unable: async (request: Bytes) => (await unable.answer(request))!,
+    garbled: async () => Uint8Array.of(255),
+    down: () => Promise.reject(new Error('no answer')),
+  }
+  let turn = 0
   const installing = installSnapshot({
     logIdentity: 'ff'.repeat(16),
     store,
     recovered: await store.open('n1'),
     machine: new ListMachine(disks.list).snapshots,
     scheduler: hurried,
-    failuresMax: 1,
-    ask: async (request) => (isDown ? Promise.reject(new Error('no answer')) : (await able.answer(request))!),
-    onRefused: () => (isDown = true),
+    failuresMax: replies.length - 1,
+    ask: (request) => peers[replies[turn]!](request),
+    onRefused: () => turn++,
   })
-  await expect(installing).rejects.toMatchObject({ code: 'wrong_cluster' })
+  await expect(installing).rejects.toThrow(message)
 })
 
 it('if no peer sends a snapshot, a new node soon starts without one', async () => {

@@ -118,7 +118,7 @@ export class GroupDispatcher {
     // Before the consumer leaves, report the progress of all its partitions, even if they have nothing to settle.
     this.#isProgressDue = true
     this.#isAfterSettlement = false
-    // When a connection closes, its consumers are removed one after another. If the first one left at once, a new
+    // Wait until the connection's other consumers have been removed too. If this consumer left at once, a new
     // generation would begin, and the failed attempts of the others would not be counted.
     queueMicrotask(() => this.#pump())
   }

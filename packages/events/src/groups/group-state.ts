@@ -187,8 +187,8 @@ export class GroupState implements GroupView {
   }
 
   /**
-   * Makes the stopped partitions decide again. A partition stops at an event if there is no room to park that event. If
-   * the event has attempts left, it can now be delivered again.
+   * Resumes the partitions that stopped because there was no room to park an event. The event is delivered again if it
+   * has attempts left. Otherwise, its partition tries again to park it.
    */
   #resumeStopped(): void {
     for (const [partition, state] of this.partitions()) {

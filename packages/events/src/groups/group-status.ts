@@ -119,7 +119,8 @@ function whyStuckElsewhere(view: GroupView, partition: number, { progress, now, 
 
 /** Returns the position up to which all events of the partition are settled, including the replayed ones. */
 function settledThrough({ settled, replayed }: PartitionView): number {
-  return Math.min(settled, (lowest(replayed.keys()) ?? Infinity) - 1)
+  const [firstReplayed = Infinity] = replayed.keys()
+  return Math.min(settled, firstReplayed - 1)
 }
 
 function isCaughtUp({ settled, replayed }: PartitionView, head: number): boolean {

@@ -320,9 +320,9 @@ export class PartitionFeed {
   resume(): void {
     for (const [position, failure] of this.#parking.waiting) {
       const held = this.#held.get(position)!
-      // If the only reason to park the event was an earlier event with the same key, decide again. The earlier event
-      // may have been hidden or acknowledged in the meantime.
-      if (failure.reason === 'follows' && !held.isRejected) this.#place(held)
+      // Unless the consumer has rejected the event, decide again. An earlier event with the same key may have been
+      // hidden or acknowledged in the meantime, or `attemptsMax` may have been raised.
+      if (!held.isRejected) this.#place(held)
       else this.#pending.failures.set(position, failure)
     }
     this.#parking.waiting.clear()
@@ -343,8 +343,8 @@ export class PartitionFeed {
   }
 
   /**
-   * Returns true if the replicated state shows the outcome that the current report has for this position. A parked event
-   * does not count as acknowledged: another consumer may have parked it in a later generation.
+   * Returns true if the replicated state confirms the reported answer for this position. An acknowledgement is not
+   * confirmed if the event is parked, because another consumer may have parked it in a later generation.
    */
   isRecorded(position: number): boolean {
     const isStillParked = this.#inFlight.acknowledged.has(position) && this.view.parked.has(position)

@@ -113,7 +113,7 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
   let manifest = await peer.latest('fresh')
   while (manifest === undefined) {
     signal?.throwIfAborted()
-    await pause(scheduler, preparingMs)
+    await pause(scheduler, preparingMs, signal)
     manifest = await peer.latest()
   }
   const wanted = wantedPages(manifest)
@@ -169,8 +169,8 @@ function wantedPages({ logPages, machinePages }: Manifest): readonly WantedPage[
 
 /**
  * Returns a function that must be awaited after each transfer. That function waits until the average speed is within
- * the limit. It also waits `pauseFactor` times as long as the transfer took. This way, a busy node that
- * answers slowly gets fewer requests.
+ * the limit. It also waits `pauseFactor` times as long as the transfer took, but at most `pauseMsMax`. This way, a busy
+ * node that answers slowly gets fewer requests.
  */
 function pacer(scheduler: Scheduler, signal: AbortSignal | undefined, bytesPerSecondMax = Infinity): (bytes: number) => Promise<void> {
   let due = scheduler.now()

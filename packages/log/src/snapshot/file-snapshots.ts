@@ -53,7 +53,7 @@ export function fileSnapshots(options: FileSnapshotsOptions): MachineSnapshots {
         for (let pageNumber = 0; pageNumber * pageBytes < size; pageNumber++) await onPage(await page(pageNumber))
         return { slot, header: encodeHeader(pageBytes), page, release }
       } catch (error) {
-        await release()
+        await release().catch(() => {}) // the first error is more useful
         throw error
       }
     },

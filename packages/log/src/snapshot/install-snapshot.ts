@@ -17,7 +17,7 @@ import { requireContinuation, storedSlots } from './stored-slots.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'
 import { chainOf, type LogPageDigest, type Manifest } from './manifest.ts'
-import { withPrefetch, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
+import { NoAnswerError, withPrefetch, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
 /**
@@ -94,7 +94,8 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
   const { scheduler = systemScheduler, failuresMax = 60, isOptional = false, signal, ask } = options
   const installation = new Installation(options)
   const peer = new PeerSnapshot(ask)
-  // The last error that says more than that a peer is down. Otherwise, a dead peer could hide the real problem.
+  // The last error from a peer that answered. It is reported instead of a later timeout, which would hide the real
+  // problem.
   let refusal: SnapshotError | undefined
   for (let [failures, best] = [0, 0]; ;) {
     signal?.throwIfAborted()
@@ -107,7 +108,7 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
       // pages from the beginning, and repeating that work is not progress. For example, if an earlier attempt installed
       // 10 machine pages, a new attempt makes progress only from its 11th page.
       if (installation.furthest > best) [failures, refusal] = [0, undefined]
-      if (error.code !== 'unavailable') refusal = error
+      if (!(error instanceof NoAnswerError)) refusal = error
       best = installation.furthest
       const canSkip = isOptional && !installation.hasBegun
       if (++failures > (canSkip ? optionalFailuresMax : failuresMax)) {
@@ -116,7 +117,7 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
       }
     }
     const pauseMs = Math.min(2000, 50 * 2 ** Math.min(failures, 10))
-    await pause(scheduler, pauseMs)
+    await pause(scheduler, pauseMs, signal)
   }
 }
 

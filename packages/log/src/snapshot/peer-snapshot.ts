@@ -80,11 +80,14 @@ export class PeerSnapshot {
     try {
       bytes = await this.#ask(encodeRequest(request), request.kind)
     } catch (error) {
-      throw new SnapshotError('unavailable', `a request for a snapshot has failed: ${String(error)}`, { cause: error })
+      throw new NoAnswerError('unavailable', `a request for a snapshot has failed: ${String(error)}`, { cause: error })
     }
     return decoded(decodeReply, bytes)
   }
 }
+
+/** The error for a request that the peer has not answered. */
+export class NoAnswerError extends SnapshotError {}
 
 /** Fetches the items in order. The next one is fetched while the caller works on the current one. */
 export async function* withPrefetch<T>(items: readonly T[], fetch: (item: T) => Promise<Bytes>): AsyncIterable<readonly [T, Bytes]> {

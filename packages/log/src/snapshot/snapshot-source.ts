@@ -55,7 +55,10 @@ interface SnapshotSourceOptions {
   /** The current chain of epochs. */
   readonly chain: () => EpochChain
   readonly scheduler?: Scheduler
-  /** The maximum share of time that may be spent taking a snapshot: above 0, and at most 1. Default 0.5. */
+  /**
+   * The maximum share of time that may be spent taking a snapshot: above 0, and at most 1. Default 0.5. The share can
+   * be exceeded, because no pause is longer than ten seconds.
+   */
   readonly workShareMax?: number
   /** A snapshot is dropped this long after the last request for a page. Default ten minutes. */
   readonly idleMsMax?: number
@@ -103,7 +106,7 @@ export class SnapshotSource {
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. Requests for a backup do not count. */
   #installedAt = -Infinity
-  /** True from the start of a backup until the next snapshot is begun. A backup must not use an older snapshot. */
+  /** True if a backup has started since the last snapshot was begun. That backup must wait for a new snapshot. */
   #isOlderThanBackup = false
   /** True if a piece was replaced after the last snapshot was begun. */
   #isPieceReplaced = false
