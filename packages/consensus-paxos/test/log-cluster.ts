@@ -79,6 +79,8 @@ export class LogCluster {
   readonly loadMs = new Map<string, number>()
   /** The nodes that cannot load any consensus package. */
   readonly withoutPackages = new Set<string>()
+  /** The nodes that will start without their journals. As with a real journal, the first write gives it up for good. */
+  readonly withoutJournals = new Set<string>()
   /** The highest version of a command that each node knows after its next start. Defaults to 1. */
   readonly commandVersions = new Map<string, number>()
   /** The addresses that the transports refuse. */
@@ -159,6 +161,11 @@ export class LogCluster {
             await pause(scheduler, readMs.get(id)!)
           }
       }
+    }
+    if (this.withoutJournals.has(id)) {
+      const [open, write] = [store.open.bind(store), store.write.bind(store)]
+      store.open = async (...owner) => ({ ...(await open(...owner)), setBack: 'its journal is gone', isJournalAbsent: true })
+      store.write = (operations) => write(operations).then(() => void this.withoutJournals.delete(id))
     }
     const { mode = 'multi', scrubBytesPerSecond = 0, keptSlotsMin, foundsTogether = false } = this.#options
     const voters = founders.map((node) => ({ node, incarnation: node === id ? (incarnation ?? '') : incarnationOf(node) }))

@@ -41,6 +41,46 @@ for (const mode of ['multi', 'basic'] as const) {
   })
 }
 
+test('a majority that was started without its journals can still get them back', async () => {
+  cluster = await LogCluster.open()
+  await cluster.proposeNumbers('n1', 1, 10)
+  await cluster.converge()
+  const { decided } = cluster.node('n2').log.status()
+  for (const id of cluster.members) await cluster.crash(id)
+  cluster.withoutJournals.add('n2').add('n3')
+  for (const id of cluster.members) await cluster.wait(cluster.start(id))
+  await cluster.scheduler.run(20_000)
+  expect([...cluster.withoutJournals]).toEqual(['n2', 'n3'])
+  const waiting = cluster.node('n2').log.status()
+  expect(waiting).toMatchObject({ state: 'recovering', why: expect.stringMatching(/Start n2 with its journal again/) as string })
+  // The store may lag a few slots behind what the node knew to be decided.
+  expect(waiting.decided).toBeGreaterThan(decided - 5)
+
+  // n2 gets its journal back, and forms a quorum with n1. Only then does n3 give up its journal, and recover from them.
+  await cluster.crash('n2')
+  cluster.withoutJournals.delete('n2')
+  await cluster.wait(cluster.start('n2'))
+  await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))
+  await cluster.crash('n1')
+  await cluster.proposeNumbers('n3', 11, 12)
+  await cluster.converge()
+  expect(cluster.node('n3').list).toEqual(numbers(12))
+})
+
+test('a node that waits without its journal can be added again after the others have continued by force', async () => {
+  cluster = await LogCluster.open()
+  await cluster.proposeNumbers('n1', 1, 10)
+  await cluster.converge()
+  for (const id of cluster.members) await cluster.crash(id)
+  cluster.withoutJournals.add('n2').add('n3')
+  for (const id of cluster.members) await cluster.wait(cluster.start(id))
+  await cluster.change('n1', { kind: 'force', without: ['n2', 'n3'] })
+  await cluster.until(() => cluster.withoutJournals.size === 0)
+  await cluster.change('n1', { kind: 'add', node: 'n2', address: 'n2', url: 'http://n2' })
+  await cluster.proposeNumbers('n2', 11, 12)
+  expect(cluster.node('n2').list).toEqual(numbers(12))
+})
+
 test('all stores were restored from the same moment, and continue when an operator vouches for them', async () => {
   cluster = await LogCluster.open()
   await cluster.proposeNumbers('n1', 1, 10)

@@ -1,7 +1,6 @@
-import type { NodeId } from '@synod/codec'
 import { PlaceholderLog } from './placeholder-log.ts'
 import { recoverState } from './entries/applier.ts'
-import { hasVote, logIdentity, type Voter } from './members/configuration.ts'
+import { hasVote, logIdentity } from './members/configuration.ts'
 import { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
@@ -11,6 +10,7 @@ import { StoreError, type OpenedStore, type Recovered } from './log-store.ts'
 import { installAtNextStart, savedChain } from './store/log-values.ts'
 import { machinePeers } from './peers/machine-peers.ts'
 import { LogError, type OrderedLog } from './ordered-log.ts'
+import { waitWithoutJournal } from './members/absent-journal.ts'
 import { answerJoin, answerPrepare } from './members/admission.ts'
 import { divergence } from './history/divergence.ts'
 import { whyBehindMachine } from './history/behind-machine.ts'
@@ -45,8 +45,8 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     if (options.cluster !== undefined) placeholder.awaitJoining(options.cluster, boot, found.setBack)
     return placeholder
   }
+  if (found.isJournalAbsent === true && !keepsHistory) return waitWithoutJournal(options, founding, found)
   const voters = savedChain(found)?.current.configuration.voters ?? []
-  if (!keepsHistory) refuseAbsentJournal(self, found, voters.length > 0 ? voters : founding.configuration.voters)
   const trusted = keepsHistory ? trustedIncarnation(founding, voters) : undefined
   const { genesis, setBack } = await currentIncarnation(options.store, founding, found, options.nonce, trusted)
   const diverged = await divergence(options.store, found, keepsHistory)
@@ -138,20 +138,6 @@ function historyAdvice(reclaimed: Slot): string {
   return reclaimed === 0
     ? 'to keep its history, drop its read side (the schema synod_events), and start it with --keep-history again'
     : `use --keep-history on another node, or restore this node's log and read side from the same copy. Do not drop its read side: slots up to ${reclaimed} were reclaimed, so it cannot be rebuilt`
-}
-
-/**
- * Throws a StoreError if the node was started without its journal, and the other voters do not form a majority from
- * which it could recover. Its first write would abandon the journal for good, even if the journal is simply in another
- * folder.
- */
-function refuseAbsentJournal(self: NodeId, { isJournalAbsent, setBack }: Recovered, voters: readonly Voter[]): void {
-  const others = voters.filter(({ node }) => node !== self)
-  if (isJournalAbsent !== true || others.length * 2 > voters.length) return
-  throw new StoreError(
-    'unsafe_settings',
-    `${self} may lack acknowledged events, because ${setBack}. Start ${self} with its journal again: check "journal" in its config, and that the disk is mounted. If the journal is lost for good, or you have turned it off after a clean stop, start ${self} once with --keep-history (synod start: --keep-history ${self}). The keys for personal data are in the journal folder too`,
-  )
 }
 
 async function openStore<O>({ store, self, cluster }: VirtualLogOptions<O>): Promise<Recovered | StoreError> {

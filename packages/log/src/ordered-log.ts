@@ -124,9 +124,12 @@ export interface OrderedLog<O> {
    */
   slices(requests: readonly SlotSlice[], options?: SlicesOptions): Promise<(Bytes | undefined)[]>
   readonly space: LogSpace
-  /** The identity of the log in hexadecimal digits. Empty if the node's state is `wiped` or `foreign`. */
+  /** The identity of the log in hexadecimal digits. Empty if the node has no `configuration`. */
   readonly identity: string
-  /** The configuration of the current epoch. Undefined if the node's state is `wiped` or `foreign`. */
+  /**
+   * The configuration of the current epoch. Undefined if the node's state is `wiped` or `foreign`, or if the node was
+   * started without its journal and is waiting for the others.
+   */
   configuration(): Configuration | undefined
   /**
    * Changes the configuration while the log is running. Resolves with the current configuration when the change is

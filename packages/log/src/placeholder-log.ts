@@ -1,46 +1,68 @@
 /**
- * The log of a node that takes no part in its cluster, but keeps running so that it can report why. There are two
- * possible reasons. The first is that the store belongs to another node or cluster, in which case the node leaves the
- * store unchanged. The second is that the store has no genesis record, because it was wiped or never founded. A node
- * without a genesis record must not vote: it may have forgotten a promise, and two such nodes could found a second
- * cluster.
+ * The log of a node that takes no part in its cluster, but keeps running so that it can report why. There are three
+ * possible reasons:
+ *
+ * - The store belongs to another node or cluster. The node leaves the store unchanged.
+ * - The store was opened without its journal, and the node is waiting for the others to form a quorum
+ *   (absent-journal.ts).
+ * - The store has no genesis record, because it was wiped or never founded. Such a node must not vote: it may have
+ *   forgotten a promise, and two such nodes could found a second cluster.
  *
  * Members can ask a node without a genesis record to join. The node then writes a genesis record with a new
  * incarnation, which has no vote yet, and restarts to learn what was decided (admission.ts). With the option
  * `founding`, such nodes can also found a new cluster (found-together.ts).
  */
-import { bytesEqual, type Bytes, decode, encode } from '@synod/codec'
+import { asError, bytesEqual, type Bytes, decode, encode } from '@synod/codec'
 import type { Change } from './members/change.ts'
 import { configurationShape, hasVote, type Configuration } from './members/configuration.ts'
 import { firstFormats, knownFormats } from './formats.ts'
 import { founderShape, foundTogether, planShape, requireSamePlan, type Founding } from './members/found-together.ts'
-import { openLogPeers } from './peers/log-peers.ts'
-import type { LogExchange } from './peers/log-exchange.ts'
+import { openLogPeers, type LogPeers } from './peers/log-peers.ts'
+import { answerMs, type LogExchange } from './peers/log-exchange.ts'
 import { LogError, type LogSpace, type LogStatus, type OrderedLog, type Outcome } from './ordered-log.ts'
 import { answerPrepare, encodeJoined } from './members/admission.ts'
 import type { Slot } from './slot.ts'
 import { drawIncarnation } from './members/incarnation.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
+import { repeat } from './waiting.ts'
 
 /**
  * The delay between writing the genesis record and restarting. It gives the node time to send its answer to the `join`
  * request.
  */
 const leaveMs = 100
+const askPauseMs = 100
 
 export class PlaceholderLog<O> implements OrderedLog<O> {
   readonly identity = ''
   readonly space: LogSpace = { reclaimableThrough: () => 0, pieces: () => [], reclaim: () => Promise.reject(this.#error()) }
   readonly #options: CompleteOptions<O>
-  readonly #state: 'wiped' | 'foreign'
+  readonly #state: 'wiped' | 'foreign' | 'recovering'
+  readonly #decided: Slot
   #why: string
   #exchange: LogExchange | undefined
+  #stopAsking: (() => void) | undefined
   #isClosed = false
 
-  constructor(options: CompleteOptions<O>, state: 'wiped' | 'foreign', why: string) {
+  constructor(options: CompleteOptions<O>, state: 'wiped' | 'foreign' | 'recovering', why: string, decided: Slot = 0) {
     this.#options = options
     this.#state = state
     this.#why = why
+    this.#decided = decided
+  }
+
+  /** Asks the peers until one of them is serving. Then calls `prepare`, and restarts the node. */
+  awaitQuorum({ exchange, network }: LogPeers, prepare: () => Promise<unknown>): void {
+    const { self, scheduler, onFailure } = this.#options
+    this.#exchange = exchange
+    this.#stopAsking = repeat(scheduler, 0, async () => {
+      // Only a node that is serving answers this question.
+      const answers = network.peers.map((peer) => exchange.ask(peer, 'formats', new Uint8Array(0), answerMs))
+      if ((await Promise.any(answers).catch(() => undefined)) === undefined) return askPauseMs
+      const end = await prepare().then(() => new LogError('restart', `${self} is restarting to recover from the other nodes`), asError)
+      if (!this.#isClosed) onFailure(end)
+      return undefined
+    })
   }
 
   /**
@@ -138,8 +160,8 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
   }
 
   status(): LogStatus {
-    const nothing = { epoch: 0, protocol: '', mode: '', formats: firstFormats, role: 'none', decided: 0, applied: 0, hash: '' }
-    return { ...nothing, state: this.#state, why: this.#why }
+    const nothing = { epoch: 0, protocol: '', mode: '', formats: firstFormats, role: 'none', applied: 0, hash: '' }
+    return { ...nothing, decided: this.#decided, state: this.#state, why: this.#why }
   }
 
   onStatus(): void {}
@@ -158,6 +180,7 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
 
   async close(): Promise<void> {
     this.#isClosed = true
+    this.#stopAsking?.()
     this.#exchange?.close()
     await this.#options.transport.close()
     await this.#options.store.close()

@@ -197,7 +197,7 @@ export class NodeFacade implements NodeView {
   }
 
   async audit(query: AuditQuery): Promise<AuditPage> {
-    // Refuse if the node is wiped or foreign. Its empty log would look as if nobody had changed anything.
+    // Refuse if the node has no event store. Its empty log would look as if nobody had changed anything.
     if (this.#node?.events === undefined) throw notServing(this.id, this.#state())
     const { log } = this.#node
     // Catch up first, because callers expect a serving node to list every acknowledged change.

@@ -21,7 +21,7 @@ export interface OpenNode {
     OrderedLog<unknown>,
     'identity' | 'status' | 'configuration' | 'reconfigure' | 'read' | 'entries' | 'answerSnapshot' | 'onStatus' | 'stepDown'
   >
-  /** Absent if the store was wiped or belongs to another node: there is nothing to read from. */
+  /** Absent if the store was wiped, belongs to another node, or lacks its journal: there is nothing to read from. */
   readonly events?: EventStore
   readonly bottleneck: OpenedEventStore['bottleneck']
   counters(): NodeCounters
@@ -45,7 +45,7 @@ export interface NodeCounters {
   readonly peers: ReadonlyMap<NodeId, Counters>
   /** The counters of the event store's state machine and its read side. */
   readonly machine: Counters
-  /** The counters of the event store, including its ticks and reclaiming. Empty if the node is `wiped` or `foreign`. */
+  /** The counters of the event store, including its ticks and reclaiming. Empty if the node has no event store. */
   readonly events: Counters
 }
 
@@ -66,8 +66,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
   const nonce = randomBytes(6).readUIntBE(0, 6)
   const machine = createEventMachine({ readSide, keys, onFailure })
   const log = await openVirtualLog({ ...options, machine, scheduler: systemScheduler, nonce })
-  const { state } = log.status()
-  const events = state === 'wiped' || state === 'foreign' ? undefined : openEventStore({ log, machine, limits: eventLimits, node: self })
+  const events = log.configuration() === undefined ? undefined : openEventStore({ log, machine, limits: eventLimits, node: self })
   const reclaiming = events && startReclaiming({ log, machine, ...(warn !== undefined && { warn }) })
   const ticking =
     events && startTicking({ log, machine, self, nonce, voters: () => log.configuration()?.voters.map(({ node }) => node) ?? [] })

@@ -369,6 +369,14 @@ describe('the doctor finds', () => {
     expect(finding!.steps[0]?.what).toMatch(/Never delete .*pg_wal.*journal/)
   })
 
+  test('that a missing journal should be brought back, or else that the longest log should be kept', () => {
+    const n2 = node('n2', { state: 'recovering' })
+    const n3 = node('n3', { state: 'recovering', decidedSlot: 5001, appliedSlot: 0, position: 0 })
+    const [first, second] = diagnose(cluster({ n1: node('n1', unavailable), n2, n3 }))[0]!.steps
+    expect(first?.what).toMatch(/journal still exists, start the node with it/)
+    expect(second?.what).toContain('accept the history of n3')
+  })
+
   test('that an empty store may just be the wrong one, so no database or journal should be deleted', () => {
     const [n2, n3] = [node('n2', { state: 'wiped' }), node('n3', { state: 'wiped' })]
     for (const n1 of [node('n1', unavailable), node('n1', { state: 'wiped' }), node('n1', { state: 'recovering' })]) {
@@ -417,9 +425,11 @@ describe('the doctor finds', () => {
   })
 
   test('the nodes with the most events, if some have to keep their history', () => {
-    const older = { state: 'recovering', position: 7 }
-    const [finding] = diagnose(cluster({ n1: node('n1', unavailable), n2: node('n2', older), n3: node('n3', { ...older, position: 9 }) }))
-    expect(finding!.steps[0]?.what).toContain('accept the history of n3')
+    const older = { state: 'recovering', appliedSlot: 4000, position: 7 }
+    const [finding] = diagnose(
+      cluster({ n1: node('n1', unavailable), n2: node('n2', older), n3: node('n3', { ...older, appliedSlot: 4002, position: 9 }) }),
+    )
+    expect(finding!.steps[1]?.what).toContain('accept the history of n3')
   })
 
   test.for([
@@ -599,7 +609,7 @@ describe('for a cluster of `synod start`, the doctor', () => {
   test("advises `synod start --keep-history`, because `synod start` also runs the nodes' databases", () => {
     const recovering = { state: 'recovering' }
     const [finding] = diagnose(cluster({ n1: { ...n1, ...recovering }, n2: node('n2', recovering), n3: node('n3', recovering) }))
-    expect(finding!.steps[0]?.what).toContain('--keep-history n1 n2')
+    expect(finding!.steps[1]?.what).toContain('--keep-history n1 n2')
     expect(commands(finding!)).toEqual([])
   })
 

@@ -70,6 +70,24 @@ describe('three nodes, some of which are dead, wiped or foreign', { timeout: 120
     requireAcknowledged(await readEverywhere(cluster), acknowledged)
   })
 
+  test('a majority that starts without its journals waits, and continues once one of the journals is back', async () => {
+    await cluster.stop()
+    const journal = (id: string): string => join(cluster.data, id, `journal-${id}`)
+    for (const id of ['n2', 'n3']) renameSync(journal(id), `${journal(id)}-aside`)
+    cluster.start().catch(() => undefined) // never becomes ready
+    for (const id of ['n2', 'n3'])
+      await cluster.until(`${id} to ask for its journal`, 60_000, async () => {
+        const response = await fetch(`${cluster.url(id)}/health/ready`).catch(() => undefined)
+        return (await response?.text())?.match(`Start ${id} with its journal again`) ?? undefined
+      })
+    await cluster.stop()
+    rmSync(journal('n2'), { recursive: true })
+    renameSync(`${journal('n2')}-aside`, journal('n2'))
+    await cluster.start()
+    await cluster.until('n3 to recover', 60_000, async () => (await cluster.isReady('n3')) || undefined)
+    requireAcknowledged(await readEverywhere(cluster), acknowledged)
+  })
+
   test('a node with the store of another node or cluster takes no part, and says so', async () => {
     await cluster.stop()
     await using postgres = await startPostgres({ dataDir: join(cluster.data, 'n1', 'postgres') }).then((server) => ({

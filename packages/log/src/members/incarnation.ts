@@ -42,8 +42,8 @@ export async function currentIncarnation(
   trusted: string | undefined,
 ): Promise<CurrentIncarnation> {
   const { boot, setBack } = recovered
-  const saved = logValue(recovered, incarnationKey)
-  if (trusted !== undefined && (setBack !== undefined || saved !== undefined)) {
+  const last = lastIncarnation(genesis, recovered)
+  if (trusted !== undefined && (setBack ?? last.setBack) !== undefined) {
     if (trusted === genesis.incarnation) await writeLogValue(store, incarnationKey, new Uint8Array(0))
     else await beginIncarnation(store, trusted, 'an operator has vouched for it')
     return { genesis: { ...genesis, incarnation: trusted } }
@@ -54,6 +54,12 @@ export async function currentIncarnation(
     await beginIncarnation(store, incarnation, setBack)
     return { genesis: { ...genesis, incarnation }, setBack }
   }
+  return last
+}
+
+/** Returns the incarnation that the store was in when it was opened. */
+export function lastIncarnation(genesis: Genesis, recovered: Recovered): CurrentIncarnation {
+  const saved = logValue(recovered, incarnationKey)
   if (saved === undefined) return { genesis }
   const { incarnation, why } = decode(savedShape, saved)
   return { genesis: { ...genesis, incarnation }, setBack: why }

@@ -8,6 +8,7 @@ import { listed, type Site } from './site.ts'
 /** States in which a node has no valid store or no vote, so starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged', 'learning'])
 const askAgain = 'Then run the doctor again.'
+const journalFirst = step(`If a node says that it lacks its journal, and the journal still exists, start the node with it. ${askAgain}`)
 const otherCausesFirst = step('First check whether the nodes report another problem above, or the doctor lists one below. If so, fix it.')
 
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
@@ -65,7 +66,7 @@ function noQuorum(cluster: ObservedCluster, site: Site): Finding {
   // quorum is discarded.
   const setBack = nodes
     .filter(({ state }) => state === 'recovering')
-    .toSorted((a, b) => (b.position ?? 0) - (a.position ?? 0) || (b.decidedSlot ?? 0) - (a.decidedSlot ?? 0))
+    .toSorted((a, b) => storedSlot(b) - storedSlot(a) || (b.decidedSlot ?? 0) - (a.decidedSlot ?? 0))
   const reasons = [
     ...(down.length > 0 ? [`${namesOf(down)} ${down.length === 1 ? 'does' : 'do'} not answer`] : []),
     ...nodes
@@ -98,7 +99,7 @@ function noQuorum(cluster: ObservedCluster, site: Site): Finding {
       meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so they cannot recover those writes from the others.`,
       // Suggest `--keep-history` for just enough nodes to complete a quorum. The remaining nodes then recover their
       // lost writes from that quorum.
-      steps: [...harmless, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
+      steps: [...harmless, journalFirst, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
     }
   if (isEpochLost(cluster)) return { ...common, ...endBrokenEpoch(nodes, down, lost, site) }
   if (down.length === 0)
@@ -118,6 +119,11 @@ function noQuorum(cluster: ObservedCluster, site: Site): Finding {
     meaning: [needed, ...(lost.length + setBack.length > 0 ? [warning] : outlook), ...said].join(' '),
     steps: [...(isEnough || said.length > 0 ? [otherCausesFirst] : []), ...bringBack(down, site), ...harmless],
   }
+}
+
+/** A node that is waiting without its journal has applied nothing, but reports the last decided slot in its store. */
+function storedSlot({ appliedSlot, decidedSlot }: ObservedNode): number {
+  return (appliedSlot === 0 ? decidedSlot : appliedSlot) ?? 0
 }
 
 /** Returns the steps for unreachable nodes. If something answers at a node's URL, starting the node would not help. */
@@ -167,7 +173,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   const left = nodes.filter((node) => !lost.includes(node))
   // Only nodes with a vote can end an epoch by force, so recovering nodes must first get their votes back.
   const setBack = left.filter(({ state }) => state === 'recovering')
-  if (setBack.length > 0) return giveVotes(setBack, site)
+  if (setBack.length > 0) return [journalFirst, ...giveVotes(setBack, site)]
   const [survivor] = left
   if (survivor === undefined) {
     // Giving up a learning node's store is a last resort. The store may be complete, and the node may only lack the
