@@ -11,7 +11,8 @@ import { SequencerError, type SequencedMessage } from './sequencer.ts'
 const heartbeatMs = 250
 /**
  * Returns how long the server may be silent before it counts as lost. The limit spans several heartbeats, because a
- * busy server may be late. It grows with `answerMsMax`, because a large message takes long to arrive on a slow link.
+ * busy server may be late. It grows with `answerMsMax`, because a large message takes a long time to arrive over a
+ * slow link.
  */
 export function silenceMsMax(answerMsMax: number): number {
   return Math.max(4 * heartbeatMs, answerMsMax) + heartbeatMs

@@ -5,11 +5,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createInbox, PermissionViolationError, type Msg, type NatsConnection, type Subscription } from '@nats-io/transport-node'
 import { messageOf, type Bytes } from '@synod/codec'
-import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
 import type { NatsServers } from '@synod/nats-dial/nats-url'
 import { readStream, silenceMsMax } from './jetstream-reading.ts'
-import { isDenied, isLeaderMissing, hasNoResponders, JetstreamStream, streamName } from './jetstream-stream.ts'
+import { isAbsent, isDenied, isLeaderMissing, hasNoResponders, JetstreamStream, streamName } from './jetstream-stream.ts'
 import type { JetstreamOptions } from './options.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerFactory, type SequencerOptions } from './sequencer.ts'
 
@@ -23,12 +22,12 @@ const messageBytesMax = 1024 * 1024
 const payloadBytesMin = 1024
 const unansweredMax = 4096
 /**
- * How long `prepare` keeps retrying after failures that are not caused by an election. For example, a new stream needs
+ * How long a check keeps retrying after failures that are not caused by an election. For example, a new stream needs
  * a moment before it accepts messages. If there is an election, this time limit starts again when the election ends.
  */
 const prepareMsMax = 5000
 /**
- * How long `prepare` keeps retrying during an election. NATS servers that have lost their leader elect a new one within
+ * How long a check keeps retrying during an election. NATS servers that have lost their leader elect a new one within
  * about ten seconds, and do not create streams until then.
  */
 const electionMsMax = 30_000
@@ -53,24 +52,35 @@ interface Link {
 export function jetstreamSequencers(options: JetstreamOptions, nats: NatsServers): SequencerFactory {
   return {
     mode: options.replicas === 1 ? 'R1 (no copy)' : `R${options.replicas}`,
-    prepare: (configuration, signal) => prepare(configuration, options, nats, signal),
+    prepare: (configuration, signal) =>
+      checkStream(new JetstreamSequencer({ configuration, self: 'prepare' }, options, nats), true, signal),
+    // Accept any number of replicas, because an operator may have changed that number since the stream was created.
+    verify: (configuration) =>
+      checkStream(new JetstreamSequencer({ configuration, self: 'verify' }, { ...options, replicas: 1 }, nats), false).catch(
+        (error: unknown) => {
+          if (!isAbsent(error)) throw error
+          throw new SequencerError('missing', `${messageOf(error)}: check that all nodes use the same NATS cluster`, { cause: error })
+        },
+      ),
     open: (opened) => new JetstreamSequencer(opened, options, nats),
   }
 }
 
-async function prepare(configuration: Configuration, options: JetstreamOptions, nats: NatsServers, signal?: AbortSignal): Promise<void> {
-  const sequencer = new JetstreamSequencer({ configuration, self: 'prepare' }, options, nats)
+/** Checks that the stream can be used, and closes the sequencer. If `creates` is set, a missing stream is created. */
+async function checkStream(sequencer: JetstreamSequencer, creates: boolean, signal?: AbortSignal): Promise<void> {
   const electionDeadline = performance.now() + electionMsMax
   let deadline = performance.now() + prepareMsMax
   try {
     for (; ; await sleep(prepareRetryMs)) {
       try {
-        await sequencer.newest(0)
+        if (creates) await sequencer.newest(0)
         return await sequencer.check()
       } catch (error) {
-        if (!(error instanceof SequencerError) || isDenied(error) || signal?.aborted === true) throw error
+        if (!(error instanceof SequencerError) || isDenied(error)) throw error
         const now = performance.now()
-        const isElecting = isLeaderMissing(error)
+        // An abort ends only the long wait for an election. On a slow link, even a successful check can take longer than
+        // the caller's request, and every retry would start from the beginning.
+        const isElecting = isLeaderMissing(error) && signal?.aborted !== true
         if (now > (isElecting ? electionDeadline : deadline)) throw error
         if (isElecting) deadline = now + prepareMsMax
       }

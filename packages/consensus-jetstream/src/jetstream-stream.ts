@@ -232,6 +232,11 @@ export function hasNoResponders(error: unknown): boolean {
   return causesOf(error).some((cause) => cause instanceof RequestError && cause.isNoResponders())
 }
 
+/** Whether the error means that the NATS servers do not know the stream. */
+export function isAbsent(error: unknown): boolean {
+  return hasNoResponders(error) || causesOf(error).some(isMissing)
+}
+
 /** Whether the error was caused by a missing permission. */
 export function isDenied(error: unknown): boolean {
   return causesOf(error).some((cause) => cause instanceof PermissionViolationError)

@@ -19,6 +19,7 @@ export function sequencedLoglet({ name, sequencers, durability, offerMsMax }: Se
     capabilities,
     survivors,
     prepare: (configuration, signal) => sequencers.prepare(configuration, signal),
+    verify: (configuration) => sequencers.verify(configuration),
     open: (options) => new SequencedLoglet({ ...options, capabilities, sequencers, offerMsMax }),
   }
 }

@@ -57,9 +57,11 @@ export interface SequencerFactory {
   readonly mode: string
   /**
    * Creates the stream unless it exists. On failure, rejects with an error that says how to fix the problem. Several
-   * nodes may call this at the same time. It stops retrying when the signal aborts.
+   * nodes may call this at the same time. After the signal aborts, it retries only for a few seconds.
    */
   prepare(configuration: Configuration, signal?: AbortSignal): Promise<void>
+  /** Like `prepare`, but rejects if the stream does not exist. */
+  verify(configuration: Configuration): Promise<void>
   open(options: SequencerOptions): Sequencer
 }
 

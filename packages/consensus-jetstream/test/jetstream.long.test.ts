@@ -305,7 +305,7 @@ describe('one NATS server', () => {
     expect(await outcome).toBe('created')
   })
 
-  test('that has no leader is named as the problem when the creation of the stream is aborted', async () => {
+  test('that has no leader makes an aborted prepare reject with its last error', async () => {
     const [port, routePort] = [await freePort(), await freePort()]
     const cluster = { name: 'synod', port: routePort, routes: [`nats://127.0.0.1:${routePort}`] }
     await using leaderless = await startNats({ port, jetstream: true, cluster })

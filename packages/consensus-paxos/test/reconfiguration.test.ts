@@ -767,3 +767,13 @@ test('a state machine learns that a peer was removed, and that it was added agai
   await cluster.change('n1', { kind: 'add', node: 'n3', address: 'n3', url: 'http://n3' })
   expect(removed()).toEqual([])
 })
+
+test('a member whose check of the new protocol hangs delays a switch, but does not prevent it', async () => {
+  cluster = await LogCluster.open()
+  cluster.loadMs.set('n3', 1e9)
+  const begunAt = cluster.scheduler.now()
+  // Only the check hangs. After the switch, n3 can load the package.
+  cluster.node('n1').log.onStatus(() => cluster.node('n1').log.status().epoch === 2 && cluster.loadMs.delete('n3'))
+  expect(await cluster.change('n1', to('basic'))).toMatchObject({ protocolOptions: 'basic' })
+  expect(cluster.scheduler.now() - begunAt).toBeLessThan(60_000)
+})

@@ -110,9 +110,15 @@ export interface LogletFactory {
   /**
    * Ensures that an epoch can begin with this configuration: the loglet must support these voters, and all external
    * resources that it needs must exist. May be called repeatedly, and on several nodes at once. On failure, rejects
-   * with an error that says how to fix the problem. When the signal aborts, it should stop retrying, and reject with its
-   * latest error. If a factory has no such method, an epoch can begin with any configuration.
+   * with an error that says how to fix the problem. When the signal aborts, the method should end any long wait, and
+   * reject with the most recent error. If a factory has no such method, an epoch can begin with any configuration.
    */
   prepare?(configuration: Configuration, signal?: AbortSignal): Promise<void>
+  /**
+   * Confirms that this node can use the external resources that another node has prepared. It must not create them:
+   * a node that is connected to the wrong service would then get its own. Rejects with an error that says how to fix
+   * the problem. After 40 seconds, the result is ignored.
+   */
+  verify?(configuration: Configuration): Promise<void>
   open(options: LogletOptions): Loglet
 }

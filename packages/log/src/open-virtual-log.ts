@@ -11,7 +11,8 @@ import { installAtNextStart, savedChain } from './store/log-values.ts'
 import { machinePeers } from './peers/machine-peers.ts'
 import { LogError, type OrderedLog } from './ordered-log.ts'
 import { waitWithoutJournal } from './members/absent-journal.ts'
-import { answerJoin, answerPrepare } from './members/admission.ts'
+import { answerJoin } from './members/admission.ts'
+import { answerPrepare } from './members/protocol-check.ts'
 import { divergence } from './history/divergence.ts'
 import { whyBehindMachine } from './history/behind-machine.ts'
 import { IrreparableError } from './repair/repairer.ts'
@@ -52,7 +53,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   const diverged = await divergence(options.store, found, keepsHistory)
   const peers = openLogPeers(options, logIdentity(genesis.configuration), genesis.incarnation, boot)
   answerJoin(peers.exchange, genesis, knownFormats(machine), () => 0)
-  answerPrepare(peers.exchange, options.loadLoglet, self, genesis.incarnation)
+  answerPrepare(peers.exchange, options, genesis.incarnation)
   // This node may need a snapshot, and only members of the cluster send snapshots. The nodes listed in the config may
   // all have left the cluster by now. So also connect to the members that are recorded in this node's store.
   peers.addressBook.setMembers(voters)

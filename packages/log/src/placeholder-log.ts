@@ -20,7 +20,8 @@ import { founderShape, foundTogether, planShape, requireSamePlan, type Founding 
 import { openLogPeers, type LogPeers } from './peers/log-peers.ts'
 import { answerMs, type LogExchange } from './peers/log-exchange.ts'
 import { LogError, type LogSpace, type LogStatus, type OrderedLog, type Outcome } from './ordered-log.ts'
-import { answerPrepare, encodeJoined } from './members/admission.ts'
+import { encodeJoined } from './members/admission.ts'
+import { answerPrepare } from './members/protocol-check.ts'
 import type { Slot } from './slot.ts'
 import { drawIncarnation } from './members/incarnation.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
@@ -74,7 +75,7 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
     const incarnation = drawIncarnation(self, cluster, boot, nonce)
     const { exchange } = openLogPeers(this.#options, undefined, incarnation, boot)
     this.#exchange = exchange
-    answerPrepare(exchange, this.#options.loadLoglet, self)
+    answerPrepare(exchange, this.#options)
     let joining: Promise<void> | undefined
     let joined: Bytes | undefined
     exchange.answer('join', async (_, question) => {

@@ -6,8 +6,8 @@ interface SharedListener {
 const listeners = new WeakMap<AbortSignal, SharedListener>()
 
 /**
- * Calls `callback` when the signal is aborted, and returns a function that cancels this. Each call must pass a different
- * function. If the signal is already aborted, the callback may never be called.
+ * Calls `callback` when the signal is aborted. Returns a function that removes the callback. Do not register the same
+ * callback twice on one signal. If the signal is already aborted, the callback may never be called.
  *
  * Use this instead of `addEventListener` if hundreds of calls may share a signal. Adding or removing a listener takes
  * time proportional to the number of listeners, so all callbacks of a signal share one listener.

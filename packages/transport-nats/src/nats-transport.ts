@@ -239,7 +239,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     // Do not overwrite an earlier reason. A peer whose certificate was refused might retry without TLS, and this
     // message would then hide the real cause.
     const link = this.links.get(from)
-    if ((link?.refusal ?? why) === why) link?.onRefusal(why)
+    if (link?.refusal === undefined || link.refusal === why) link?.onRefusal(why)
     this.#throttle.warn('unproven', why)
   }
 

@@ -240,8 +240,8 @@ export class PeerLink implements Link<string> {
   }
 
   /**
-   * Forgets the reason for a refusal if the peer has had time to repeat it twice, but has not. The peer has probably
-   * gone down. A refusal can take a whole handshake on each of the peer's subjects to be repeated.
+   * Forgets the reason after two rounds without a refusal, because the peer has probably gone down. A round allows time
+   * for one handshake on each of the peer's subjects.
    */
   #expireRefusal(): void {
     const ticksPerRound = this.#subjects.length * (Math.ceil(handshakeMs / this.#parts.options.pingMs) + 1)

@@ -229,7 +229,7 @@ export class OutgoingLink implements Link<Address> {
     this.#retry = setTimeout(() => this.#dial(), pause * (0.5 + Math.random() / 2))
   }
 
-  /** Forgets the reason for a refusal if it was not repeated in this round. The peer has probably gone down. */
+  /** Forgets the reason if no attempt was refused in this round, because the peer has probably gone down. */
   #endRound(): void {
     if (!this.#isRefusedInRound) this.#refusal = undefined
     this.#isRefusedInRound = false

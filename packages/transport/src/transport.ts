@@ -50,7 +50,7 @@ export interface Transport {
   peerCounters?(): ReadonlyMap<NodeId, Readonly<Record<string, number>>>
   /**
    * Returns, for each peer, why the link to it could not be opened. A peer is listed only if something answered at its
-   * address, or a server in between refused. It is no longer listed once the refusals stop. The text is meant for
+   * address, or a server in between refused. A peer is no longer listed once the refusals stop. The text is meant for
    * operators. This method is optional.
    */
   refusals?(): ReadonlyMap<NodeId, string>

@@ -1,9 +1,12 @@
 // Tests that a change to a cluster on JetStream is not made if the next epoch could not serve.
+import { once } from 'node:events'
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
 import { freePort, startNats } from '@synod/local-servers'
 import { expect, test } from 'vitest'
 import { main, ThreeMachines } from './three-machines.ts'
 
 const toJetstream = ['switch', '--consensus', '@synod/consensus-jetstream', '--options']
+const forSlowLinks = '{"replicas":1,"answerMsMax":20000,"offerMsMax":60000}'
 
 /** Starts a cluster in which each node has its own `NATS_URL`. */
 async function startCluster(natsUrlOf: (id: string) => string): Promise<ThreeMachines> {
@@ -17,14 +20,60 @@ async function startCluster(natsUrlOf: (id: string) => string): Promise<ThreeMac
   return machines
 }
 
-test('a switch is refused if only one node can reach NATS', { timeout: 120_000 }, async () => {
+/** Starts a proxy that adds `roundTripMs` to the way to a server and back. */
+async function slowLink(url: string, roundTripMs: number): Promise<{ roundTripMs: number; readonly url: string } & Disposable> {
+  const sockets: Socket[] = []
+  const forward = (from: Socket, to: Socket): void => {
+    sockets.push(from.on('error', () => {}))
+    from.on('data', (chunk) => setTimeout(() => to.write(chunk), link.roundTripMs / 2))
+    from.on('close', () => setTimeout(() => to.destroy(), link.roundTripMs / 2))
+  }
+  const proxy = createServer((client) => {
+    const server = connect(Number(new URL(url).port), '127.0.0.1')
+    forward(client, server)
+    forward(server, client)
+  })
+  await once(proxy.listen(0, '127.0.0.1'), 'listening')
+  const link = {
+    roundTripMs,
+    url: `nats://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
+    [Symbol.dispose]() {
+      for (const socket of sockets) socket.destroy()
+      proxy.close()
+    },
+  }
+  return link
+}
+
+test('a switch is refused if a node cannot reach NATS, even if the others are slow to reach it', { timeout: 120_000 }, async () => {
   await using nats = await startNats({ jetstream: true })
+  using link = await slowLink(nats.url, 400)
   const nowhere = `nats://127.0.0.1:${await freePort()}`
-  await using machines = await startCluster((id) => (id === 'n1' ? nats.url : nowhere))
-  const { code, printed } = await machines.run('n1', ...toJetstream, '{"replicas":1}', '--wait', '60')
-  expect(printed).toMatch(/n[23] cannot .* @synod\/consensus-jetstream: this node cannot connect to any of the NATS servers/)
+  await using machines = await startCluster((id) => (id === 'n3' ? nowhere : link.url))
+  const { code, printed } = await machines.run('n1', ...toJetstream, forSlowLinks, '--wait', '60')
+  expect(printed).toMatch(/n3 cannot run @synod\/consensus-jetstream: this node cannot connect to any of the NATS servers/)
   expect(code).not.toBe(0)
   expect(await machines.run('n1', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
+})
+
+test('a switch is refused if a node uses an unrelated NATS server', { timeout: 120_000 }, async () => {
+  await using nats = await startNats({ jetstream: true })
+  await using other = await startNats({ jetstream: true })
+  await using machines = await startCluster((id) => (id === 'n3' ? other.url : nats.url))
+  const { code, printed } = await machines.run('n1', ...toJetstream, '{"replicas":1}', '--wait', '60')
+  expect(printed).toMatch(/n3 cannot run .* the same NATS cluster/)
+  expect(code).not.toBe(0)
+})
+
+test('a member can be added if the link to NATS is slow', { timeout: 180_000 }, async () => {
+  await using nats = await startNats({ jetstream: true })
+  using link = await slowLink(nats.url, 0)
+  await using machines = await startCluster(() => link.url)
+  await machines.run('n1', 'members', 'remove', 'n3')
+  await machines.run('n1', ...toJetstream, forSlowLinks)
+  link.roundTripMs = 1300
+  const addresses = ['--address', machines.address('n3'), '--url', machines.url('n3')]
+  expect(await machines.run('n1', 'members', 'add', 'n3', ...addresses, '--wait', '55')).toMatchObject({ code: 0 })
 })
 
 test('with external durability, a member is not removed if only one node would be serving', { timeout: 120_000 }, async () => {
@@ -35,5 +84,6 @@ test('with external durability, a member is not removed if only one node would b
   await Promise.all([machines.stop('n2'), machines.stop('n3')])
   const { printed } = await machines.run('n1', 'members', 'remove', 'n2', '--wait', '8')
   expect(printed).toContain('without n2, the cluster would have no quorum')
+  expect(printed).toContain('restart n1, and run synod members force n1 --without n2 n3')
   expect(await machines.run('n1', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
 })

@@ -65,6 +65,7 @@ export class SimulatedStream {
     const sequencers = {
       mode: 'simulated',
       prepare: () => Promise.resolve(),
+      verify: () => Promise.resolve(),
       open: ({ self, scheduler }: SequencerOptions) => new SimulatedSequencer(this, self, scheduler),
     }
     return sequencedLoglet({ name: 'simulated-stream', sequencers, durability, offerMsMax })

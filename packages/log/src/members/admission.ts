@@ -2,7 +2,7 @@
  * Prepares a node to become a voter. The member that received the operator's request asks the node to join, and repeats
  * that question until the node has caught up as a learner. This file contains both the questions and the answers.
  */
-import { bytesEqual, decode, encode, hex, record, u53, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
+import { bytesEqual, encode, hex, record, u53, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
 import { pause } from '@synod/scheduler'
 import { encodeEntriesQuestion, entriesAnswerCodec } from '../epochs/decided-entries.ts'
 import { firstFormats, formatsShape, formatsText, isKnown, type Formats } from '../formats.ts'
@@ -87,13 +87,16 @@ async function waitForLearner(
       if (!(error instanceof LogError && error.code === 'unavailable')) throw error
       problem =
         error instanceof SlowPeerError
-          ? error.message
+          ? `${node} is still checking whether it can join`
           : `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right? If it has exited, its log says why`
     }
   }
 }
 
-/** Asks the node to join, once. Rejects with a LogError `refused` if the node lacks the protocol or the formats. */
+/**
+ * Asks the node to join, once. Rejects with a LogError `refused` if the node cannot run the protocol, or does not know
+ * the formats.
+ */
 async function askToJoin(
   { epochs, exchange, addressBook }: AdmissionOptions,
   change: Admission,
@@ -174,22 +177,5 @@ export function answerJoin(exchange: LogExchange, { incarnation, configuration }
   exchange.answer('join', (_, question) => {
     if (!bytesEqual(question, founding)) throw new LogError('refused', 'its store is not empty, and belongs to another cluster')
     return encodeJoined({ incarnation, applied: applied(), formats })
-  })
-}
-
-/**
- * Answers requests to confirm that this node can run the protocol of a configuration. The request is refused if the
- * node cannot load the package, or cannot use an external service that the protocol needs. If the configuration lists a
- * different incarnation of this node, no answer is sent: the node has lost its vote, and must not count towards the
- * majority that confirms a switch of protocol. A node with an empty store has no `incarnation`.
- */
-export function answerPrepare(exchange: LogExchange, loadLoglet: LogParts['loadLoglet'], self: NodeId, incarnation?: string): void {
-  exchange.answer('prepare', async (_, body) => {
-    const configuration = decode(configurationShape, body)
-    const { protocol, protocolOptions, voters } = configuration
-    if (voters.some((voter) => voter.node === self && voter.incarnation !== incarnation)) return undefined
-    const factory = await loadLoglet(protocol, protocolOptions)
-    await factory.prepare?.(configuration)
-    return new Uint8Array(0)
   })
 }

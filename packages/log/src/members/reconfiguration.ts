@@ -142,10 +142,10 @@ export class Reconfiguration {
       if (voters.length - silent.size < quorum) throw incompleteChangeError()
     })
     await Promise.any(answers).catch(() => {
-      throw new LogError(
-        'unavailable',
-        `without ${leaving}, the cluster would have no quorum: first start, replace or remove the members that are not serving (${[...silent].join(', ')})`,
-      )
+      const advice = `first start, replace or remove the members that are not serving (${[...silent].join(', ')})`
+      // A forced end is refused while this node is serving. After a restart, it does not serve until a peer answers.
+      const force = `. If all other members are lost for good, restart ${self}, and run synod members force ${self} --without ${[leaving, ...silent].join(' ')}`
+      throw new LogError('unavailable', `without ${leaving}, the cluster would have no quorum: ${advice}${isExternal ? force : ''}`)
     })
   }
 
@@ -220,7 +220,8 @@ export class Reconfiguration {
         'unavailable',
         `a majority of the nodes must confirm that they can run ${next.protocol}, and too few have answered`,
       )
-    // A node may need several seconds to find out that it cannot reach an external service.
+    // Wait for the nodes that are still checking. They may yet refuse, because it can take several seconds to find out
+    // that a service is unreachable.
     for (const [node, error] of failures)
       if (error instanceof SlowPeerError) throw new LogError('unavailable', `${node} is still checking whether it can run ${next.protocol}`)
   }

@@ -69,7 +69,9 @@ function stranger({ id, url, stranger: found }: ObservedNode, cluster: string, s
       meaning: `The URL of ${id} is wrong in the config files, or the process there runs with the config of another cluster. The id of this cluster is ${cluster}.`,
       steps: [
         site.correct(id, `correct the ids and peers.${id}.url, and restart the node:`),
-        step(`If the URL of ${id} was set with synod members add, run that command again with the right --url instead.`),
+        step(
+          `If the URL of ${id} was set with synod members add, editing the config does not help: run that command again with the right --url.`,
+        ),
       ],
     },
   ]

@@ -1,0 +1,44 @@
+/**
+ * Before a switch of protocol, and before it is added as a member, a node is asked to confirm that it can run the
+ * protocol. This file answers that question.
+ */
+import { bytesEqual, decode, type Bytes } from '@synod/codec'
+import { pause } from '@synod/scheduler'
+import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
+import type { CompleteOptions } from '../virtual-log-options.ts'
+import { configurationShape, type Configuration } from './configuration.ts'
+
+type CheckOptions = Pick<CompleteOptions<unknown>, 'self' | 'loadLoglet' | 'scheduler'>
+
+/** A check that takes longer than this gets no answer, so that one hanging node cannot prevent a switch. */
+const checkMsMax = 40_000
+/** How long the result of a slow check is kept. The asker may have given up, and will then ask again. */
+const keptMs = 10_000
+
+/**
+ * The request is refused if the node cannot load the package, or cannot use an external service that the protocol
+ * needs. If the configuration lists a different incarnation of this node, no answer is sent: the node has lost its
+ * vote, and must not count towards the majority that confirms a switch. A node with an empty store has no
+ * `incarnation`.
+ */
+export function answerPrepare(exchange: LogExchange, options: CheckOptions, incarnation?: string): void {
+  const { self, scheduler } = options
+  let last: { readonly question: Bytes; readonly answer: Promise<Bytes | undefined>; keptUntil: number } | undefined
+  exchange.answer('prepare', (_, question) => {
+    const configuration = decode(configurationShape, question)
+    if (configuration.voters.some((voter) => voter.node === self && voter.incarnation !== incarnation)) return undefined
+    const begunAt = scheduler.now()
+    if (last !== undefined && begunAt < last.keptUntil && bytesEqual(question, last.question)) return last.answer
+    const check = (last = { question, answer: checkProtocol(options, configuration), keptUntil: Infinity })
+    return check.answer.finally(() => (check.keptUntil = scheduler.now() - begunAt < answerMs ? 0 : scheduler.now() + keptMs))
+  })
+}
+
+async function checkProtocol({ loadLoglet, scheduler }: CheckOptions, configuration: Configuration): Promise<Bytes | undefined> {
+  const done = new AbortController()
+  const checked = loadLoglet(configuration.protocol, configuration.protocolOptions).then(async (factory) => {
+    await factory.verify?.(configuration)
+    return new Uint8Array(0)
+  })
+  return Promise.race([checked, pause(scheduler, checkMsMax, done.signal).then(() => undefined)]).finally(() => done.abort())
+}
