@@ -1,9 +1,14 @@
-import { linkSync, rmSync, writeFileSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
+import { linkSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { readFile, utimes } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { bootId, isAlive, startedAt } from './process-table.ts'
+import { bootId, isAlive, pidNamespace, startedAt, waitUntil } from './process-table.ts'
 import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
+
+/** How often the owner of a shared folder updates the modification time of the lock file. */
+const touchMilliseconds = 500
+/** An owner that cannot be seen counts as dead if it has not updated the lock file for this long. */
+const untouchedMillisecondsMax = 5000
 
 /**
  * Makes sure that only one running process uses a data folder. The lock file contains its owner's process id and start
@@ -11,13 +16,13 @@ import { ServerError } from './server-error.ts'
  * file that a killed process left behind is recognised as stale.
  *
  * A process on another machine, or in another container, cannot see the owner, and so takes the lock away. If the
- * folder may be shared in this way, call `check` before each change. It rejects with `data_folder_in_use` if the lock
- * is lost.
+ * folder may be shared in this way, use `lockSharedFolder`, or call `check` before each change. `check` rejects with
+ * `data_folder_in_use` if the lock is lost.
  * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
  */
 export function lockFolder(file: string): { release(): void; readonly check: () => Promise<void> } {
   const boot = bootId()
-  const mine = `${process.pid} ${startedAt(process.pid)}\t${boot}\n`
+  const mine = `${process.pid} ${startedAt(process.pid)}\t${boot}\t${pidNamespace()}\n`
   const aside = `${file}.${process.pid}`
   for (let attempt = 0; attempt < 10; attempt++) {
     try {
@@ -46,6 +51,34 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
     'data_folder_in_use',
     `several processes are trying to lock ${file} at the same time: try again. If it is a broken link, remove it`,
   )
+}
+
+/**
+ * Like `lockFolder`, but also respects an owner on another machine or in another container. The owner keeps updating
+ * the modification time of the lock file. If that time stays the same for five seconds, the lock is taken over, even
+ * if the owner is only suspended.
+ * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
+ */
+export async function lockSharedFolder(file: string): Promise<{ release(): void }> {
+  const [, boot = bootId(), namespace = pidNamespace()] = readOwner(file)?.replace('\n', '').split('\t') ?? []
+  if (boot !== bootId() || namespace !== pidNamespace()) {
+    const modifiedAt = (): number | undefined => statSync(file, { throwIfNoEntry: false })?.mtimeMs
+    const first = modifiedAt()
+    await waitUntil(() => modifiedAt() !== first, untouchedMillisecondsMax)
+    if ((modifiedAt() ?? first) !== first)
+      throw new ServerError(
+        'data_folder_in_use',
+        `the data folder is in use by a process in another container or on another machine (${file}): stop it first, or use another folder`,
+      )
+  }
+  const lock = lockFolder(file)
+  const touching = setInterval(() => void utimes(file, new Date(), new Date()).catch(() => {}), touchMilliseconds).unref()
+  return {
+    release() {
+      clearInterval(touching)
+      lock.release()
+    },
+  }
 }
 
 /**

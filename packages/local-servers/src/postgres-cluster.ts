@@ -61,6 +61,7 @@ export async function ensureCluster(folder: string, programs: PostgresPrograms, 
       `${folder} is a link, but its target holds no database: mount the disk that it points to, or remove the link to create a new database`,
     )
   }
+  if (!isMissing(join(folder, 'PG_VERSION'))) throw damagedRecord(folder, 'missing')
   if (!isMissing(folder) && readdirSync(folder).length > 0) {
     throw new ServerError('data_folder_foreign', `${folder} has files that Synod did not create: choose an empty folder`)
   }
@@ -127,17 +128,20 @@ async function copyFolder(from: string, to: string): Promise<void> {
 }
 
 function readRecord(folder: string): ClusterRecord {
-  const file = join(folder, recordName)
-  const text = readSmallFile(file)
+  const text = readSmallFile(join(folder, recordName))
   try {
     const { port, password } = JSON.parse(text) as Partial<ClusterRecord>
     if (typeof port === 'number' && typeof password === 'string') return { port, password }
   } catch {
     // The parser's error is left out, because it may quote the password.
   }
-  throw new ServerError(
+  throw damagedRecord(folder, 'damaged')
+}
+
+function damagedRecord(folder: string, state: 'damaged' | 'missing'): ServerError {
+  return new ServerError(
     'data_folder_damaged',
-    `${file}, which holds the password of Postgres, is damaged: restore the file, or replace this node`,
+    `${join(folder, recordName)}, which holds the password of Postgres, is ${state}: restore the file, or replace this node`,
   )
 }
 

@@ -40,6 +40,15 @@ export function bootId(): string {
   }
 }
 
+/** Identifies the set of processes that this process can see. Returns '' on systems other than Linux. */
+export function pidNamespace(): string {
+  try {
+    return readlinkSync('/proc/self/ns/pid')
+  } catch {
+    return ''
+  }
+}
+
 /**
  * Returns the `cluster_name` that identifies the server in `folder`. Postgres shows this name in the command lines of
  * all its processes, and every user can read command lines. The working directory would be less reliable: in a

@@ -2,7 +2,7 @@ import fs, { mkdtempDisposableSync, mkdtempSync, readdirSync, readFileSync, rmSy
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { lockFolder } from '@synod/local-servers'
+import { lockFolder, lockSharedFolder } from '@synod/local-servers'
 import { expect, it, vi } from 'vitest'
 
 it.runIf(process.platform === 'linux')('a lock held by process 1, which is the node in a container, is respected', ({ onTestFinished }) => {
@@ -118,4 +118,18 @@ it('a lock from another time zone is respected on a system that reads start time
   lockFolder(join(folder.path, 'lock'))
   vi.stubEnv('TZ', 'EST5')
   expect(() => lockFolder(join(folder.path, 'lock'))).toThrow('in use by process')
+})
+
+it('a shared folder is not taken from an owner in another container, unless that owner has stopped', { timeout: 60_000 }, async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const file = join(folder.path, 'lock')
+  const owner = await lockSharedFolder(file)
+  const inOtherContainer = `${process.pid} an invisible process\t\tpid:[1]\n`
+  writeFileSync(file, inOtherContainer)
+  await expect(lockSharedFolder(file)).rejects.toThrow('in use by a process in another container')
+  owner.release()
+  expect(readFileSync(file, 'utf8')).toBe(inOtherContainer)
+  const successor = await lockSharedFolder(file)
+  expect(readFileSync(file, 'utf8')).not.toBe(inOtherContainer)
+  successor.release()
 })

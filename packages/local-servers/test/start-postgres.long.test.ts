@@ -184,6 +184,10 @@ describe('startPostgres', () => {
     writeFileSync(join(foreign, 'letter.txt'), 'dear reader')
     await expect(startPostgres({ dataDir: foreign })).rejects.toMatchObject({ code: 'data_folder_foreign' })
     expect(existsSync(join(foreign, 'letter.txt'))).toBe(true)
+
+    // Do not advise emptying a database that has only lost its password.
+    rmSync(join(dataDir, 'synod-server.json'))
+    await expect(startPostgres({ dataDir })).rejects.toMatchObject({ code: 'data_folder_damaged' })
   })
 
   it.each(['empty', 'missing'])('does not replace a link whose target is %s, because its disk may not be mounted', async (state) => {

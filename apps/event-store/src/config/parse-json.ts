@@ -6,7 +6,7 @@ const excerptCharacters = 10
 /** Parses the text of a file or variable. `source` is its name. Throws a ConfigError if the text is not JSON. */
 export function parseJson(source: string, text: string): unknown {
   try {
-    return JSON.parse(text)
+    return JSON.parse(text.replace(/^\uFEFF/, '')) // some editors begin a file with a byte order mark
   } catch (error) {
     // The parser's error is not kept as the cause, because it may quote a password, and the node would log it.
     const problem = withoutExcerpt((error as Error).message, text)

@@ -21,8 +21,8 @@ const clusterSchema = z.strictObject({
   protocolOptions: z.record(z.string(), z.unknown()),
   /** Packages that the cluster may be switched to, in addition to those that come with Synod. */
   allowed: z.array(z.string()).default([]),
-  /** Whether the cluster was ever switched to JetStream, in which case `start` has to run a NATS server. */
-  jetstream: z.boolean().optional(),
+  /** Where the streams are, if the cluster has ever used JetStream. For `own`, `start` has to run a NATS server. */
+  jetstream: z.enum(['own', 'external']).optional(),
   nodes: z.array(z.strictObject({ id: z.string(), incarnation: z.string() })).min(1),
 })
 

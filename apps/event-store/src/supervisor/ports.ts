@@ -9,7 +9,7 @@
  *   2213…  operators
  */
 import { reservePort, tryListen, type PortReservation } from '@synod/local-servers'
-import { operatingPort } from '../config/operating-address.ts'
+import { hostForUrl, operatingPort } from '../config/operating-address.ts'
 import { StartError } from './start-error.ts'
 
 /**
@@ -37,12 +37,13 @@ export function transportPort(httpPort: number): number {
  */
 export async function reserveNodePorts(host: string, first: number, nodes: readonly string[]): Promise<PortReservation[]> {
   const wanted = nodes.flatMap((id, index) => [
-    { at: host, port: first + index, what: `node ${id}` },
-    { at: host, port: transportPort(first + index), what: `the transport of node ${id}` },
-    { at: operatingHost, port: operatingPort(first + index), what: `the operating listener of node ${id}` },
+    { at: host, port: first + index, what: `node ${id}`, isHttp: true },
+    { at: host, port: transportPort(first + index), what: `the transport of node ${id}`, isHttp: false },
+    { at: operatingHost, port: operatingPort(first + index), what: `the operating listener of node ${id}`, isHttp: true },
   ])
   if (wanted.some(({ port }) => port > 65_535)) throw new StartError(`--port ${first}: ${nodes.length} nodes would need ports above 65535`)
   for (const { at, port, what } of wanted) await requireFreePort(at, port, what)
+  for (const { at, port, what } of wanted.filter(({ isHttp }) => isHttp)) await requireFetchablePort(at, port, what)
   const reservations: PortReservation[] = []
   // Reserve the ports one at a time, so that two clusters that start at the same moment do not each get some of them.
   for (const { port, what } of wanted) {
@@ -71,4 +72,15 @@ export async function requireFreePort(host: string, port: number, what: string):
     throw new StartError(`${start} is in use by another process: stop that process, or choose other ports with --port`)
   const advice = why === 'EACCES' ? 'choose other ports with --port' : 'check that this machine has that address'
   throw new StartError(`${start} cannot be listened on (${why}): ${advice}`)
+}
+
+/**
+ * Checks that `fetch` does not block the port, as it does with 6000 and others (Fetch Standard, "Port blocking"). Nothing
+ * may be listening on the port yet.
+ */
+async function requireFetchablePort(host: string, port: number, what: string): Promise<void> {
+  const signal = AbortSignal.timeout(100)
+  const cause = await fetch(`http://${hostForUrl(host)}:${port}`, { signal }).catch((error: Error) => error.cause)
+  if (cause instanceof Error && cause.message === 'bad port')
+    throw new StartError(`port ${port}, for ${what}, is blocked by browsers and by Node.js: choose other ports with --port`)
 }

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterFile } from './cluster-file.ts'
 import { requireFreePort, sequencerPort } from './ports.ts'
+import { StartError } from './start-error.ts'
 import { readNatsUrl, SupervisedNats, type NatsSupervision } from './supervised-nats.ts'
 
 export const jetstreamPackage = '@synod/consensus-jetstream'
@@ -31,23 +32,33 @@ export function sequencerUrl(port: number, { NATS_URL }: NodeJS.ProcessEnv): str
   return NATS_URL || `nats://127.0.0.1:${sequencerPort(port)}`
 }
 
+/**
+ * Returns whether `start` has to run its own NATS server, or uses those in `NATS_URL`.
+ * @throws StartError if the cluster has so far used the other kind. Its nodes would find an empty stream, and would
+ * permanently treat their epoch as broken.
+ */
+export function sequencerKind({ jetstream }: ClusterFile, data: string, { NATS_URL }: NodeJS.ProcessEnv): 'own' | 'external' {
+  const kind = NATS_URL ? 'external' : 'own'
+  if (jetstream === undefined || jetstream === kind) return kind
+  const advice = NATS_URL ? `in ${join(data, 'jetstream')}: unset NATS_URL` : 'on external NATS servers: set NATS_URL again'
+  throw new StartError(
+    `the JetStream streams of this cluster are ${advice}. If the cluster no longer uses JetStream, remove "jetstream" from ${join(data, 'cluster.json')}`,
+  )
+}
+
 export interface StartSequencerOptions extends NatsSupervision {
-  readonly file: ClusterFile
   /** The port of the first node. */
   readonly port: number
   readonly data: string
-  readonly environment: NodeJS.ProcessEnv
 }
 
 /**
- * Starts the NATS server if the cluster needs it. Returns undefined if the cluster does not use JetStream, or uses the
- * servers in `NATS_URL`.
+ * Starts a NATS server that stores its streams in the data folder.
  * @throws StartError if its port is in use
  * @throws ServerError
  */
-export async function startSequencer(options: StartSequencerOptions): Promise<SupervisedNats | undefined> {
-  const { file, data, restarts, report, signal, environment } = options
-  if (environment.NATS_URL || !(file.jetstream === true || file.protocol === jetstreamPackage)) return undefined
+export async function startSequencer(options: StartSequencerOptions): Promise<SupervisedNats> {
+  const { data, restarts, report, signal } = options
   const port = sequencerPort(options.port)
   report(`starting NATS with JetStream at 127.0.0.1:${port}; if it orders the log, nothing can be appended while it is down`)
   const nats = new SupervisedNats({ folder: join(data, 'jetstream'), port, jetstream: true, restarts, report, signal })

@@ -9,7 +9,7 @@ import { once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { constants, getPriority, setPriority } from 'node:os'
 import { extname, join } from 'node:path'
-import { startPostgres, rotateLog, type PostgresServer } from '@synod/local-servers'
+import { hasExited, startPostgres, rotateLog, type PostgresServer } from '@synod/local-servers'
 import { configVariables } from '../config/read-node-config.ts'
 import { exitCodes } from '../exit-codes.ts'
 import type { OptionsAnswer, OptionsQuestion } from '../node/complete-change.ts'
@@ -94,7 +94,7 @@ export class SupervisedNode {
   async stopProcess(): Promise<void> {
     this.#stopping.abort()
     const child = this.#child
-    if (child !== undefined && isRunning(child)) {
+    if (child !== undefined && !hasExited(child)) {
       child.kill('SIGTERM')
       const timer = setTimeout(() => {
         this.#options.report(`${this.id}: it did not stop within ${stopMillisecondsMax / 1000} s; killing it`)
@@ -131,11 +131,21 @@ export class SupervisedNode {
    * Restarts the database. The node's process may survive the brief outage. If the process ends instead, it is
    * restarted too.
    */
-  #onPostgresExit(): void {
+  async #onPostgresExit(): Promise<void> {
     this.#postgresStarting = undefined
-    if (this.#stopping.signal.aborted || !this.#options.restarts || this.#running === undefined) return
+    const { signal } = this.#stopping
+    if (signal.aborted || !this.#options.restarts || this.#running === undefined) return
     this.#options.report(`${this.id}: its Postgres has exited; restarting it`)
-    this.database().catch((error: Error) => this.#options.report(`${this.id}: its Postgres did not start: ${error.message}`))
+    const restart = new RestartPause(restartMilliseconds, signal)
+    do {
+      try {
+        return void (await this.database())
+      } catch (error) {
+        this.#options.report(`${this.id}: ${(error as Error).message}`)
+        restart.next(true)
+        await restart.wait()
+      }
+    } while (!signal.aborted && this.#over === undefined)
   }
 
   async #keepRunning(): Promise<void> {
@@ -239,8 +249,4 @@ function lowerPriority({ pid }: PostgresServer): void {
     // Ignore the error, because the cluster also works at normal priority. The call fails if this process runs as root
     // in a container, where Postgres runs as another user.
   }
-}
-
-function isRunning(child: ChildProcess): boolean {
-  return child.exitCode === null && child.signalCode === null
 }

@@ -6,7 +6,7 @@
  */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isInUse, lockFolder, waitForLock, type PortReservation, type PostgresServer, type ServerError } from '@synod/local-servers'
+import { isInUse, lockSharedFolder, waitForLock, type PortReservation, type PostgresServer, type ServerError } from '@synod/local-servers'
 import { makeFolder } from '@synod/durable-files'
 import { JobQueue } from '@synod/scheduler'
 import { NoNodeError } from '../command-line/command-errors.ts'
@@ -21,7 +21,7 @@ import { readNodeConfig } from '../config/read-node-config.ts'
 import { openClusterFile, refuseOtherConsensus, writeClusterFile, type ClusterFile, type WantedCluster } from './cluster-file.ts'
 import { createOwnAccess, createOwnCertificates, reachableHosts, type OwnAccess, type OwnCertificates } from './own-credentials.ts'
 import { operatingHost, reserveNodePorts } from './ports.ts'
-import { jetstreamPackage, sequencerOptions, sequencerUrl, startSequencer } from './sequencer-nats.ts'
+import { jetstreamPackage, sequencerKind, sequencerOptions, sequencerUrl, startSequencer } from './sequencer-nats.ts'
 import { StartError } from './start-error.ts'
 import type { SupervisedNats } from './supervised-nats.ts'
 import { SupervisedNode } from './supervised-node.ts'
@@ -132,7 +132,7 @@ export class Supervisor {
     for (const name of Object.keys(process.env)) if (name.startsWith('PG')) delete process.env[name]
     const { data, report, host, port, transport, restarts } = this.#options
     await makeDataFolder(data)
-    this.#lock = lockFolder(join(data, 'start.lock'))
+    this.#lock = await lockSharedFolder(join(data, 'start.lock'))
     const file = await this.#openClusterFile()
     const ids = file.nodes.map(({ id }) => id)
     await this.#waitForLeftovers(ids)
@@ -143,7 +143,7 @@ export class Supervisor {
     const transportSetup = await setUpTransport({ transport, file, data, host: hostForUrl(host), restarts, report, signal, environment })
     this.#transportSetup = transportSetup
     await this.#createCredentials(file, transportSetup)
-    await this.#runSequencer(file)
+    if (file.jetstream === 'own') await this.#runSequencer()
     await writeClusterFile(data, file)
     for (const id of ids) await makeFolder(join(data, id), 0o755)
     this.#nodes = ids.map((id, index) => this.#node(file, transportSetup, id, index))
@@ -172,7 +172,9 @@ export class Supervisor {
   async #openClusterFile(): Promise<ClusterFile> {
     const { data, transport, allowed = [], keepHistory } = this.#options
     const found = openClusterFile(data, this.#options)
-    const file = { ...found, allowed: [...new Set([...found.allowed, ...allowed])] }
+    const usesJetstream = found.jetstream !== undefined || found.protocol === jetstreamPackage
+    const jetstream = usesJetstream ? sequencerKind(found, data, this.#environment) : undefined
+    const file = { ...found, allowed: [...new Set([...found.allowed, ...allowed])], jetstream }
     await checkPackages(file.state === 'founding' ? file : undefined, transport, allowed, join(data, 'cluster.json'))
     const ids = file.nodes.map(({ id }) => id)
     const unknown = keepHistory?.find((id) => !ids.includes(id))
@@ -220,21 +222,22 @@ export class Supervisor {
   async #optionsOf(name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
     if (name !== jetstreamPackage) return undefined
     const options = sequencerOptions(this.#environment)
-    if (this.#environment.NATS_URL) return options
     const { data } = this.#options
-    const file: ClusterFile = { ...openClusterFile(data, { nodes: undefined, consensus: {} }), jetstream: true }
-    await this.#sequencerSteps.run(() => writeClusterFile(data, file))
-    await this.#runSequencer(file)
+    const file = openClusterFile(data, { nodes: undefined, consensus: {} })
+    const jetstream = sequencerKind(file, data, this.#environment)
+    // Start the server first. Once it is in the cluster file, the cluster cannot start without it.
+    if (jetstream === 'own') await this.#runSequencer()
+    await this.#sequencerSteps.run(() => writeClusterFile(data, { ...file, jetstream }))
     return options
   }
 
-  /** Starts the JetStream server if it is needed and not running. @throws StartError, ServerError */
-  #runSequencer(file: ClusterFile): Promise<void> {
+  /** Starts the JetStream server, unless it is running. @throws StartError, ServerError */
+  #runSequencer(): Promise<void> {
     const { data, port, restarts, report } = this.#options
     const { signal } = this.#stopping
     return this.#sequencerSteps.run(async () => {
       if (signal.aborted) return
-      this.#sequencer ??= await startSequencer({ file, port, data, restarts, report, signal, environment: this.#environment })
+      this.#sequencer ??= await startSequencer({ port, data, restarts, report, signal })
     })
   }
 

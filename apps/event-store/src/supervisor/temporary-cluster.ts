@@ -1,7 +1,7 @@
 import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { reservePortBlock, type PortReservation } from '@synod/local-servers'
+import { reservePortBlock, runAfterExit, type PortReservation } from '@synod/local-servers'
 import { Supervisor } from './supervisor.ts'
 
 export interface TemporaryClusterOptions {
@@ -12,17 +12,25 @@ export interface TemporaryClusterOptions {
 }
 
 const host = '127.0.0.1'
+/** Stops the Postgres servers in the folder `$1`, and deletes the folder. The nodes stop on their own. */
+const cleanUpScript = `
+  for file in "$1"/*/postgres/postmaster.pid; do kill -QUIT "$(head -n 1 "$file" | tr -cd 0-9)"; done
+  for _ in $(seq 30); do sleep 1; ls "$1"/*/node.lock || break; done
+  rm -rf -- "$1"`
 
 /** Supervised nodes on free ports. Their data is in a temporary folder, which is deleted with them. */
 export class TemporaryCluster {
   readonly folder: string
   readonly #ports: PortReservation
   readonly #supervisor: Supervisor
+  /** Cleans up if this process is killed. */
+  readonly #watchdog: { dismiss(): void }
 
   private constructor(folder: string, ports: PortReservation, supervisor: Supervisor) {
     this.folder = folder
     this.#ports = ports
     this.#supervisor = supervisor
+    this.#watchdog = runAfterExit(cleanUpScript, [folder])
   }
 
   /** Creates the folder. Nothing runs yet. */
@@ -62,6 +70,7 @@ export class TemporaryCluster {
     try {
       await this.#supervisor.stop('immediate')
     } finally {
+      this.#watchdog.dismiss()
       this.#ports.release()
       rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
     }

@@ -71,10 +71,14 @@ describe('a node’s configuration', () => {
     expect(read(limits(16, 16)).limits.bodyBytesInFlightMax).toBe(2 ** 24)
   })
 
+  test('a byte order mark is ignored, because some editors on Windows add one', () => {
+    expect(read(`\uFEFF${JSON.stringify(good)}`).id).toBe('n1')
+  })
+
   test('SYNOD_INSECURE is true or false', () => {
     expect(read(good, { environment: { SYNOD_INSECURE: 'true' } }).insecure).toBe(true)
     expect(read({ ...good, insecure: true }, { environment: { SYNOD_INSECURE: 'false' } }).insecure).toBe(false)
-    expect(refusal(good, { environment: { SYNOD_INSECURE: 'no' } })).toMatch(/: insecure: /)
+    expect(refusal(good, { environment: { SYNOD_INSECURE: 'no' } })).toMatch(/^SYNOD_INSECURE: insecure: /)
   })
 
   test('nodes can share one file, and get their names from the environment', () => {
@@ -122,7 +126,7 @@ describe('a node’s configuration', () => {
   })
 
   test('refuses invalid variables and a missing file', () => {
-    expect(refusal(good, { environment: { SYNOD_HTTP_PORT: 'x' } })).toMatch(/http\.port/)
+    expect(refusal(good, { environment: { SYNOD_HTTP_PORT: 'x' } })).toMatch(/^SYNOD_HTTP_PORT: http\.port/)
     expect(refusal(good, { environment: { SYNOD_STORE_OPTIONS: '{' } })).toMatch(/SYNOD_STORE_OPTIONS is not JSON/)
     expect(() => readNodeConfig(join(folder, 'nope.json'))).toThrow(/cannot be read \(ENOENT\)/)
   })

@@ -1,10 +1,12 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { chmodSync, globSync, mkdtempDisposableSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
-import { expect, it } from 'vitest'
+import { isAlive } from '@synod/local-servers'
+import { expect, it, vi } from 'vitest'
 
 // Runs the command in its own process, as a user does, and checks its output, its exit code, and that it leaves
 // nothing behind.
@@ -41,6 +43,20 @@ it.concurrent('cleans up when it is interrupted', { timeout: 180_000 }, async ()
   expect(lines.slice(-2)).toEqual(['demo failed:', '  stopped by SIGINT'])
   expect(code).toBe(1)
   expect(left).toEqual([])
+})
+
+it.concurrent('leaves no server behind if it is killed', { timeout: 180_000 }, async () => {
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'synod-demo-test-'))
+  chmodSync(temporary.path, 0o711)
+  const child = spawn(process.execPath, [main, 'demo'], {
+    env: { ...process.env, TMPDIR: temporary.path },
+    stdio: ['ignore', 'pipe', 'ignore'],
+  })
+  for await (const line of createInterface(child.stdout)) if (line.includes('a subscriber follows')) break
+  const servers = globSync(join(temporary.path, '*/*/postgres/postmaster.pid')).map((file) => Number.parseInt(readFileSync(file, 'utf8')))
+  child.kill('SIGKILL')
+  expect(servers).toHaveLength(3)
+  await vi.waitFor(() => expect([...servers.filter(isAlive), ...readdirSync(temporary.path)]).toEqual([]), 60_000)
 })
 
 /** Runs the demo. In the result, `left` lists the files that the demo left behind in its temporary folder. */

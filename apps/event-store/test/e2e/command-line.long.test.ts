@@ -34,6 +34,7 @@ describe('the command line', { timeout: 60_000 }, () => {
     [['start', '--allow-origin', 'http://localhost:5173/'], /--allow-origin must be an origin/],
     [['start', '--allow-host', 'a', 'MyHost'], /--allow-host must be a host name in lower case/],
     [['start', '--host', ''], /--host <address>.*must not be empty/],
+    [['start', '--host', '[::1]'], /--host must not have brackets/],
     [['start', '--host', 'fe80::1%eth0'], /--host must not have a zone/],
     [['start', '--paxos', 'fast'], /one of basic, multi/],
     [['start', '--paxos', 'basic', '--consensus', 'other'], /--paxos applies to @synod\/consensus-paxos/],

@@ -43,3 +43,7 @@ test('if two clusters start on the same ports at once, one is refused before its
 test('all ports have to be below 65536', async () => {
   await expect(reserveNodePorts(host, 65_500, nodes)).rejects.toThrow('--port 65500: 3 nodes would need ports above 65535')
 })
+
+test('a port that `fetch` blocks is refused, because neither the command line nor a browser could reach the node', async () => {
+  await expect(reserveNodePorts(host, 6664, nodes)).rejects.toThrow(/port 6665, for node n2, is blocked .* --port/)
+})

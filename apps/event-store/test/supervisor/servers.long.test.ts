@@ -1,0 +1,43 @@
+// Tests how `start` handles the servers that it runs for the nodes.
+import { existsSync, renameSync } from 'node:fs'
+import { join } from 'node:path'
+import { startNats } from '@synod/local-servers'
+import { expect, test } from 'vitest'
+import { runSynodHere } from '../command-line/run-synod-here.ts'
+import { startCluster } from '../fixtures/local-cluster.ts'
+
+const jetstream = ['--consensus', '@synod/consensus-jetstream']
+
+test.for([
+  { isExternal: true, advice: /set NATS_URL again/ },
+  { isExternal: false, advice: /unset NATS_URL/ },
+])('`start` refuses to change between its own NATS server and an external one: $advice', { timeout: 120_000 }, async (wanted) => {
+  await using nats = await startNats({ jetstream: true })
+  const [right, wrong] = wanted.isExternal ? [nats.url, ''] : ['', nats.url]
+  const environment = { NATS_URL: right }
+  await using cluster = await startCluster({ nodes: 1, environment, arguments: jetstream })
+  await cluster.stop()
+  environment.NATS_URL = wrong
+  await expect(cluster.start()).rejects.toThrow(wanted.advice)
+  environment.NATS_URL = right
+  await cluster.start()
+})
+
+test('a cluster can be started after a switch to JetStream has failed for lack of a NATS server', { timeout: 120_000 }, async () => {
+  await using cluster = await startCluster({ nodes: 1, environment: { NATS_SERVER: '/nonexistent' } })
+  expect((await runSynodHere(['switch', ...jetstream, '--wait', '5'], cluster.urls)).code).not.toBe(0)
+  await cluster.stop()
+  await cluster.start()
+})
+
+test('a Postgres that fails to restart is tried again, without waiting for its node to exit', { timeout: 120_000 }, async () => {
+  await using cluster = await startCluster({ nodes: 1 })
+  const folder = join(cluster.data, 'n1/postgres')
+  const control = join(folder, 'global/pg_control')
+  renameSync(control, `${control}.aside`)
+  await cluster.killPostgres('n1')
+  await expect.poll(() => cluster.printed, { timeout: 60_000 }).toMatch(/Postgres did not start/)
+  renameSync(`${control}.aside`, control)
+  await expect.poll(() => existsSync(join(folder, 'postmaster.pid')), { timeout: 60_000 }).toBe(true)
+  expect(cluster.printed).not.toMatch(/n1: exited/)
+})
