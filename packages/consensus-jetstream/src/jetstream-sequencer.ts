@@ -78,8 +78,8 @@ async function checkStream(sequencer: JetstreamSequencer, creates: boolean, sign
       } catch (error) {
         if (!(error instanceof SequencerError) || isDenied(error)) throw error
         const now = performance.now()
-        // An abort ends only the long wait for an election. On a slow link, even a successful check can take longer than
-        // the caller's request, and every retry would start from the beginning.
+        // After an abort, stop waiting for an election, but let the check finish. On a slow link, the check can outlast
+        // the request, and would never succeed if each request cancelled it.
         const isElecting = isLeaderMissing(error) && signal?.aborted !== true
         if (now > (isElecting ? electionDeadline : deadline)) throw error
         if (isElecting) deadline = now + prepareMsMax

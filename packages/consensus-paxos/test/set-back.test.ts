@@ -67,6 +67,31 @@ test('a majority that was started without its journals can still get them back',
   expect(cluster.node('n3').list).toEqual(numbers(12))
 })
 
+test('a majority keeps its journals even if it restarts before the remaining node has noticed the outage', async () => {
+  cluster = await LogCluster.open()
+  for (const id of ['n2', 'n3']) await cluster.crash(id)
+  cluster.withoutJournals.add('n2').add('n3')
+  for (const id of ['n2', 'n3']) await cluster.wait(cluster.start(id))
+  expect(cluster.node('n1').log.status().state).toBe('serving')
+  await cluster.scheduler.run(20_000)
+  expect([...cluster.withoutJournals]).toEqual(['n2', 'n3'])
+})
+
+test('a node that has missed a change of members catches up from a new member if the old one lacks its journal', async () => {
+  cluster = await LogCluster.open()
+  await cluster.crash('n3')
+  await cluster.startEmpty('n4')
+  await cluster.change('n1', { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
+  await cluster.change('n1', { kind: 'remove', node: 'n2' })
+  await cluster.converge()
+  for (const id of ['n1', 'n2']) await cluster.crash(id)
+  cluster.withoutJournals.add('n1')
+  const members = ['n1', 'n3', 'n4']
+  for (const id of ['n1', 'n3']) await cluster.wait(cluster.start(id, members))
+  expect(cluster.node('n1').log.status()).toMatchObject({ state: 'recovering', epoch: 3 })
+  await cluster.until(() => members.every((id) => cluster.node(id).log.status().state === 'serving'))
+})
+
 test('a node that waits without its journal can be added again after the others have continued by force', async () => {
   cluster = await LogCluster.open()
   await cluster.proposeNumbers('n1', 1, 10)

@@ -317,7 +317,7 @@ test.each(['a', 'b', 'c', 'd'])('an event of stream %s that crashes a process wi
   expect(attempts).toEqual([1, 2, 3])
 })
 
-test.each([1, 2])('raising attemptsMax resumes a partition that has no room to park, in consumer number %i', async (consumers) => {
+test.each([1, 2])('raising attemptsMax resumes a partition that has no room to park (consumers started in turn: %i)', async (consumers) => {
   const world = await World.open({ attemptsMax: 1, parkedMax: 1 }, ['a', 'b'])
   for (let started = 1; started <= consumers; started++) {
     const ending = consume(world, ({ position, attempt }, generation, consumer) => {

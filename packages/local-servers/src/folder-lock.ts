@@ -5,9 +5,14 @@ import { bootId, isAlive, pidNamespace, startedAt, waitUntil } from './process-t
 import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
 
+interface FolderLock {
+  release(): void
+  readonly check: () => Promise<void>
+}
+
 /** How often the owner of a shared folder updates the modification time of the lock file. */
 const touchMilliseconds = 500
-/** An owner that cannot be seen counts as dead if it has not updated the lock file for this long. */
+/** An owner in another container or on another machine counts as dead after this long without an update. */
 const untouchedMillisecondsMax = 5000
 
 /**
@@ -20,7 +25,12 @@ const untouchedMillisecondsMax = 5000
  * `data_folder_in_use` if the lock is lost.
  * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
  */
-export function lockFolder(file: string): { release(): void; readonly check: () => Promise<void> } {
+export function lockFolder(file: string): FolderLock {
+  return takeLock(file, () => {})
+}
+
+/** `beforeTakeover` is called with the contents of a lock file that looks stale. It may throw to keep that lock. */
+function takeLock(file: string, beforeTakeover: (held: string) => void): FolderLock {
   const boot = bootId()
   const mine = `${process.pid} ${startedAt(process.pid)}\t${boot}\t${pidNamespace()}\n`
   const aside = `${file}.${process.pid}`
@@ -45,6 +55,7 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
         `the data folder is in use by process ${pid} (${file}): stop it first, or use another folder`,
       )
     }
+    beforeTakeover(held)
     removeStaleLock(file, held)
   }
   throw new ServerError(
@@ -54,25 +65,26 @@ export function lockFolder(file: string): { release(): void; readonly check: () 
 }
 
 /**
- * Like `lockFolder`, but also respects an owner on another machine or in another container. The owner keeps updating
- * the modification time of the lock file. If that time stays the same for five seconds, the lock is taken over, even
- * if the owner is only suspended.
+ * Like `lockFolder`, but also respects an owner in another container or on another machine, unless both sides run
+ * macOS. The owner keeps updating the modification time of the lock file. If that time stays the same for five seconds,
+ * the lock is taken over, even if the owner is only suspended.
  * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
  */
-export async function lockSharedFolder(file: string): Promise<{ release(): void }> {
-  const [, boot = bootId(), namespace = pidNamespace()] = readOwner(file)?.replace('\n', '').split('\t') ?? []
-  if (boot !== bootId() || namespace !== pidNamespace()) {
-    const modifiedAt = (): number | undefined => statSync(file, { throwIfNoEntry: false })?.mtimeMs
-    const first = modifiedAt()
-    await waitUntil(() => modifiedAt() !== first, untouchedMillisecondsMax)
-    if ((modifiedAt() ?? first) !== first)
-      throw new ServerError(
-        'data_folder_in_use',
-        `the data folder is in use by a process in another container or on another machine (${file}): stop it first, or use another folder`,
-      )
-  }
-  const lock = lockFolder(file)
-  const touching = setInterval(() => void utimes(file, new Date(), new Date()).catch(() => {}), touchMilliseconds).unref()
+export async function lockSharedFolder(file: string, signal?: AbortSignal): Promise<Pick<FolderLock, 'release'>> {
+  const modifiedAt = (): number | undefined => statSync(file, { throwIfNoEntry: false })?.mtimeMs
+  const [found, foundAt] = [readOwner(file), modifiedAt()]
+  if (found !== undefined && isElsewhere(found))
+    await waitUntil(() => modifiedAt() !== foundAt || signal?.aborted === true, untouchedMillisecondsMax)
+  signal?.throwIfAborted()
+  const lock = takeLock(file, (held) => {
+    if (!isElsewhere(held) || (held === found && modifiedAt() === foundAt)) return
+    throw new ServerError(
+      'data_folder_in_use',
+      `the data folder is in use by a process in another container or on another machine (${file}): stop it first, or use another folder`,
+    )
+  })
+  const touch = (): Promise<void> => lock.check().then(() => utimes(file, new Date(), new Date()))
+  const touching = setInterval(() => void touch().catch(() => {}), touchMilliseconds).unref()
   return {
     release() {
       clearInterval(touching)
@@ -81,11 +93,17 @@ export async function lockSharedFolder(file: string): Promise<{ release(): void 
   }
 }
 
+/** Whether a lock file was written in another container, on another machine, or before a reboot. */
+function isElsewhere(held: string): boolean {
+  const [, boot = bootId(), namespace = pidNamespace()] = held.replace('\n', '').split('\t')
+  return boot !== bootId() || namespace !== pidNamespace()
+}
+
 /**
  * Like `lockFolder`, but waits while another process holds the lock. If the lock is still held after `millisecondsMax`,
  * rejects with `data_folder_in_use`.
  */
-export async function waitForLock(file: string, millisecondsMax: number, signal?: AbortSignal): Promise<ReturnType<typeof lockFolder>> {
+export async function waitForLock(file: string, millisecondsMax: number, signal?: AbortSignal): Promise<FolderLock> {
   for (const deadline = performance.now() + millisecondsMax; ; await sleep(20)) {
     signal?.throwIfAborted()
     try {

@@ -55,13 +55,13 @@ export function serverEnvironment({ environment }: PostgresPrograms): NodeJS.Pro
  */
 export async function ensureCluster(folder: string, programs: PostgresPrograms, durable: boolean): Promise<ClusterRecord> {
   if (!isMissing(join(folder, recordName))) return readRecord(folder)
+  if (!isMissing(join(folder, 'PG_VERSION'))) throw damagedRecord(folder, 'missing')
   if (isLink(folder)) {
     throw new ServerError(
       'data_folder_foreign',
       `${folder} is a link, but its target holds no database: mount the disk that it points to, or remove the link to create a new database`,
     )
   }
-  if (!isMissing(join(folder, 'PG_VERSION'))) throw damagedRecord(folder, 'missing')
   if (!isMissing(folder) && readdirSync(folder).length > 0) {
     throw new ServerError('data_folder_foreign', `${folder} has files that Synod did not create: choose an empty folder`)
   }

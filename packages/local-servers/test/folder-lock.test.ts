@@ -1,4 +1,4 @@
-import fs, { mkdtempDisposableSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { mkdtempDisposableSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -120,16 +120,33 @@ it('a lock from another time zone is respected on a system that reads start time
   expect(() => lockFolder(join(folder.path, 'lock'))).toThrow('in use by process')
 })
 
+const inOtherContainer = `${process.pid} an invisible process\t\tpid:[1]\n`
+
 it('a shared folder is not taken from an owner in another container, unless that owner has stopped', { timeout: 60_000 }, async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
   const file = join(folder.path, 'lock')
-  const owner = await lockSharedFolder(file)
-  const inOtherContainer = `${process.pid} an invisible process\t\tpid:[1]\n`
   writeFileSync(file, inOtherContainer)
-  await expect(lockSharedFolder(file)).rejects.toThrow('in use by a process in another container')
-  owner.release()
+  const refused = lockSharedFolder(file)
+  utimesSync(file, 1, 1)
+  await expect(refused).rejects.toThrow('in use by a process in another container')
+  await expect(lockSharedFolder(file, AbortSignal.timeout(10))).rejects.toThrow('aborted')
   expect(readFileSync(file, 'utf8')).toBe(inOtherContainer)
+
   const successor = await lockSharedFolder(file)
-  expect(readFileSync(file, 'utf8')).not.toBe(inOtherContainer)
+  utimesSync(file, 1, 1)
+  await expect.poll(() => statSync(file).mtimeMs, { timeout: 20_000 }).toBeGreaterThan(1000)
   successor.release()
+})
+
+it('a shared folder is not taken from a process in another container that has locked it a moment earlier', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const file = join(folder.path, 'lock')
+  writeFileSync(file, staleOwner)
+  const link = fs.linkSync
+  using _link = vi.spyOn(fs, 'linkSync').mockImplementationOnce((...paths) => {
+    writeFileSync(file, inOtherContainer)
+    link(...paths)
+  })
+  syncBuiltinESMExports()
+  await expect(lockSharedFolder(file)).rejects.toThrow('in use by a process in another container')
 })

@@ -10,6 +10,7 @@ import type { Change } from './members/change.ts'
 import type { Configuration } from './members/configuration.ts'
 import type { LogPeers } from './peers/log-peers.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
+import type { Slot } from './slot.ts'
 
 /** `openVirtualLog` reads these values from the store. */
 export interface FoundInStore {
@@ -48,5 +49,7 @@ export interface LogParts extends NodeParts {
   readonly hashes: RecentHashes
   /** Returns why commands and reads are refused at the moment, or undefined if the node is serving. */
   readonly refusal: () => string | undefined
+  /** Resolves with a linearization point of the running epoch. */
+  readonly read: (signal: AbortSignal | undefined) => Promise<Slot>
   readonly reconfigure: (change: Change, signal: AbortSignal) => Promise<Configuration>
 }

@@ -115,9 +115,9 @@ export interface LogletFactory {
    */
   prepare?(configuration: Configuration, signal?: AbortSignal): Promise<void>
   /**
-   * Confirms that this node can use the external resources that another node has prepared. It must not create them:
-   * a node that is connected to the wrong service would then get its own. Rejects with an error that says how to fix
-   * the problem. After 40 seconds, the result is ignored.
+   * Confirms that this node can use the external resources that another node has prepared. It must not create them,
+   * or a node that is connected to the wrong service would create a separate copy there. Rejects with an error that
+   * says how to fix the problem. After 40 seconds, the result is ignored.
    */
   verify?(configuration: Configuration): Promise<void>
   open(options: LogletOptions): Loglet

@@ -46,6 +46,7 @@ export interface LogStatus {
   readonly hash: string
   /**
    * `recovering` means that the store was set back. Until the node gets its vote back, it only learns decided entries.
+   * If the node lacks its journal, it first waits for the others to form a quorum.
    * `diverged` means that the node's entries differ from those of the majority. The node takes no part in the cluster
    * until an operator has decided which history is right. `wiped` means that the store has no genesis record, and
    * `foreign` that it belongs to another node or cluster.

@@ -39,28 +39,31 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
   readonly space: LogSpace = { reclaimableThrough: () => 0, pieces: () => [], reclaim: () => Promise.reject(this.#error()) }
   readonly #options: CompleteOptions<O>
   readonly #state: 'wiped' | 'foreign' | 'recovering'
-  readonly #decided: Slot
+  /** How far the log in the store reaches. */
+  readonly #stored: Pick<LogStatus, 'epoch' | 'decided'>
   #why: string
   #exchange: LogExchange | undefined
   #stopAsking: (() => void) | undefined
   #isClosed = false
 
-  constructor(options: CompleteOptions<O>, state: 'wiped' | 'foreign' | 'recovering', why: string, decided: Slot = 0) {
+  constructor(options: CompleteOptions<O>, state: 'wiped' | 'foreign' | 'recovering', why: string, stored = { epoch: 0, decided: 0 }) {
     this.#options = options
     this.#state = state
     this.#why = why
-    this.#decided = decided
+    this.#stored = stored
   }
 
-  /** Asks the peers until one of them is serving. Then calls `prepare`, and restarts the node. */
-  awaitQuorum({ exchange, network }: LogPeers, prepare: () => Promise<unknown>): void {
+  /** Waits until a peer confirms that it has a quorum. Then gives up the journal, and restarts the node. */
+  awaitQuorum({ exchange, network }: LogPeers, giveUpJournal: () => Promise<unknown>): void {
     const { self, scheduler, onFailure } = this.#options
     this.#exchange = exchange
     this.#stopAsking = repeat(scheduler, 0, async () => {
-      // Only a node that is serving answers this question.
-      const answers = network.peers.map((peer) => exchange.ask(peer, 'formats', new Uint8Array(0), answerMs))
+      const answers = network.peers.map((peer) => exchange.ask(peer, 'quorum', new Uint8Array(0), answerMs))
       if ((await Promise.any(answers).catch(() => undefined)) === undefined) return askPauseMs
-      const end = await prepare().then(() => new LogError('restart', `${self} is restarting to recover from the other nodes`), asError)
+      const end = await giveUpJournal().then(
+        () => new LogError('restart', `${self} is restarting to recover from the other nodes`),
+        asError,
+      )
       if (!this.#isClosed) onFailure(end)
       return undefined
     })
@@ -147,7 +150,7 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
     // Reject with `refused`, not `unavailable`. Unlike other changes, a forced end is meant for this particular node,
     // so retrying would not help.
     const why = `${this.#options.self} is ${this.#state}, so it has no log to continue: name a member that still has its store`
-    return Promise.reject(new LogError('refused', why))
+    return Promise.reject(new LogError('refused', this.#state === 'recovering' ? this.#why : why))
   }
 
   configuration(): undefined {}
@@ -161,8 +164,8 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
   }
 
   status(): LogStatus {
-    const nothing = { epoch: 0, protocol: '', mode: '', formats: firstFormats, role: 'none', applied: 0, hash: '' }
-    return { ...nothing, decided: this.#decided, state: this.#state, why: this.#why }
+    const nothing = { protocol: '', mode: '', formats: firstFormats, role: 'none', applied: 0, hash: '' }
+    return { ...nothing, ...this.#stored, state: this.#state, why: this.#why }
   }
 
   onStatus(): void {}

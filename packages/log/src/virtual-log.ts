@@ -50,6 +50,7 @@ import type { MachineSnapshots } from './snapshot/machine-snapshots.ts'
 import { mayBeginSnapshot } from './snapshot/snapshot-messages.ts'
 import { SnapshotSource } from './snapshot/snapshot-source.ts'
 import type { StateMachine } from './state-machine.ts'
+import { answerQuorum } from './members/absent-journal.ts'
 import { restoreVotes } from './members/restore-votes.ts'
 import { defaultLimits, type CompleteOptions } from './virtual-log-options.ts'
 import type { LogParts, NodeParts, FoundInStore } from './log-parts.ts'
@@ -124,6 +125,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       epochs: this.#epochs,
       hashes: new RecentHashes(),
       refusal: () => this.#refusal(),
+      read: (signal) => this.#reads.read(signal),
       reconfigure: (change, signal) => this.#reconfiguration.apply(change, signal),
     }
     parts.hashes.add(state.slot, state.hash)
@@ -140,7 +142,6 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.#reconfiguration = new Reconfiguration({
       ...parts,
       agreesOnHistory: (node) => this.#histories.agrees(node),
-      read: (signal) => this.#reads.read(signal),
       isUnavailable: () => this.#readiness().state === 'unavailable' && this.#health.hadTimeToElect,
       hasEnded: () => this.#closing !== undefined || this.#failure !== undefined,
     })
@@ -310,6 +311,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { keptSlotsMin } = this.#options
     if (keptSlotsMin !== undefined)
       this.#jobStoppers.push(reclaimOldSlots({ ...parts, space: this.space, applied: () => state.slot, keptSlotsMin }))
+    answerQuorum(parts)
     this.#jobStoppers.push(
       restoreVotes(parts),
       raiseFormats(parts),

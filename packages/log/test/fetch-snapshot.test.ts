@@ -170,7 +170,7 @@ it.for([
   { replies: ['foreign', 'down'], message: "another cluster's log" },
   { replies: ['unable', 'unable', 'down'], message: 'a damaged page' },
   { replies: ['garbled', 'unable', 'unable'], message: 'a damaged page' },
-] as const)('a failed installation reports the last answer of a peer, after the replies $replies', async ({ replies, message }) => {
+] as const)('a failed installation reports the last answer of a peer (replies: $replies)', async ({ replies, message }) => {
   const { able, unable } = await openSources()
   const disks = emptyDisks()
   const store = memoryLogStore(disks.log)

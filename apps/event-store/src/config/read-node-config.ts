@@ -59,18 +59,20 @@ export function readClusterConfig(file: string): Omit<NodeConfig, 'id'> & { read
 
 function read<T>(path: string, schema: z.ZodType<T>, options: ReadNodeConfigOptions): T {
   const tree = parseFile(path)
-  /** Maps each key that a variable has set, such as `http.port`, to the name of that variable. */
-  const variables = new Map<string, string>()
+  /** Maps each overridden key, such as `http.port`, to the variable or option that has set it. */
+  const sources = new Map<string, string>()
+  const override = (source: string, key: readonly string[], value: unknown): void => {
+    overlay(tree, key, value)
+    sources.set(key.join('.'), source)
+  }
   for (const [variable, key] of Object.entries(configVariables)) {
     const value = (options.environment ?? {})[variable]
-    if (value === undefined || value === '') continue
-    overlay(tree, key, fromVariable(variable, key, value))
-    variables.set(key.join('.'), variable)
+    if (value !== undefined && value !== '') override(variable, key, fromVariable(variable, key, value))
   }
-  if (options.httpHost !== undefined) overlay(tree, ['http', 'host'], options.httpHost)
-  if (options.httpPort !== undefined) overlay(tree, ['http', 'port'], options.httpPort)
+  if (options.httpHost !== undefined) override('--http-host', ['http', 'host'], options.httpHost)
+  if (options.httpPort !== undefined) override('--http-port', ['http', 'port'], options.httpPort)
   const parsed = schema.safeParse(tree)
-  if (!parsed.success) throw new ConfigError('config_invalid', describe(path, variables, parsed.error))
+  if (!parsed.success) throw new ConfigError('config_invalid', describe(path, sources, parsed.error))
   return parsed.data
 }
 
@@ -113,12 +115,12 @@ function isTree(value: unknown): value is Tree {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function describe(path: string, variables: ReadonlyMap<string, string>, error: z.ZodError): string {
+function describe(path: string, sources: ReadonlyMap<string, string>, error: z.ZodError): string {
   return error.issues
     .flatMap((issue) => {
       const at = issue.path.map(String)
       if (issue.code !== 'unrecognized_keys')
-        return [`${variables.get(at.join('.')) ?? path}: ${at.join('.') || 'the file'}: ${issue.message}`]
+        return [`${sources.get(at.join('.')) ?? path}: ${at.join('.') || 'the file'}: ${issue.message}`]
       const names = keysAt(nodeConfigSchema, at)
       return issue.keys.map((key) => {
         const near = nearestName(key, names)

@@ -75,8 +75,8 @@ export async function requireFreePort(host: string, port: number, what: string):
 }
 
 /**
- * Checks that `fetch` does not block the port, as it does with 6000 and others (Fetch Standard, "Port blocking"). Nothing
- * may be listening on the port yet.
+ * Checks that `fetch` allows the port. It blocks some ports, such as 6000 (Fetch Standard, "Port blocking"). Call this
+ * only while the port is free, because it sends a request.
  */
 async function requireFetchablePort(host: string, port: number, what: string): Promise<void> {
   const signal = AbortSignal.timeout(100)

@@ -33,7 +33,7 @@ export function sequencerUrl(port: number, { NATS_URL }: NodeJS.ProcessEnv): str
 }
 
 /**
- * Returns whether `start` has to run its own NATS server, or uses those in `NATS_URL`.
+ * Returns `external` if `NATS_URL` is set, and otherwise `own`.
  * @throws StartError if the cluster has so far used the other kind. Its nodes would find an empty stream, and would
  * permanently treat their epoch as broken.
  */
@@ -42,7 +42,7 @@ export function sequencerKind({ jetstream }: ClusterFile, data: string, { NATS_U
   if (jetstream === undefined || jetstream === kind) return kind
   const advice = NATS_URL ? `in ${join(data, 'jetstream')}: unset NATS_URL` : 'on external NATS servers: set NATS_URL again'
   throw new StartError(
-    `the JetStream streams of this cluster are ${advice}. If the cluster no longer uses JetStream, remove "jetstream" from ${join(data, 'cluster.json')}`,
+    `this cluster keeps its JetStream data ${advice}. If it has no such data, or no longer uses JetStream, remove "jetstream" from ${join(data, 'cluster.json')}`,
   )
 }
 

@@ -99,7 +99,7 @@ function* mistakesIn({ host, paxos, consensus, allowOrigin = [], allowHost = [] 
   if (paxos !== undefined && consensus !== undefined && consensus !== paxosPackage)
     yield `--paxos applies to ${paxosPackage}, not to ${consensus}: leave out one of the two options`
   if (host.includes('%')) yield '--host must not have a zone, such as %eth0, because a URL cannot contain one: use another address'
-  if (host.startsWith('[')) yield '--host must not have brackets: write an IPv6 address like ::1'
+  if (host.startsWith('[')) yield '--host must not have brackets: write ::1, not [::1]'
   for (const value of allowOrigin) yield* mistakesInValue('--allow-origin', value, origin)
   for (const value of allowHost) yield* mistakesInValue('--allow-host', value, hostName)
 }

@@ -141,8 +141,8 @@ export class SupervisedNode {
       try {
         return void (await this.database())
       } catch (error) {
-        this.#options.report(`${this.id}: ${(error as Error).message}`)
-        restart.next(true)
+        const wait = restart.next(true)
+        this.#options.report(`${this.id}: trying to start its Postgres again in ${wait / 1000} s: ${(error as Error).message}`)
         await restart.wait()
       }
     } while (!signal.aborted && this.#over === undefined)

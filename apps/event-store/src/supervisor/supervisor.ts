@@ -23,7 +23,7 @@ import { createOwnAccess, createOwnCertificates, reachableHosts, type OwnAccess,
 import { operatingHost, reserveNodePorts } from './ports.ts'
 import { jetstreamPackage, sequencerKind, sequencerOptions, sequencerUrl, startSequencer } from './sequencer-nats.ts'
 import { StartError } from './start-error.ts'
-import type { SupervisedNats } from './supervised-nats.ts'
+import { readNatsUrl, requireNats, type SupervisedNats } from './supervised-nats.ts'
 import { SupervisedNode } from './supervised-node.ts'
 import { setUpTransport, type TransportSetup } from './transport-setup.ts'
 import { waitUntilReady } from './wait-until-ready.ts'
@@ -132,7 +132,7 @@ export class Supervisor {
     for (const name of Object.keys(process.env)) if (name.startsWith('PG')) delete process.env[name]
     const { data, report, host, port, transport, restarts } = this.#options
     await makeDataFolder(data)
-    this.#lock = await lockSharedFolder(join(data, 'start.lock'))
+    this.#lock = await lockSharedFolder(join(data, 'start.lock'), this.#stopping.signal)
     const file = await this.#openClusterFile()
     const ids = file.nodes.map(({ id }) => id)
     await this.#waitForLeftovers(ids)
@@ -225,8 +225,8 @@ export class Supervisor {
     const { data } = this.#options
     const file = openClusterFile(data, { nodes: undefined, consensus: {} })
     const jetstream = sequencerKind(file, data, this.#environment)
-    // Start the server first. Once it is in the cluster file, the cluster cannot start without it.
-    if (jetstream === 'own') await this.#runSequencer()
+    // Record the server only once it is running. Otherwise, a server that is missing would block every later `start`.
+    await (jetstream === 'own' ? this.#runSequencer() : requireNats(readNatsUrl(this.#environment.NATS_URL ?? '')))
     await this.#sequencerSteps.run(() => writeClusterFile(data, { ...file, jetstream }))
     return options
   }

@@ -14,7 +14,10 @@ export interface TemporaryClusterOptions {
 const host = '127.0.0.1'
 /** Stops the Postgres servers in the folder `$1`, and deletes the folder. The nodes stop on their own. */
 const cleanUpScript = `
-  for file in "$1"/*/postgres/postmaster.pid; do kill -QUIT "$(head -n 1 "$file" | tr -cd 0-9)"; done
+  for file in "$1"/*/postgres/postmaster.pid; do
+    pid=$(head -n 1 "$file" | tr -cd 0-9)
+    case $(cat "/proc/$pid/comm" || ps -o comm= -p "$pid") in *postgres) kill -QUIT "$pid" ;; esac
+  done
   for _ in $(seq 30); do sleep 1; ls "$1"/*/node.lock || break; done
   rm -rf -- "$1"`
 

@@ -126,6 +126,7 @@ describe('a node’s configuration', () => {
   })
 
   test('refuses invalid variables and a missing file', () => {
+    expect(refusal(good, { environment: { SYNOD_HTTP_HOST: '::1' }, httpHost: '' })).toMatch(/^--http-host: /)
     expect(refusal(good, { environment: { SYNOD_HTTP_PORT: 'x' } })).toMatch(/^SYNOD_HTTP_PORT: http\.port/)
     expect(refusal(good, { environment: { SYNOD_STORE_OPTIONS: '{' } })).toMatch(/SYNOD_STORE_OPTIONS is not JSON/)
     expect(() => readNodeConfig(join(folder, 'nope.json'))).toThrow(/cannot be read \(ENOENT\)/)

@@ -373,7 +373,7 @@ describe('the doctor finds', () => {
     const n2 = node('n2', { state: 'recovering' })
     const n3 = node('n3', { state: 'recovering', decidedSlot: 5001, appliedSlot: 0, position: 0 })
     const [first, second] = diagnose(cluster({ n1: node('n1', unavailable), n2, n3 }))[0]!.steps
-    expect(first?.what).toMatch(/journal still exists, start the node with it/)
+    expect(first?.what).toMatch(/still have that journal, restart the node with it/)
     expect(second?.what).toContain('accept the history of n3')
   })
 

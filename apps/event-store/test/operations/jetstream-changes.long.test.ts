@@ -20,7 +20,7 @@ async function startCluster(natsUrlOf: (id: string) => string): Promise<ThreeMac
   return machines
 }
 
-/** Starts a proxy that adds `roundTripMs` to the way to a server and back. */
+/** Starts a proxy that adds `roundTripMs` of round-trip delay. */
 async function slowLink(url: string, roundTripMs: number): Promise<{ roundTripMs: number; readonly url: string } & Disposable> {
   const sockets: Socket[] = []
   const forward = (from: Socket, to: Socket): void => {

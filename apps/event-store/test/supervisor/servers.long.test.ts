@@ -23,14 +23,20 @@ test.for([
   await cluster.start()
 })
 
-test('a cluster can be started after a switch to JetStream has failed for lack of a NATS server', { timeout: 120_000 }, async () => {
-  await using cluster = await startCluster({ nodes: 1, environment: { NATS_SERVER: '/nonexistent' } })
-  expect((await runSynodHere(['switch', ...jetstream, '--wait', '5'], cluster.urls)).code).not.toBe(0)
-  await cluster.stop()
-  await cluster.start()
-})
+test.for<Record<string, string>>([{ NATS_SERVER: '/nonexistent' }, { NATS_URL: 'nats://127.0.0.1:1' }])(
+  'a cluster can be started after a switch to JetStream has failed because of %j',
+  { timeout: 120_000 },
+  async (mistake) => {
+    const environment = { ...mistake }
+    await using cluster = await startCluster({ nodes: 1, environment })
+    expect((await runSynodHere(['switch', ...jetstream, '--wait', '5'], cluster.urls)).code).not.toBe(0)
+    await cluster.stop()
+    environment['NATS_URL'] = ''
+    await cluster.start()
+  },
+)
 
-test('a Postgres that fails to restart is tried again, without waiting for its node to exit', { timeout: 120_000 }, async () => {
+test('`start` keeps trying to restart Postgres while the node is still running', { timeout: 120_000 }, async () => {
   await using cluster = await startCluster({ nodes: 1 })
   const folder = join(cluster.data, 'n1/postgres')
   const control = join(folder, 'global/pg_control')

@@ -66,7 +66,7 @@ function partitionStatus(
   const held = known?.feed.oldest
   // If another node delivers this partition's events, this node only knows about the events that were replayed or that
   // have failed before.
-  const position = held?.event.position ?? lowest(replayed.keys()) ?? lowest(attempts.keys())
+  const position = held?.event.position ?? replayed.keys().next().value ?? lowest(attempts.keys())
   const why = whyStuck(view, partition, known, at)
   return {
     partition,
@@ -119,8 +119,7 @@ function whyStuckElsewhere(view: GroupView, partition: number, { progress, now, 
 
 /** Returns the position up to which all events of the partition are settled, including the replayed ones. */
 function settledThrough({ settled, replayed }: PartitionView): number {
-  const [firstReplayed = Infinity] = replayed.keys()
-  return Math.min(settled, firstReplayed - 1)
+  return Math.min(settled, (replayed.keys().next().value ?? Infinity) - 1)
 }
 
 function isCaughtUp({ settled, replayed }: PartitionView, head: number): boolean {

@@ -87,8 +87,8 @@ export class PartitionFeed {
   #pending = empty()
   #inFlight = empty()
   /**
-   * The positions of open events whose failure report may or may not have been applied. These events may have been parked
-   * without this node's knowledge.
+   * The positions of open events whose failure report may or may not have been applied. These events may have been
+   * parked without this node's knowledge.
    */
   readonly #uncertain = new Set<number>()
   readonly #parking = new Parking()
@@ -320,8 +320,8 @@ export class PartitionFeed {
   resume(): void {
     for (const [position, failure] of this.#parking.waiting) {
       const held = this.#held.get(position)!
-      // Unless the consumer has rejected the event, decide again. An earlier event with the same key may have been
-      // hidden or acknowledged in the meantime, or `attemptsMax` may have been raised.
+      // If it was the feed that decided to park the event, check whether that is still necessary. An earlier event with
+      // the same key may have been hidden or acknowledged in the meantime, or `attemptsMax` may have been raised.
       if (!held.isRejected) this.#place(held)
       else this.#pending.failures.set(position, failure)
     }

@@ -10,15 +10,12 @@ import { withProtocol, type Change, type WantedProtocol } from '../members/chang
 import type { Configuration, Voter } from '../members/configuration.ts'
 import { answerMs, SlowPeerError } from '../peers/log-exchange.ts'
 import { LogError } from '../ordered-log.ts'
-import type { Slot } from '../slot.ts'
 import { answerHeld, readSurvivingLog, slotsFromShape } from './surviving-log.ts'
 import { until } from '../waiting.ts'
 import { storedHeaders, voterStateShape, type VoterState } from './voter-state.ts'
 import type { LogParts } from '../log-parts.ts'
 
 export interface ForcedEndOptions extends LogParts {
-  /** Resolves with a linearization point of the running epoch. */
-  readonly read: (signal: AbortSignal | undefined) => Promise<Slot>
   /** Whether the epoch has had no quorum for longer than an election takes. */
   readonly isUnavailable: () => boolean
   /** Whether the log has been closed or has failed. If so, waiting for the next epoch is pointless. */

@@ -1,6 +1,6 @@
 /**
- * Before a switch of protocol, and before it is added as a member, a node is asked to confirm that it can run the
- * protocol. This file answers that question.
+ * A node is asked to confirm that it can run a protocol before the cluster switches to it, and before the node becomes
+ * a member. This file answers that question.
  */
 import { bytesEqual, decode, type Bytes } from '@synod/codec'
 import { pause } from '@synod/scheduler'
@@ -16,10 +16,10 @@ const checkMsMax = 40_000
 const keptMs = 10_000
 
 /**
- * The request is refused if the node cannot load the package, or cannot use an external service that the protocol
- * needs. If the configuration lists a different incarnation of this node, no answer is sent: the node has lost its
- * vote, and must not count towards the majority that confirms a switch. A node with an empty store has no
- * `incarnation`.
+ * Answers `prepare` requests. A request is refused if the node cannot load the package, or cannot use an external
+ * service that the protocol needs. If the configuration lists a different incarnation of this node, no answer is sent:
+ * the node has lost its vote, and must not count towards the majority that confirms a switch. A node with an empty
+ * store has no `incarnation`.
  */
 export function answerPrepare(exchange: LogExchange, options: CheckOptions, incarnation?: string): void {
   const { self, scheduler } = options

@@ -143,9 +143,12 @@ export class Reconfiguration {
     })
     await Promise.any(answers).catch(() => {
       const advice = `first start, replace or remove the members that are not serving (${[...silent].join(', ')})`
-      // A forced end is refused while this node is serving. After a restart, it does not serve until a peer answers.
+      // Advise a restart: a serving node refuses a forced end, but a restarted node serves only once a peer answers.
       const force = `. If all other members are lost for good, restart ${self}, and run synod members force ${self} --without ${[leaving, ...silent].join(' ')}`
-      throw new LogError('unavailable', `without ${leaving}, the cluster would have no quorum: ${advice}${isExternal ? force : ''}`)
+      throw new LogError(
+        'unavailable',
+        `without ${leaving}, the cluster would have no quorum: ${advice}${isExternal && leaving !== self ? force : ''}`,
+      )
     })
   }
 
@@ -204,7 +207,7 @@ export class Reconfiguration {
     })
   }
 
-  /** Ensures that a majority of the members can run the new protocol, and that no member has reported that it cannot. */
+  /** Ensures that a majority of the members can run the new protocol, and that no member has refused it. */
   async #checkSwitch(next: Configuration): Promise<void> {
     const { self, exchange } = this.#options
     const question = encode(configurationShape, next)

@@ -44,6 +44,7 @@ const topics = {
   formats: 11,
   found: 12,
   machine: 13,
+  quorum: 14,
 } as const
 export type Topic = keyof typeof topics
 

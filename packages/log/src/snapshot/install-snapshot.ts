@@ -50,8 +50,8 @@ export interface InstallSnapshotOptions {
    */
   readonly ask: AskForSnapshot
   /**
-   * The value that the store has under the key `installing` until the installation is complete. It must be neither empty
-   * nor equal to `snapshotNeeded`.
+   * The value that the store has under the key `installing` until the installation is complete. It must be neither
+   * empty nor equal to `snapshotNeeded`.
    */
   readonly mark?: Bytes
   readonly scheduler?: Scheduler
@@ -94,7 +94,7 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
   const { scheduler = systemScheduler, failuresMax = 60, isOptional = false, signal, ask } = options
   const installation = new Installation(options)
   const peer = new PeerSnapshot(ask)
-  // The last error from a peer that answered. It is reported instead of a later timeout, which would hide the real
+  // The last error other than a missing answer. Report this one, so that a peer that is down does not hide the real
   // problem.
   let refusal: SnapshotError | undefined
   for (let [failures, best] = [0, 0]; ;) {

@@ -8,7 +8,9 @@ import { listed, type Site } from './site.ts'
 /** States in which a node has no valid store or no vote, so starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged', 'learning'])
 const askAgain = 'Then run the doctor again.'
-const journalFirst = step(`If a node says that it lacks its journal, and the journal still exists, start the node with it. ${askAgain}`)
+const journalFirst = step(
+  `If a node was started without its journal and you still have that journal, restart the node with it. ${askAgain}`,
+)
 const otherCausesFirst = step('First check whether the nodes report another problem above, or the doctor lists one below. If so, fix it.')
 
 export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
@@ -96,7 +98,7 @@ function noQuorum(cluster: ObservedCluster, site: Site): Finding {
   if (down.length === 0 && missing > 0)
     return {
       ...common,
-      meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so they cannot recover those writes from the others.`,
+      meaning: `${needed} Too many of them may lack acknowledged writes, so they cannot recover those writes from the others.`,
       // Suggest `--keep-history` for just enough nodes to complete a quorum. The remaining nodes then recover their
       // lost writes from that quorum.
       steps: [...harmless, journalFirst, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
@@ -121,7 +123,7 @@ function noQuorum(cluster: ObservedCluster, site: Site): Finding {
   }
 }
 
-/** A node that is waiting without its journal has applied nothing, but reports the last decided slot in its store. */
+/** Returns how far the node's log reaches. A node without its journal applies nothing, so use its last decided slot. */
 function storedSlot({ appliedSlot, decidedSlot }: ObservedNode): number {
   return (appliedSlot === 0 ? decidedSlot : appliedSlot) ?? 0
 }
