@@ -10,10 +10,10 @@
  * earlier question or its answer is presumed lost, and parts no longer restart its timeout. The exception does not
  * apply while the peer reports that it is still working on the earlier question.
  *
- * Delayed parts of an answer can trickle in for a long time, even though another part is lost. So if the asker can use
- * a late answer, only parts that arrive in order restart its timeout. The question then times out sooner, and the asker
- * can try another peer. For any other asker, every part restarts the timeout. Without that, it might never get an
- * answer over a link that reorders frames.
+ * Even when one part of an answer is lost, the other parts can keep trickling in for a long time. So if the asker can
+ * still use an answer that arrives after the timeout, only parts that arrive in order restart the timeout. The question
+ * then times out sooner, and the asker can try another peer. If the asker cannot use such an answer, every part
+ * restarts the timeout. Otherwise, that asker might never get an answer over a link that reorders frames.
  *
  * A slow disk causes a similar problem: reading the data for an answer may take longer than the timeout on every
  * attempt. So a node that is still working on an answer sends a notice at short intervals, and each notice restarts the
