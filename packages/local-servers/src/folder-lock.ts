@@ -84,6 +84,7 @@ export async function lockSharedFolder(file: string, signal?: AbortSignal): Prom
     )
   })
   const touch = (): Promise<void> => lock.check().then(() => utimes(file, new Date(), new Date()))
+  // Ignore errors. If the lock was lost, there is nothing to update. After any other error, the next tick tries again.
   const touching = setInterval(() => void touch().catch(() => {}), touchMilliseconds).unref()
   return {
     release() {

@@ -3,7 +3,7 @@
  * a member. This file answers that question.
  */
 import { bytesEqual, decode, type Bytes } from '@synod/codec'
-import { pause } from '@synod/scheduler'
+import { atMost } from '@synod/scheduler'
 import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 import { configurationShape, type Configuration } from './configuration.ts'
@@ -29,16 +29,13 @@ export function answerPrepare(exchange: LogExchange, options: CheckOptions, inca
     if (configuration.voters.some((voter) => voter.node === self && voter.incarnation !== incarnation)) return undefined
     const begunAt = scheduler.now()
     if (last !== undefined && begunAt < last.keptUntil && bytesEqual(question, last.question)) return last.answer
-    const check = (last = { question, answer: checkProtocol(options, configuration), keptUntil: Infinity })
+    const check = (last = { question, answer: atMost(scheduler, checkMsMax, checkProtocol(options, configuration)), keptUntil: Infinity })
     return check.answer.finally(() => (check.keptUntil = scheduler.now() - begunAt < answerMs ? 0 : scheduler.now() + keptMs))
   })
 }
 
-async function checkProtocol({ loadLoglet, scheduler }: CheckOptions, configuration: Configuration): Promise<Bytes | undefined> {
-  const done = new AbortController()
-  const checked = loadLoglet(configuration.protocol, configuration.protocolOptions).then(async (factory) => {
-    await factory.verify?.(configuration)
-    return new Uint8Array(0)
-  })
-  return Promise.race([checked, pause(scheduler, checkMsMax, done.signal).then(() => undefined)]).finally(() => done.abort())
+async function checkProtocol({ loadLoglet }: CheckOptions, configuration: Configuration): Promise<Bytes> {
+  const factory = await loadLoglet(configuration.protocol, configuration.protocolOptions)
+  await factory.verify?.(configuration)
+  return new Uint8Array(0)
 }
