@@ -27,11 +27,17 @@ export class EntryWriter {
   #bytes = 0
   #savedThrough: Index
   #savedAt = 0
+  #decidedThrough: Index
   #onRoom: () => void = () => {}
 
   constructor(options: EntryWriterOptions) {
     this.#options = options
-    this.#savedThrough = options.savedThrough
+    this.#savedThrough = this.#decidedThrough = options.savedThrough
+  }
+
+  /** The last index that is durably marked as decided. */
+  get decidedThrough(): Index {
+    return this.#decidedThrough
   }
 
   /**
@@ -49,6 +55,7 @@ export class EntryWriter {
     this.#bytes += bytes
     this.persist(operations, () => {
       this.#bytes -= bytes
+      this.#decidedThrough = decidedThrough
       if (this.#bytes <= writingBytesMax / 2) this.#onRoom()
       if (entries.length > 0) onWritten(entries)
     })

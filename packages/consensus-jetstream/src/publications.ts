@@ -65,6 +65,11 @@ export class Publications {
     return this.#refusal?.why
   }
 
+  /** Whether no offer is open, and the stream accepts messages. */
+  get isIdle(): boolean {
+    return this.#offers.size === 0 && this.#refusal === undefined
+  }
+
   counters(): Readonly<Record<string, number>> {
     return { offersPending: this.#offers.size, offeredBytes: this.#bytes, markers: this.#markers.size, published: this.#number }
   }

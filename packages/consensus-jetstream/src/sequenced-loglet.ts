@@ -3,12 +3,16 @@
  * its own store. An entry is decided once it is durable in that store. With the durability `quorumDisk`, it must also
  * be durable on a majority of the voters, so no acknowledged entry is lost if the stream loses its newest messages.
  *
+ * With the durability `external`, a node also needs that majority, but only for a no-op at the start of the epoch.
+ * Nodes may have been given unrelated streams by mistake, and only one of these streams can have a majority.
+ *
  * If the stream has lost messages that this node has already read, the epoch is broken at this node. From then on, the
  * node reports this and takes no part in the epoch. It never withdraws entries that it has delivered.
  */
 import { asError, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
 import {
   LogError,
+  noopEntry,
   type Capabilities,
   type DecidedEntry,
   type Index,
@@ -37,6 +41,7 @@ export interface SequencedLogletOptions extends LogletOptions {
 const channel = 1
 const tickMs = 100
 const brokenKey = 'broken'
+const unconfirmed = 'a majority of the voters has yet to confirm that this node reads the same stream'
 
 export class SequencedLoglet implements Loglet {
   readonly #options: SequencedLogletOptions
@@ -51,6 +56,11 @@ export class SequencedLoglet implements Loglet {
   readonly #listeners: (() => void)[] = []
   readonly #writer: EntryWriter
   readonly #counters = { entriesRead: 0, malformed: 0 }
+  /**
+   * Whether this node is known to read the stream that a majority reads. The header of a decided entry proves this too,
+   * because reading continues only in a stream that has the node's last message (entry-order.ts).
+   */
+  #isStreamConfirmed: boolean
   #broken: string | undefined
   #status: LogletStatus
   #cancelTick: () => void = () => {}
@@ -65,7 +75,8 @@ export class SequencedLoglet implements Loglet {
     const last = recovered.window.at(-1)
     const stored = last?.index ?? recovered.decidedThrough
     this.#order = new EntryOrder(voters, stored, last?.header ?? recovered.decidedHeader)
-    this.#entries = new DurableEntries(store, configuration.epoch, stored, this.#isQuorum ? recovered.decidedThrough : stored)
+    this.#entries = new DurableEntries(store, configuration.epoch, stored, recovered.decidedThrough)
+    this.#isStreamConfirmed = recovered.decidedHeader !== undefined
     this.#writer = new EntryWriter({
       store,
       epoch: configuration.epoch,
@@ -80,8 +91,8 @@ export class SequencedLoglet implements Loglet {
       entries: this.#entries,
       send: this.#send,
       onChange: () => this.#advance(),
-      onDisagreement: (peer, index) => this.#onDisagreement(peer, index),
-      onBroken: (peer) => this.#onPeerBroken(peer),
+      decidesAlone: () => this.#decidesAlone,
+      onBroken: (why) => this.#break(why),
     })
     this.#rounds = new BarrierRounds({ boot, peers, scheduler, durable: () => this.#entries.durable, send: this.#send })
     this.#sequencer = sequencers.open({ self, configuration, scheduler })
@@ -118,7 +129,8 @@ export class SequencedLoglet implements Loglet {
   barrier(): Promise<Index> {
     if (this.#closed) return Promise.reject(LogError.closed())
     if (this.#broken !== undefined) return Promise.reject(new LogError('unavailable', this.#broken))
-    return this.#isQuorum ? this.#rounds.barrier() : this.#publications.marker()
+    if (this.#isQuorum) return this.#rounds.barrier()
+    return this.#decidesAlone ? this.#publications.marker() : Promise.reject(new LogError('unavailable', unconfirmed))
   }
 
   decided(from: Index): AsyncIterable<readonly DecidedEntry[]> {
@@ -155,6 +167,15 @@ export class SequencedLoglet implements Loglet {
     await this.#writer.settled()
   }
 
+  get #decidesAlone(): boolean {
+    return !this.#isQuorum && /* @fault stream-trusted-without-majority */ this.#isStreamConfirmed
+  }
+
+  /** Returns the index to mark as decided in the store, given the index of the last entry there. */
+  #decidedThrough(stored: Index): Index {
+    return this.#decidesAlone ? stored : this.#entries.released
+  }
+
   #stop(): void {
     if (this.#closed) return
     this.#closed = true
@@ -172,8 +193,13 @@ export class SequencedLoglet implements Loglet {
     const { storedChain } = this.#order
     if (storedChain !== undefined && !this.#replicas.hasOwnChain) this.#replicas.onDurable(storedChain)
     this.#replicas.onTick()
-    if (this.#broken === undefined && this.#follower.why === undefined) this.#publications.probe()
-    this.#writer.onTick(this.#entries.released)
+    if (this.#broken === undefined && this.#follower.why === undefined) {
+      this.#publications.probe()
+      // The nodes need an entry in order to compare their streams.
+      const isEmpty = this.#entries.durable === 0 && this.#counters.entriesRead === 0
+      if (!this.#isQuorum && isEmpty && this.#publications.isIdle) void this.#publications.offer(noopEntry)
+    }
+    this.#writer.onTick(this.#decidedThrough(this.#entries.durable))
     this.#advance()
     this.#cancelTick = scheduler.at(scheduler.now() + tickMs, () => this.#tick())
   }
@@ -188,7 +214,7 @@ export class SequencedLoglet implements Loglet {
     const last = entries.at(-1)
     if (last === undefined) return undefined
     this.#counters.entriesRead += entries.length
-    return this.#writer.write(entries, this.#isQuorum ? this.#entries.released : last.index)
+    return this.#writer.write(entries, this.#decidedThrough(last.index))
   }
 
   #onWritten(entries: readonly DecidedEntry[]): void {
@@ -205,8 +231,9 @@ export class SequencedLoglet implements Loglet {
    */
   #advance(): void {
     if (this.#closed) return
-    // @fault stream-own-copy-is-enough
-    const through = this.#isQuorum ? this.#replicas.through : this.#entries.durable
+    const agreed = /* @fault stream-own-copy-is-enough */ this.#replicas.through
+    if (agreed > 0 && this.#broken === undefined) this.#isStreamConfirmed = true
+    const through = Math.max(agreed, this.#writer.decidedThrough)
     if (through > this.#entries.released) {
       this.#entries.release(through)
       this.#publications.release(through)
@@ -237,14 +264,15 @@ export class SequencedLoglet implements Loglet {
     // Report both problems, because a full stream can also cause failures in reading.
     if (refusal !== undefined) return `the stream refuses messages: ${refusal}${why === undefined ? '' : `. Also, ${why}`}`
     if (why !== undefined) return why
-    if (this.#isQuorum && !this.#replicas.isMajorityHeard) {
+    if (!this.#decidesAlone && !this.#replicas.isMajorityHeard) {
       const { broken } = this.#replicas
       if (broken.length > 0)
         return `${broken.join(' and ')} found that the stream has lost entries: force a new epoch with synod members force`
       return 'fewer than a majority of the voters answer this node'
     }
-    if (this.#isQuorum && !this.#replicas.isMajorityFollowing)
+    if (!this.#decidesAlone && !this.#replicas.isMajorityFollowing)
       return 'fewer than a majority of the voters receive the messages that this node reads from the stream'
+    if (!this.#isQuorum && !this.#decidesAlone) return unconfirmed
     // This process may be a copy of a member, started at another address. Only the peers can detect that, because the
     // stream accepts entries from any process.
     if (this.#replicas.isUnanswered) return 'another voter must confirm that this node is not a copy, and none has answered yet'
@@ -261,21 +289,6 @@ export class SequencedLoglet implements Loglet {
   }
 
   readonly #send = (to: NodeId, message: ReplicaMessage): void => this.#options.network.send(to, channel, replicaMessages.encode(message))
-
-  #onDisagreement(peer: NodeId, index: Index): void {
-    // With the durability `quorumDisk`, this node carries on as long as a majority of the voters, including this node,
-    // may still have identical entries. Only the nodes in the minority treat the epoch as broken.
-    if (this.#isQuorum && !this.#replicas.isInMinority) return
-    this.#break(`${peer} and this node have read different entries, at or before index ${index}`)
-  }
-
-  /**
-   * Called when a peer reports that the stream has lost messages. With the durability `external`, all nodes have to
-   * stop, because a single node may have acknowledged the lost entries on its own.
-   */
-  #onPeerBroken(peer: NodeId): void {
-    if (!this.#isQuorum) this.#break(`${peer} has read entries that the stream no longer has`)
-  }
 
   #break(what: string): void {
     if (this.#broken !== undefined || this.#closed) return

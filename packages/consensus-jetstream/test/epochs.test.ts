@@ -235,3 +235,17 @@ test('if the stream is lost for good, another protocol continues with the entrie
   for (const id of members) await logs.crash(id)
   expect(logs.failures).toEqual([])
 })
+
+test('with the durability external, a minority keeps its epoch, because it could not begin the next one', async () => {
+  const logs = new Logs()
+  for (const id of members) await logs.start(id)
+  await logs.switch('n1', 'external')
+  const log = logs.logs.get('n1')!
+  await logs.wait(log.propose(command('first')))
+  for (const id of ['n2', 'n3']) await logs.crash(id)
+  const change = log.reconfigure({ kind: 'add', node: 'n1', address: log.configuration()!.voters[0]!.address!, url: 'http://elsewhere' })
+  await expect(logs.wait(change)).rejects.toThrow('after this change, the cluster would have no quorum')
+  expect(await logs.wait(log.propose(command('second')))).toMatchObject({ kind: 'answered' })
+  await logs.crash('n1')
+  expect(logs.failures).toEqual([])
+})

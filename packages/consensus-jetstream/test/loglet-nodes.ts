@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { logIdentity, type Configuration, type DecidedEntry, type Loglet, type LogletFactory } from '@synod/log'
+import { bytesEqual } from '@synod/codec'
+import { logIdentity, noopEntry, type Configuration, type DecidedEntry, type Loglet, type LogletFactory } from '@synod/log'
 import { PeerNetwork, recoverEpoch } from '@synod/log/loglet-parts'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import type { Transport } from '@synod/transport'
@@ -133,7 +134,7 @@ export class LogletNodes {
 }
 
 function textsOf(delivered: readonly DecidedEntry[]): string[] {
-  return delivered.map(({ entry }) => decoder.decode(entry))
+  return delivered.flatMap(({ entry }) => (bytesEqual(entry, noopEntry) ? [] : decoder.decode(entry)))
 }
 
 async function collect({ loglet, delivered, failures }: LogletNode): Promise<void> {

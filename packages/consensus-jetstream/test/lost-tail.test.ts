@@ -1,11 +1,14 @@
+import { bytesEqual } from '@synod/codec'
 import { SimulatedStream } from '@synod/consensus-jetstream/simulated'
-import type { Capabilities } from '@synod/log'
+import { noopEntry, type Capabilities } from '@synod/log'
 import { LogletCluster } from '@synod/log/loglet-conformance'
 import { afterEach, describe, expect, test } from 'vitest'
 import type { SequencedMessage } from '../src/sequencer.ts'
 
 let stream: SimulatedStream
 let cluster: LogletCluster
+/** The number of no-ops with which the stream begins. Only the durability `external` needs them. */
+let noops: number
 
 async function open(durability: Capabilities['durability'], messageBytesMax = 1024): Promise<void> {
   cluster = new LogletCluster(
@@ -18,6 +21,9 @@ async function open(durability: Capabilities['durability'], messageBytesMax = 10
   )
   await cluster.start()
   await cluster.ready()
+  // Let the nodes store that their stream is confirmed.
+  if (durability === 'external') await cluster.scheduler.run(2000)
+  noops = stream.length
 }
 
 afterEach(async () => {
@@ -27,7 +33,7 @@ afterEach(async () => {
 })
 
 function texts(id: string): string[] {
-  return cluster.node(id).delivered.map(({ entry }) => new TextDecoder().decode(entry))
+  return cluster.node(id).delivered.flatMap(({ entry }) => (bytesEqual(entry, noopEntry) ? [] : new TextDecoder().decode(entry)))
 }
 
 function why(id: string): string | undefined {
@@ -39,7 +45,7 @@ async function decide(id: string, ...entries: readonly string[]): Promise<void> 
 }
 
 function lacking(missing: number): (messages: SequencedMessage[]) => SequencedMessage[] {
-  return (messages) => messages.filter(({ sequence }) => sequence !== missing)
+  return (messages) => messages.filter(({ sequence }) => sequence !== noops + missing)
 }
 
 function changingAll(messages: SequencedMessage[]): SequencedMessage[] {
@@ -104,7 +110,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await everywhere(1)
     stream.recreate()
     await cluster.until(() =>
-      cluster.members.every((id) => /the stream has 0 messages, but this node has read 1 from it/.test(why(id) ?? '')),
+      cluster.members.every((id) => why(id)?.includes(`the stream has 0 messages, but this node has read ${noops + 1} from it`) === true),
     )
   })
 
@@ -112,9 +118,11 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await open(durability)
     await cluster.crash('n3')
     await decide('n1', 'a', 'b', 'c')
-    stream.purge(2)
+    stream.purge(noops + 2)
     await cluster.startNode('n3')
-    await cluster.until(() => /message 1 is missing, and message 3 came instead/.test(why('n3') ?? ''))
+    await cluster.until(
+      () => why('n3')?.includes(`message ${Math.max(noops, 1)} is missing, and message ${noops + 3} came instead`) === true,
+    )
     expect(texts('n3')).toEqual([])
   })
 
@@ -142,7 +150,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await decide('n1', 'a', 'b', 'c')
     stream.damagedCopies.push(...Array.from({ length: 1000 }, () => lacking(2)))
     await cluster.startNode('n3')
-    await cluster.until(() => why('n3') === 'message 2 is missing, and message 3 came instead')
+    await cluster.until(() => why('n3') === `message ${noops + 2} is missing, and message ${noops + 3} came instead`)
     const reasons: (string | undefined)[] = []
     cluster.node('n3').loglet.onStatus(() => reasons.push(why('n3')))
     await cluster.until(() => broken.test(why('n3') ?? ''))
@@ -174,7 +182,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     for (const byte of [2, 3]) stream.add(new Uint8Array([byte]))
     stream.damagedCopies.push(...cluster.members.map(() => lacking(2)))
     stream.heal()
-    await cluster.until(() => cluster.members.every((id) => why(id)?.startsWith('message 2 is missing') === true))
+    await cluster.until(() => cluster.members.every((id) => why(id)?.startsWith(`message ${noops + 2} is missing`) === true))
     stream.losePower()
     await cluster.ready()
     await decide('n1', 'b')
@@ -185,7 +193,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await cluster.crash('n3')
     await decide('n1', 'b'.repeat(500))
     stream.damagedCopies.push((messages) =>
-      messages.map(({ sequence, data }) => ({ sequence, data: sequence === 1 ? data.with(-1, 0) : data })),
+      messages.map(({ sequence, data }) => ({ sequence, data: sequence === noops + 1 ? data.with(-1, 0) : data })),
     )
     await cluster.startNode('n3')
     await cluster.until(() => /have read different entries/.test(why('n3') ?? ''))
@@ -212,7 +220,8 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await everywhere(2)
     stream.lag(1)
     await cluster.scheduler.run(500)
-    for (const id of cluster.members) expect(why(id)).toBe('the stream has 1 message, but this node has read 2 from it')
+    for (const id of cluster.members)
+      expect(why(id)).toBe(`the stream has ${noops + 1} message${noops > 0 ? 's' : ''}, but this node has read ${noops + 2} from it`)
     stream.stop()
     await cluster.scheduler.run(15_000)
     stream.start()
@@ -234,7 +243,7 @@ describe('an entry that only one node has read from a lost stream', () => {
     stream.cut('n1')
     stream.cut('n2')
     const outcome = cluster.node('n3').loglet.offer(new TextEncoder().encode('lost'))
-    await cluster.until(() => stream.length === 2)
+    await cluster.until(() => stream.length === noops + 2)
     await cluster.scheduler.run(100)
     expect(await cluster.wait(outcome)).toBe(durability === 'quorumDisk' ? 'abandoned' : 'offered')
     stream.losePower()

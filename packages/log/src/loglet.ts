@@ -19,6 +19,7 @@ export interface Capabilities {
    * absent, the epoch survives the failure of any minority of the nodes.
    */
   readonly fixedLeader?: true
+  /** With `external`, a minority may continue an epoch. The log assumes that it takes a majority to begin one. */
   readonly durability: 'quorumDisk' | 'external'
 }
 

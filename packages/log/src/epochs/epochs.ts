@@ -52,6 +52,8 @@ interface RunningEpoch {
   readonly record: EpochRecord
   readonly loglet: Loglet
   readonly mode: string
+  /** Whether a minority of the voters can decide entries. */
+  readonly hasExternalDurability?: boolean
   /** Absent if this node takes no part in the epoch. */
   readonly survivors?: SurvivorRules
   /** True if this node takes no part in the epoch, and only learns what its peers have applied. */
@@ -371,8 +373,9 @@ export class Epochs {
       warn,
     })
     const loglet = factory.open({ self, configuration, store, boot, recovered, network, scheduler, seed: nonce, onFailure })
-    const { mode, survivors } = factory
-    return { record, loglet, mode, survivors, isFollowed: false, counters: () => ({ ...network.counters(), ...loglet.counters() }) }
+    const { mode, survivors, capabilities } = factory
+    const counters = () => ({ ...network.counters(), ...loglet.counters() })
+    return { record, loglet, mode, survivors, hasExternalDurability: capabilities.durability === 'external', isFollowed: false, counters }
   }
 
   #follow(record: EpochRecord, why: string): RunningEpoch {

@@ -104,7 +104,8 @@ export class Reconfiguration {
         continue
       }
       if (configuration.voters.every(({ node }) => node !== self)) throw removedError(self)
-      if (change.kind === 'remove') await this.#requireQuorum(next, change.node)
+      // Usually, deciding the seal proves that a majority is running. With external durability, one node can decide it.
+      if (change.kind === 'remove' || epochs.running.hasExternalDurability === true) await this.#requireQuorum(next, change, admitted)
       await this.#seal({ /* @fault two-members-changed-at-once */ ...next, epoch: configuration.epoch + 1 }, change, signal)
     }
   }
@@ -124,30 +125,28 @@ export class Reconfiguration {
   }
 
   /**
-   * Resolves as soon as a quorum of the remaining voters is known to be serving. Without that quorum, the next
-   * epoch would be stuck, and could not even undo the removal.
+   * Resolves as soon as a majority of the next epoch's voters is known to be ready. Without that majority, the next
+   * epoch would be stuck, and could not even undo the change.
    */
-  async #requireQuorum(next: Configuration, leaving: NodeId): Promise<void> {
-    const { self, exchange } = this.#options
+  async #requireQuorum(next: Configuration, change: Change, admitted: Voter | undefined): Promise<void> {
+    const { self, exchange, epochs } = this.#options
     const { voters } = next
-    // With external durability, a minority of the nodes can continue. But an epoch still needs two voters to begin,
-    // because a node serves only after a peer has confirmed that the node is not a copy.
-    const isExternal = (await this.#load(next)).capabilities.durability === 'external'
-    const quorum = isExternal ? Math.min(2, voters.length) : Math.floor(voters.length / 2) + 1
     const silent = new Set(voters.map(({ node }) => node))
     const answers = [...silent].map(async (node) => {
       // Only a node that is serving answers this question, so a node that has lost its vote does not count.
-      if (node !== self) await exchange.ask(node, 'formats', new Uint8Array(0), answerMs)
+      if (node !== self && node !== admitted?.node) await exchange.ask(node, 'formats', new Uint8Array(0), answerMs)
       silent.delete(node)
-      if (voters.length - silent.size < quorum) throw incompleteChangeError()
+      if (silent.size * 2 >= voters.length) throw incompleteChangeError()
     })
     await Promise.any(answers).catch(() => {
+      const leaving = change.kind === 'remove' ? [change.node] : []
+      const when = change.kind === 'remove' ? `without ${change.node}` : 'after this change'
       const advice = `first start, replace or remove the members that are not serving (${[...silent].join(', ')})`
       // Advise a restart: a serving node refuses a forced end, but a restarted node serves only once a peer answers.
-      const force = `. If all other members are lost for good, restart ${self}, and run synod members force ${self} --without ${[leaving, ...silent].join(' ')}`
+      const force = `. If all other members are lost for good, restart ${self}, and run synod members force ${self} --without ${[...leaving, ...silent].join(' ')}`
       throw new LogError(
         'unavailable',
-        `without ${leaving}, the cluster would have no quorum: ${advice}${isExternal && leaving !== self ? force : ''}`,
+        `${when}, the cluster would have no quorum: ${advice}${epochs.running.hasExternalDurability === true && !leaving.includes(self) ? force : ''}`,
       )
     })
   }
