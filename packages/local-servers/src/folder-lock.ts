@@ -10,6 +10,14 @@ interface FolderLock {
   readonly check: () => Promise<void>
 }
 
+/** The process that a lock file names. A field is empty if the owner's system does not provide it. */
+interface Owner {
+  readonly pid: number
+  readonly started: string
+  readonly boot: string
+  readonly namespace: string
+}
+
 /** How often the owner of a shared folder updates the modification time of the lock file. */
 const touchMilliseconds = 500
 /** An owner in another container or on another machine counts as dead after this long without an update. */
@@ -31,8 +39,7 @@ export function lockFolder(file: string): FolderLock {
 
 /** `beforeTakeover` is called with the contents of a lock file that looks stale. It may throw to keep that lock. */
 function takeLock(file: string, beforeTakeover: (held: string) => void): FolderLock {
-  const boot = bootId()
-  const mine = `${process.pid} ${startedAt(process.pid)}\t${boot}\t${pidNamespace()}\n`
+  const mine = `${process.pid} ${startedAt(process.pid)}\t${bootId()}\t${pidNamespace()}\n`
   const aside = `${file}.${process.pid}`
   for (let attempt = 0; attempt < 10; attempt++) {
     try {
@@ -46,15 +53,7 @@ function takeLock(file: string, beforeTakeover: (held: string) => void): FolderL
     }
     const held = readOwner(file)
     if (held === undefined) continue
-    const [owner = '', bootOfOwner = ''] = held.trim().split('\t')
-    const [pid = '', ...started] = owner.split(' ')
-    const isOtherBoot = boot !== '' && bootOfOwner !== '' && boot !== bootOfOwner
-    if (!isOtherBoot && isAlive(Number(pid)) && startedAt(Number(pid)) === started.join(' ')) {
-      throw new ServerError(
-        'data_folder_in_use',
-        `the data folder is in use by process ${pid} (${file}): stop it first, or use another folder`,
-      )
-    }
+    refuseRunningOwner(file, parseOwner(held))
     beforeTakeover(held)
     removeStaleLock(file, held)
   }
@@ -73,11 +72,11 @@ function takeLock(file: string, beforeTakeover: (held: string) => void): FolderL
 export async function lockSharedFolder(file: string, signal?: AbortSignal): Promise<Pick<FolderLock, 'release'>> {
   const modifiedAt = (): number | undefined => statSync(file, { throwIfNoEntry: false })?.mtimeMs
   const [found, foundAt] = [readOwner(file), modifiedAt()]
-  if (found !== undefined && isElsewhere(found))
+  if (found !== undefined && isElsewhere(parseOwner(found)))
     await waitUntil(() => modifiedAt() !== foundAt || signal?.aborted === true, untouchedMillisecondsMax)
   signal?.throwIfAborted()
   const lock = takeLock(file, (held) => {
-    if (!isElsewhere(held) || (held === found && modifiedAt() === foundAt)) return
+    if (!isElsewhere(parseOwner(held)) || (held === found && modifiedAt() === foundAt)) return
     throw new ServerError(
       'data_folder_in_use',
       `the data folder is in use by a process in another container or on another machine (${file}): stop it first, or use another folder`,
@@ -94,9 +93,22 @@ export async function lockSharedFolder(file: string, signal?: AbortSignal): Prom
   }
 }
 
+/** A lock file that does not say where it was written counts as written here. */
+function parseOwner(held: string): Owner {
+  const [identity = '', boot = bootId(), namespace = pidNamespace()] = held.replace('\n', '').split('\t')
+  const [pid, ...started] = identity.split(' ')
+  return { pid: Number(pid), started: started.join(' '), boot, namespace }
+}
+
+/** @throws ServerError `data_folder_in_use` if this process can see that the owner is running */
+function refuseRunningOwner(file: string, { pid, started, boot }: Owner): void {
+  const isOtherBoot = boot !== '' && bootId() !== '' && boot !== bootId()
+  if (isOtherBoot || !isAlive(pid) || startedAt(pid) !== started) return
+  throw new ServerError('data_folder_in_use', `the data folder is in use by process ${pid} (${file}): stop it first, or use another folder`)
+}
+
 /** Whether a lock file was written in another container, on another machine, or before a reboot. */
-function isElsewhere(held: string): boolean {
-  const [, boot = bootId(), namespace = pidNamespace()] = held.replace('\n', '').split('\t')
+function isElsewhere({ boot, namespace }: Owner): boolean {
   return boot !== bootId() || namespace !== pidNamespace()
 }
 
