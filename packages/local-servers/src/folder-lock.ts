@@ -1,6 +1,8 @@
-import { linkSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { closeSync, linkSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { readFile, utimes } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { tryKernelLock } from './kernel-lock.ts'
 import { bootId, isAlive, pidNamespace, startedAt, waitUntil } from './process-table.ts'
 import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
@@ -65,22 +67,20 @@ function takeLock(file: string, beforeTakeover: (held: string) => void): FolderL
 
 /**
  * Like `lockFolder`, but also respects an owner in another container or on another machine, unless both sides run
- * macOS. The owner keeps updating the modification time of the lock file. If that time stays the same for five seconds,
- * the lock is taken over, even if the owner is only suspended.
+ * macOS. The owner holds a kernel lock on the file's folder. Other machines cannot see that lock, and neither can
+ * containers in a virtual machine, so the owner also keeps updating the modification time of the lock file. They take
+ * over if that time stays the same for five seconds, even if the owner is only suspended.
  * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
  */
 export async function lockSharedFolder(file: string, signal?: AbortSignal): Promise<Pick<FolderLock, 'release'>> {
-  const modifiedAt = (): number | undefined => statSync(file, { throwIfNoEntry: false })?.mtimeMs
-  const [found, foundAt] = [readOwner(file), modifiedAt()]
-  if (found !== undefined && isElsewhere(parseOwner(found)))
-    await waitUntil(() => modifiedAt() !== foundAt || signal?.aborted === true, untouchedMillisecondsMax)
-  signal?.throwIfAborted()
-  const lock = takeLock(file, (held) => {
-    if (!isElsewhere(parseOwner(held)) || (held === found && modifiedAt() === foundAt)) return
-    throw new ServerError(
-      'data_folder_in_use',
-      `the data folder is in use by a process in another container or on another machine (${file}): stop it first, or use another folder`,
-    )
+  const descriptor = tryKernelLock(dirname(file))
+  if (descriptor === undefined) {
+    refuseRunningOwner(file, parseOwner(readOwner(file) ?? ''))
+    throw inUseElsewhere(file)
+  }
+  const lock = await takeUntouchedLock(file, signal).catch((error: unknown) => {
+    closeSync(descriptor)
+    throw error
   })
   const touch = (): Promise<void> => lock.check().then(() => utimes(file, new Date(), new Date()))
   // Ignore errors. If the lock was lost, there is nothing to update. After any other error, the next tick tries again.
@@ -89,8 +89,28 @@ export async function lockSharedFolder(file: string, signal?: AbortSignal): Prom
     release() {
       clearInterval(touching)
       lock.release()
+      closeSync(descriptor)
     },
   }
+}
+
+/** Takes the lock file, unless its owner is running here, or is elsewhere and still updates the file. */
+async function takeUntouchedLock(file: string, signal?: AbortSignal): Promise<FolderLock> {
+  const modifiedAt = (): number | undefined => statSync(file, { throwIfNoEntry: false })?.mtimeMs
+  const [found, foundAt] = [readOwner(file), modifiedAt()]
+  if (found !== undefined && isElsewhere(parseOwner(found)))
+    await waitUntil(() => modifiedAt() !== foundAt || signal?.aborted === true, untouchedMillisecondsMax)
+  signal?.throwIfAborted()
+  return takeLock(file, (held) => {
+    if (isElsewhere(parseOwner(held)) && (held !== found || modifiedAt() !== foundAt)) throw inUseElsewhere(file)
+  })
+}
+
+function inUseElsewhere(file: string): ServerError {
+  return new ServerError(
+    'data_folder_in_use',
+    `the data folder is in use by a process in another container or on another machine (${file}): stop it first, or use another folder`,
+  )
 }
 
 /** A lock file that does not say where it was written counts as written here. */

@@ -1,5 +1,6 @@
-import { readFileSync, rmSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { tryKernelLock } from './kernel-lock.ts'
 import { isPostgresOf, postgresProcessesIn, sendSignal, waitUntil } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 
@@ -13,10 +14,30 @@ export function readPostmasterFile(folder: string): { readonly pid: number; read
   }
 }
 
+/** How long the processes of a server may keep their kernel lock while they are exiting. */
+const exitMillisecondsMax = 2_000
+
 /**
- * Stops the Postgres processes that were left running in `folder` when its owner was killed, and removes a stale
- * `postmaster.pid`. The old server is not reused, because it might have open transactions and outdated settings. The
- * caller must hold the folder's lock, so that no live owner is affected.
+ * Makes sure that no server runs in `folder`. Returns a descriptor that holds a kernel lock on the folder. The new
+ * server must inherit the descriptor, so that other containers can tell that the server runs.
+ * @throws ServerError `server_did_not_stop`, `data_folder_in_use`
+ */
+export async function claimForServer(folder: string): Promise<number> {
+  await stopLeftover(folder)
+  let descriptor: number | undefined
+  await waitUntil(() => (descriptor = tryKernelLock(folder)) !== undefined, exitMillisecondsMax)
+  if (descriptor === undefined)
+    throw new ServerError(
+      'data_folder_in_use',
+      `Postgres is still running in ${folder}, probably in another container: stop that server or its container first`,
+    )
+  return descriptor
+}
+
+/**
+ * Stops the Postgres processes that were left running in `folder` when its owner was killed, if this process can see
+ * them. The old server is not reused, because it might have open transactions and outdated settings. The caller must
+ * hold the folder's lock, so that no live owner is affected.
  * @throws ServerError `server_did_not_stop`
  */
 export async function stopLeftover(folder: string): Promise<void> {
@@ -42,7 +63,4 @@ export async function stopLeftover(folder: string): Promise<void> {
       'server_did_not_stop',
       `processes ${remaining.join(', ')} are still running in ${folder} after SIGKILL: check whether the disk has stopped responding`,
     )
-  // Remove the file, now that no Postgres process is running in this folder. If the file stayed and an unrelated
-  // process had reused the id in it, Postgres would refuse to start.
-  rmSync(join(folder, 'postmaster.pid'), { force: true })
 }

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process'
-import { closeSync, fstatSync, mkdirSync, openSync, readFileSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { closeSync, fstatSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { rotateLog } from './rotate-log.ts'
 import { lockFolder } from './folder-lock.ts'
@@ -8,7 +8,7 @@ import { findPostgres, type PostgresPrograms } from './find-postgres.ts'
 import { freePort } from './free-port.ts'
 import { ensureCluster, openForServer, serverEnvironment, superuser, writeRecord } from './postgres-cluster.ts'
 import { postgresSettings } from './postgres-settings.ts'
-import { readPostmasterFile, stopLeftover } from './postmaster-file.ts'
+import { claimForServer, readPostmasterFile } from './postmaster-file.ts'
 import { clusterNameOf, hasExited, postgresProcessesIn, sendSignal, waitUntil } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 import { unprivilegedUser } from './unprivileged-user.ts'
@@ -51,7 +51,7 @@ export interface PostgresServer {
 /**
  * Starts Postgres on loopback. It runs in its own session, so that Ctrl-C at the terminal does not stop it before this
  * process has shut down. If this process is killed, Postgres keeps running, and the next start in the same folder stops
- * it first.
+ * it first. A start in another container cannot stop it, and is refused.
  * @throws ServerError `postgres_not_found`, `data_folder_in_use`, `data_folder_foreign`, `data_folder_unreachable`,
  * `data_folder_damaged`, `no_free_port`, `server_did_not_start`, `server_did_not_stop`
  */
@@ -73,15 +73,20 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
   const programs = await findPostgres(folder, options.report, options.signal)
   mkdirSync(dirname(folder), { recursive: true })
   const lock = lockFolder(`${folder}.lock`)
+  let claim: number | undefined
   try {
     const settings = { ...postgresSettings, ...options.settings }
     let record = await ensureCluster(folder, programs, settings.fsync !== 'off')
-    await stopLeftover(folder)
+    claim = await claimForServer(folder)
+    // Remove the file, now that no Postgres process is running in this folder. If the file stayed and an unrelated
+    // process had reused the id in it, Postgres would refuse to start.
+    rmSync(join(folder, 'postmaster.pid'), { force: true })
     for (let attempt = 1; ; attempt++) {
       const port = await freePort(record.port)
       if (port !== record.port) await writeRecord(folder, (record = { ...record, port }))
       const started = await spawnPostgres(
         folder,
+        claim,
         programs,
         { ...settings, port: String(port), cluster_name: clusterNameOf(folder) },
         options,
@@ -100,12 +105,15 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
   } catch (error) {
     lock.release()
     throw error
+  } finally {
+    if (claim !== undefined) closeSync(claim)
   }
 }
 
 /** Returns the postmaster once it is ready. If it does not get that far, returns what it has logged. */
 async function spawnPostgres(
   folder: string,
+  claim: number,
   programs: PostgresPrograms,
   settings: Readonly<Record<string, string>>,
   options: PostgresOptions,
@@ -123,7 +131,7 @@ async function spawnPostgres(
       cwd: '/',
       env: serverEnvironment(programs),
       detached: true,
-      stdio: ['ignore', log, log, ...opened.stdio],
+      stdio: ['ignore', log, log, ...opened.stdio, claim],
     },
   )
   let spawnError: Error | undefined

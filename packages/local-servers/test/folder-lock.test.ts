@@ -150,3 +150,16 @@ it('a shared folder is not taken from a process in another container that has lo
   syncBuiltinESMExports()
   await expect(lockSharedFolder(file)).rejects.toThrow('in use by a process in another container')
 })
+
+it.runIf(process.platform === 'linux')('a shared folder is not taken from a suspended owner in another container', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const file = join(folder.path, 'lock')
+  const owner = await lockSharedFolder(file)
+  await expect(lockSharedFolder(file)).rejects.toThrow(`in use by process ${process.pid} `)
+  writeFileSync(file, inOtherContainer) // the owner stops updating a file that no longer names it
+  await expect(lockSharedFolder(file)).rejects.toMatchObject({ code: 'data_folder_in_use' })
+  expect(readFileSync(file, 'utf8')).toBe(inOtherContainer)
+  rmSync(file)
+  owner.release()
+  ;(await lockSharedFolder(file)).release()
+})

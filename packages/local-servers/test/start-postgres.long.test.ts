@@ -22,7 +22,7 @@ import { Client } from 'pg'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findPostgres } from '../src/find-postgres.ts'
 import { openForServer, serverEnvironment } from '../src/postgres-cluster.ts'
-import { readPostmasterFile } from '../src/postmaster-file.ts'
+import { readPostmasterFile, stopLeftover } from '../src/postmaster-file.ts'
 import { postgresProcessesIn } from '../src/process-table.ts'
 import { unprivilegedUser } from '../src/unprivileged-user.ts'
 import { isRunning, killHard, runAsChild } from './processes.ts'
@@ -41,6 +41,10 @@ async function query(server: { readonly connectionString: string }, text: string
 /** These `setpriv` arguments drop a capability that root does not have in a Docker container. */
 const withoutPtrace = ['--bounding-set', '-sys_ptrace']
 const canDropPtrace = process.getuid?.() === 0 && spawnSync('setpriv', [...withoutPtrace, 'true']).status === 0
+
+/** These `unshare` arguments hide all other processes and their shared memory from a program, as a container does. */
+const inContainer = ['--pid', '--ipc', '--fork', '--mount-proc']
+const canUnshare = spawnSync('unshare', [...inContainer, 'true']).status === 0
 
 let folder: string
 let dataDir: string
@@ -119,6 +123,18 @@ describe('startPostgres', () => {
     expect(isRunning(printed.pid)).toBe(false)
     expect(await query(server, 'select 1 as one')).toEqual([{ one: 1 }])
     await server.stop()
+  })
+
+  it.runIf(canUnshare)('does not start beside the server that a killed owner has left in another container', async () => {
+    const start = `(await import('@synod/local-servers')).startPostgres({ dataDir: ${JSON.stringify(dataDir)} })`
+    const { child, printed } = await runAsChild<number>(`console.log(String((await ${start}).pid))`)
+    await killHard(child)
+    const script = `console.log(await ${start}.then(() => 'started', (error) => error.code))`
+    const command = [...inContainer, process.execPath, '--input-type=module', '--eval', script]
+    const { stdout } = spawnSync('unshare', command, { cwd: import.meta.dirname, encoding: 'utf8' })
+    const pidInFile = readPostmasterFile(dataDir)?.pid
+    await stopLeftover(dataDir)
+    expect({ stdout, pidInFile }).toEqual({ stdout: 'data_folder_in_use\n', pidInFile: printed })
   })
 
   it.runIf(canDropPtrace)('replaces a leftover server even if root may not inspect the processes of other users', async () => {
