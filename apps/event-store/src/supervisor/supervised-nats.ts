@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { parseNatsUrl, type NatsServers } from '@synod/nats-dial/nats-url'
 import { natsNameAt, startNats, type NatsServer } from '@synod/local-servers'
 import { makeFolder } from '@synod/durable-files'
-import { RestartPause } from './restart-pause.ts'
+import { keepRunning } from './keep-running.ts'
 import { StartError } from './start-error.ts'
 
 /** The settings that the supervisor gives to each of its NATS servers. */
@@ -41,9 +41,8 @@ export class SupervisedNats {
   /** Resolves when the server accepts clients. @throws ServerError `nats_not_found`, `server_did_not_start` */
   async start(): Promise<void> {
     await makeFolder(this.#options.folder)
-    const server = await this.#startServer()
-    this.#server = server
-    this.#keeping = this.#keepRunning(server)
+    this.#server = await this.#startServer()
+    this.#keeping = this.#keepRunning()
   }
 
   /** Stops the server. May be called repeatedly, but not while a call to the method `start` is in progress. */
@@ -53,26 +52,22 @@ export class SupervisedNats {
     await this.#keeping
   }
 
-  async #keepRunning(first: NatsServer): Promise<void> {
+  #keepRunning(): Promise<void> {
     const { jetstream, restarts, report } = this.#options
     const loss = jetstream === true ? 'a cluster that uses JetStream cannot append events' : 'the nodes cannot reach each other'
-    const restart = new RestartPause(restartMilliseconds, this.#stopping.signal)
-    for (let server: NatsServer | undefined = first; ;) {
+    return keepRunning(restartMilliseconds, this.#stopping.signal, async (isFirst) => {
+      const server = isFirst ? this.#server : await this.#startAgain()
       const startedAt = performance.now()
       await server?.exited
       await server?.stop() // cleans up what the server left behind
       if (this.#stopping.signal.aborted) return
       if (!restarts) return report(`NATS has exited and will not be restarted; without it, ${loss}`)
-      const endedSoon = performance.now() - startedAt < endedSoonMilliseconds
-      const wait = restart.next(endedSoon)
-      report(`NATS has exited; restarting it in ${wait / 1000} s`)
-      await restart.wait()
-      server = await this.#startAgain()
-    }
+      const hasFailedSoon = performance.now() - startedAt < endedSoonMilliseconds
+      return { hasFailedSoon, announce: (seconds) => report(`NATS has exited; restarting it in ${seconds} s`) }
+    })
   }
 
   async #startAgain(): Promise<NatsServer | undefined> {
-    if (this.#stopping.signal.aborted) return undefined
     const server = await this.#startServer().catch((error: Error) => {
       if (!this.#options.signal.aborted) this.#options.report(`NATS did not start: ${error.message}`)
       return undefined

@@ -13,7 +13,7 @@ import { hasExited, startPostgres, rotateLog, type PostgresServer } from '@synod
 import { configVariables } from '../config/read-node-config.ts'
 import { exitCodes } from '../exit-codes.ts'
 import type { OptionsAnswer, OptionsQuestion } from '../node/complete-change.ts'
-import { RestartPause } from './restart-pause.ts'
+import { keepRunning } from './keep-running.ts'
 
 export interface SupervisedNodeOptions {
   readonly id: string
@@ -136,22 +136,21 @@ export class SupervisedNode {
     const { signal } = this.#stopping
     if (signal.aborted || !this.#options.restarts || this.#running === undefined) return
     this.#options.report(`${this.id}: its Postgres has exited; restarting it`)
-    const restart = new RestartPause(restartMilliseconds, signal)
-    do {
+    await keepRunning(restartMilliseconds, signal, async (isFirst) => {
       try {
-        return void (await this.database())
+        if (isFirst || this.#over === undefined) await this.database()
+        return undefined
       } catch (error) {
-        const wait = restart.next(true)
-        this.#options.report(`${this.id}: trying to start its Postgres again in ${wait / 1000} s: ${(error as Error).message}`)
-        await restart.wait()
+        const announce = (seconds: number): void =>
+          this.#options.report(`${this.id}: trying to start its Postgres again in ${seconds} s: ${(error as Error).message}`)
+        return { hasFailedSoon: true, announce }
       }
-    } while (!signal.aborted && this.#over === undefined)
+    })
   }
 
-  async #keepRunning(): Promise<void> {
-    const restart = new RestartPause(restartMilliseconds, this.#stopping.signal)
+  #keepRunning(): Promise<void> {
     let damagedRuns = 0
-    while (!this.#stopping.signal.aborted) {
+    return keepRunning(restartMilliseconds, this.#stopping.signal, async () => {
       const startedAt = performance.now()
       const ended = await this.#runOnce()
       if (this.#stopping.signal.aborted) return
@@ -169,11 +168,9 @@ export class SupervisedNode {
           )
         return
       }
-      const failedSoon = ended.code !== undefined && milliseconds < failedSoonMilliseconds
-      const wait = restart.next(failedSoon)
-      this.#options.report(`${this.id}: ${ended.why}; restarting it in ${wait / 1000} s`)
-      await restart.wait()
-    }
+      const hasFailedSoon = ended.code !== undefined && milliseconds < failedSoonMilliseconds
+      return { hasFailedSoon, announce: (seconds) => this.#options.report(`${this.id}: ${ended.why}; restarting it in ${seconds} s`) }
+    })
   }
 
   /** Runs the process until it ends. `code` is absent if the process was killed by a signal. */
