@@ -28,6 +28,7 @@ export const nodeEventLevels = {
   }>('info'),
   listening: event<{ readonly host: string; readonly port: number; readonly operating: string }>('info'),
   exposed: event<{ readonly host: string; readonly what: string }>('warn'),
+  blockedPort: event<{ readonly port: number }>('warn'),
   fewOpenFiles: event<{ readonly filesMax: number; readonly connectionsMax: number }>('warn'),
   clusterSize: event<{ readonly nodes: number }>('warn'),
   opened: event<{ readonly state: string; readonly appliedSlot: number; readonly position: number }>('info'),

@@ -15,6 +15,7 @@ import { NodePasses } from './access/node-passes.ts'
 import { composeNode, type NodeCallbacks } from './compose-node.ts'
 import { connectionLimits } from './connection-limits.ts'
 import { ConfigError } from '../config/config-error.ts'
+import { isBlockedPort } from '../config/is-blocked-port.ts'
 import { isLoopback } from '../config/is-loopback.ts'
 import { explainUnprotected, unprotectedListeners } from '../config/unprotected-listeners.ts'
 import type { NodeConfig } from '../config/node-config.ts'
@@ -129,6 +130,7 @@ async function open(context: NodeContext): Promise<void> {
     `starting node ${id}, one of ${nodes}, with Synod ${version}`,
   )
   checkExposure(context)
+  await warnOfBlockedPorts(context)
   const metrics = new NodeMetrics(facade, { process: true })
   const certificates = openCertificates(config, configFile, (message) => log.event('transportWarning', {}, message))
   await openListeners(context, metrics, certificates)
@@ -154,6 +156,17 @@ function checkExposure({ config, options, log }: NodeContext): void {
   if (listeners.length > 0 && !config.insecure) throw new ConfigError('config_invalid', explainUnprotected(listeners, options.configFile))
   for (const { host, what, missing } of listeners)
     log.event('exposed', { host, what }, `${what} at ${host} can be reached from other machines, without ${missing.join(' and ')}`)
+}
+
+/** A blocked port is not refused, because a proxy or a container may forward another port to it. */
+async function warnOfBlockedPorts({ config, log }: NodeContext): Promise<void> {
+  for (const [setting, port] of Object.entries({ 'http.port': config.http.port, 'operating.port': operatingPortOf(config) }))
+    if (await isBlockedPort(port))
+      log.event(
+        'blockedPort',
+        { port },
+        `browsers and Node.js refuse to connect to port ${port}, and so do the synod command and the other nodes: change ${setting}, unless they reach this node through another port`,
+      )
 }
 
 /** Sets up access control, and opens the listeners for clients and for operators. */

@@ -9,7 +9,8 @@
  *   2213…  operators
  */
 import { reservePort, tryListen, type PortReservation } from '@synod/local-servers'
-import { hostForUrl, operatingPort } from '../config/operating-address.ts'
+import { isBlockedPort } from '../config/is-blocked-port.ts'
+import { operatingPort } from '../config/operating-address.ts'
 import { StartError } from './start-error.ts'
 
 /**
@@ -43,7 +44,9 @@ export async function reserveNodePorts(host: string, first: number, nodes: reado
   ])
   if (wanted.some(({ port }) => port > 65_535)) throw new StartError(`--port ${first}: ${nodes.length} nodes would need ports above 65535`)
   for (const { at, port, what } of wanted) await requireFreePort(at, port, what)
-  for (const { at, port, what } of wanted.filter(({ isHttp }) => isHttp)) await requireFetchablePort(at, port, what)
+  for (const { port, what, isHttp } of wanted)
+    if (isHttp && (await isBlockedPort(port)))
+      throw new StartError(`port ${port}, for ${what}, is blocked by browsers and by Node.js: choose other ports with --port`)
   const reservations: PortReservation[] = []
   // Reserve the ports one at a time, so that two clusters that start at the same moment do not each get some of them.
   for (const { port, what } of wanted) {
@@ -72,15 +75,4 @@ export async function requireFreePort(host: string, port: number, what: string):
     throw new StartError(`${start} is in use by another process: stop that process, or choose other ports with --port`)
   const advice = why === 'EACCES' ? 'choose other ports with --port' : 'check that this machine has that address'
   throw new StartError(`${start} cannot be listened on (${why}): ${advice}`)
-}
-
-/**
- * Checks that `fetch` allows the port. It blocks some ports, such as 6000 (Fetch Standard, "Port blocking"). Call this
- * only while the port is free, because it sends a request.
- */
-async function requireFetchablePort(host: string, port: number, what: string): Promise<void> {
-  const signal = AbortSignal.timeout(100)
-  const cause = await fetch(`http://${hostForUrl(host)}:${port}`, { signal }).catch((error: Error) => error.cause)
-  if (cause instanceof Error && cause.message === 'bad port')
-    throw new StartError(`port ${port}, for ${what}, is blocked by browsers and by Node.js: choose other ports with --port`)
 }
