@@ -352,3 +352,19 @@ test('another node does not report a lack of progress while a replay is progress
   const { settled, why } = await world.ask(other.groups.get('g'))
   expect({ isReplaying: settled < 60, why }).toEqual({ isReplaying: true, why: undefined })
 })
+
+test.for([
+  { steps: [], attempts: 1 },
+  { steps: ['begin'], attempts: 2 },
+  { steps: ['retry'], attempts: 2 },
+])('an event that misses its deadline and is parked after $steps has had $attempts attempts', async ({ steps, attempts }) => {
+  const world = await World.open({ ackDeadlineMs: 1000 }, ['a'])
+  consume(world, ({ position, attempt }, generation, consumer) => {
+    if (attempt === 1 || steps.includes('begin')) consumer.begin(generation, [position])
+    if (attempt === 1) return
+    if (steps.includes('retry')) consumer.reject(generation, position, 'retry')
+    consumer.reject(generation, position, 'park')
+  })
+  await world.scheduler.run(5000)
+  expect(await world.ask(world.groups.parked('g', { limit: 1 }))).toMatchObject([{ attempts }])
+})

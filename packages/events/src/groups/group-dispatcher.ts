@@ -159,7 +159,7 @@ export class GroupDispatcher {
       return
     }
     const feed = this.#take(consumer, generation, position)
-    const isTaken = feed?.reject(position, rejection === 'park', reason) === true
+    const isTaken = feed?.reject(position, rejection === 'park', reason, late?.isRunning) === true
     this.#answered(consumer, generation, isTaken ? [] : [position], isTaken)
   }
 

@@ -247,15 +247,15 @@ export class PartitionFeed {
 
   /**
    * Called when an event was rejected, or not answered before its deadline. Returns false if the event is already
-   * settled or parked.
+   * settled or parked. `isLate` is true if the rejection comes from a handler that has missed its deadline.
    */
-  reject(position: number, parks: boolean, reason: string): boolean {
+  reject(position: number, parks: boolean, reason: string, isLate = false): boolean {
     const held = this.#held.get(position)
     if (held === undefined) return false
     if (held.isHidden) return this.settle(position)
     // A missed deadline counts as a failed attempt too. So if the rejection comes after the deadline, `attempts` may
-    // already include this attempt.
-    const attempt = held.stage === 'atConsumer' || held.isRejected ? held.attempts + 1 : held.attempts
+    // already include this attempt. The event may even have been delivered again, but that attempt has not begun.
+    const attempt = (held.stage === 'atConsumer' && !isLate) || held.isRejected ? held.attempts + 1 : held.attempts
     held.isRejected = true
     this.#fail(held, attempt, parks, reason)
     return true
