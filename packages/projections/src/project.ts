@@ -16,6 +16,7 @@ import { LagMetric } from './lag-metric.ts'
 import { MessageQueue } from './message-queue.ts'
 import type { ProjectionLease, VersionState } from './projection-store.ts'
 import type { Projection, ProjectionOptions, ProjectionProgress, ProjectionTarget } from './projection.ts'
+import { outsideTransaction } from './sqlite-store.ts'
 
 /**
  * The maximum number of messages that are handled in one transaction. It is exceeded only to keep together the events
@@ -76,7 +77,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 
   start(): void {
-    this.#work.start()
+    outsideTransaction(() => this.#work.start())
     this.#lag.start()
   }
 

@@ -59,7 +59,7 @@ const schema = `create table if not exists ${table} (
 export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
   readonly #client: SqlClient<Db>
   readonly #dialect: SqlDialect
-  #ready: Promise<void> | undefined
+  #hasTable = false
 
   constructor(client: SqlClient<Db>, dialect: SqlDialect) {
     this.#client = client
@@ -100,13 +100,13 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
     return rows.map((row) => ({ version: Number(row.version), position: toPosition(row), isLive: Number(row.live) === 1 }))
   }
 
-  /** Runs `#createTable` once. If that fails, the next call tries again. */
-  #ensureTable(): Promise<void> {
-    this.#ready ??= this.#createTable().catch((error: unknown) => {
-      this.#ready = undefined
-      throw error
-    })
-    return this.#ready
+  /**
+   * Runs `#createTable` until it has succeeded once. Concurrent calls do not share a run, because a handler on SQLite
+   * would then wait forever for a run that is queued behind its own transaction.
+   */
+  async #ensureTable(): Promise<void> {
+    if (!this.#hasTable) await this.#createTable()
+    this.#hasTable = true
   }
 
   /** Checks whether the table exists before creating it, because the service may lack permission to create tables. */

@@ -11,7 +11,12 @@ import { SqlProjectionStore, type SqlClient } from './sql-projection-store.ts'
  */
 let lastTransaction: Promise<unknown> = Promise.resolve()
 /** The transaction from which the running code was called, if any. */
-const enclosing = new AsyncLocalStorage<{ isOpen: boolean }>()
+const enclosing = new AsyncLocalStorage<{ isOpen: boolean } | undefined>()
+
+/** Starts work that the enclosing transaction does not wait for. Such work may begin transactions of its own. */
+export function outsideTransaction(start: () => void): void {
+  enclosing.run(undefined, start)
+}
 
 /**
  * Stores a projection in SQLite. All projections in a process can share the connection. Use a separate connection for

@@ -2,8 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { expect, test } from 'vitest'
-import { sqliteStore } from '@synod/projections'
+import { setImmediate } from 'node:timers/promises'
+import { expect, test, vi } from 'vitest'
+import { connect as connectClient } from '@synod/client'
+import { project, sqliteStore } from '@synod/projections'
 import { projectionStoreConformance } from '@synod/projections/conformance'
 
 projectionStoreConformance<DatabaseSync>({
@@ -54,6 +56,21 @@ test('a transaction that waits for another one fails, instead of blocking all pr
   const outer = store.acquire({ ...inner, name: 'seats', create: async () => void (await store.acquire(inner)) })
   await expect(outer).rejects.toThrow(/a handler on SQLite cannot call/)
   expect(await store.acquire(inner)).toBeDefined()
+})
+
+test('a transaction can start a projection, but still cannot wait for it', { timeout: 20_000 }, async () => {
+  using database = new DatabaseSync(':memory:')
+  await using client = connectClient({ nodes: ['http://127.0.0.1:1'] })
+  const [create, onError] = [vi.fn(), vi.fn()]
+  await using rooms = project({ client, store: sqliteStore(database), name: 'rooms', create, handle: () => {}, onError })
+  const startRooms = async (): Promise<void> => {
+    rooms.start()
+    await setImmediate()
+    await expect(rooms.table()).rejects.toThrow(/a handler on SQLite cannot call/)
+  }
+  await sqliteStore(database).acquire({ name: 'seats', version: 1, leaseMs: 1_000, create: startRooms })
+  await expect.poll(() => create).toHaveBeenCalled()
+  expect(onError).not.toHaveBeenCalled()
 })
 
 test('the store works on a connection that returns rows as arrays', async () => {
