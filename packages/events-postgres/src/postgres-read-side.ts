@@ -22,7 +22,7 @@ import {
   type Term,
 } from '@synod/events'
 import type { MachineRestoration, MachineSnapshot, Slot } from '@synod/log'
-import { inTransaction, migrate } from '@synod/postgres-schema'
+import { closePool, inTransaction, migrate } from '@synod/postgres-schema'
 import { endOfPrefix } from './cell-rows.ts'
 import { findPostings } from './find-postings.ts'
 import { form, slotsIn } from './copy-pages.ts'
@@ -339,7 +339,7 @@ class PostgresReadSide implements ReadSide {
   async #close(): Promise<void> {
     await this.#running
     await this.#flusher.close()
-    await this.#reads.pool.end()
+    await closePool(this.#reads.pool)
   }
 
   /** Returns the mark that this process wrote last. Throws if the read side is not open. */

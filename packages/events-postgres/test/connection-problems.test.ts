@@ -43,6 +43,15 @@ test('reads that time out while they wait for a lock do not keep their sessions'
   }
 })
 
+test('a read that is waiting for a connection fails as soon as the read side is closed', { timeout: 20_000 }, async () => {
+  await using database = await testDatabase()
+  const side = readSideOn(database.connectionString, { readConnectionsMax: 2, statementTimeoutMs: 60_000 })
+  await side.open('')
+  const reads = Promise.allSettled(Array.from({ length: 200 }, () => side.cellsNamed(['a'])))
+  await side.close()
+  expect((await reads).at(-1)).toMatchObject({ reason: { name: 'ReadSideError', code: 'closed' } })
+})
+
 test('the error gives the reason if none of the addresses of a host answers', async () => {
   const addresses = [1, 2].map((last) => ({ address: `127.0.0.${last}`, family: 4 }))
   const lookup = (_host: string, _options: unknown, done: () => void): void => process.nextTick(done, null, addresses)

@@ -9,7 +9,16 @@
  * reuses the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not
  * notice.
  */
-import { applySessionSettings, arrayLiteral, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
+import {
+  applySessionSettings,
+  arrayLiteral,
+  closePool,
+  connectionOptions,
+  openPool,
+  readRows,
+  retry,
+  type CopiedRow,
+} from '@synod/postgres-schema'
 import { plainBytes, splitIntoBatches, type Bytes } from '@synod/codec'
 import { StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
 import { KeptSizeChecker, missingSlice, missingSlot, reclaimedError } from '@synod/log/store-parts'
@@ -144,7 +153,7 @@ export class SlotReader {
   }
 
   async close(): Promise<void> {
-    await this.pool.end()
+    await closePool(this.pool)
   }
 
   /** `which` is an SQL condition on the column `index`. */
@@ -283,7 +292,7 @@ export class SlotReader {
       if (isTableGone(error) && (slots !== piece.slots || kept !== piece.kept)) return undefined
       if (isSlotDamage(error))
         throw new StoreError('damaged', `slots of epoch ${piece.epoch} cannot be read: ${(error as Error).message}`, { cause: error })
-      throw storeErrorOf(error)
+      throw this.pool.ending && isRetryable(error) ? new StoreError('closed', 'the store was closed during this read') : storeErrorOf(error)
     }
   }
 

@@ -81,6 +81,16 @@ it('readers wait if all connections are in use', async () => {
   await store.close()
 })
 
+it('a read that is waiting for a connection fails as soon as the store is closed', { timeout: 20_000 }, async () => {
+  await using database = await testDatabase()
+  const store = postgresLogStore({ connectionString: database.connectionString, readConnectionsMax: 2, statementTimeoutMs: 60_000 })
+  await store.open('n1')
+  await store.write([slot(1)])
+  const reads = Promise.allSettled(Array.from({ length: 200 }, () => contents(store)))
+  await store.close()
+  expect((await reads).at(-1)).toMatchObject({ reason: { name: 'StoreError', code: 'closed' } })
+})
+
 it('a read of reclaimed slots takes only a few thousand parts at a time, however many parts each slot has', async () => {
   await using database = await testDatabase()
   const store = postgresLogStore({ connectionString: database.connectionString })

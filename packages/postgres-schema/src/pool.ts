@@ -13,6 +13,17 @@ export function openPool(options: pg.PoolConfig): pg.Pool {
 }
 
 /**
+ * Ends a pool, and rejects the requests that are waiting for a connection. `pool.end` would leave them waiting until
+ * they time out. pg has no public way to reach these requests, so this function uses the pool's private queue.
+ */
+export function closePool(pool: pg.Pool): Promise<void> {
+  const ended = pool.end()
+  const { _pendingQueue: waiting = [] } = pool as { _pendingQueue?: { readonly callback: (error: Error) => void }[] }
+  for (const { callback } of waiting.splice(0)) callback(new Error('the pool of connections was closed'))
+  return ended
+}
+
+/**
  * Calls `run` with a connection from a pool that `openPool` has created. Rejects if pg or `run` throws. In that case,
  * the connection is closed, because the server may still send parts of an earlier answer on it.
  */
