@@ -257,6 +257,20 @@ describe('a backup', () => {
     expect(fs.readdirSync(disk.path()).toSorted()).toEqual(['backups', 'node.json'])
   })
 
+  test('can be restored by repeating the command if the first attempt was killed just before it wrote the config file', async () => {
+    await append()
+    await take(disk.path('backups'))
+    const restore = prepareRestore()
+    const before = readFileSync(disk.path('node.json'))
+    expect(await restore()).toMatchObject({ code: 0 })
+    const after = readFileSync(disk.path('node.json'), 'utf8')
+    writeFileSync(disk.path('node.json'), before)
+    writeFileSync(disk.path('node.json.restoring'), (JSON.parse(after) as { cluster: string }).cluster)
+    expect(await restore()).toMatchObject({ code: 0, err: expect.stringMatching(/restored the events up to position 1/) as string })
+    expect(readFileSync(disk.path('node.json'), 'utf8')).toBe(after)
+    expect(fs.readdirSync(disk.path()).toSorted()).toEqual(['backups', 'node.json'])
+  })
+
   test('leaves no file behind if its restore is refused', async () => {
     await append()
     await take(disk.path('backups'))

@@ -294,7 +294,7 @@ test('a backup is not restored under the identity of its original log, because o
   expect(await store.genesis()).toBeUndefined()
 })
 
-test('an interrupted restore can only be resumed with the same events', async () => {
+test('a restore can only be resumed or repeated with the same events, and only until its log has grown', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)
   const earlier = await backUp(node)
@@ -316,9 +316,16 @@ test('an interrupted restore can only be resumed with the same events', async ()
   // The store already has the seal of the earlier backup, in a slot in which the later backup has a command.
   await expect(run(later)).rejects.toMatchObject({ code: 'already_founded', message: expect.stringMatching(/--backup/) as string })
   await run(earlier)
-  await using restored = await openSoloNode(to)
-  await restored.log.read()
-  expect(await all(restored.events)).toEqual(events)
+  const refusal = { code: 'already_founded', message: expect.stringMatching(/already has events/) as string }
+  await expect(run(later)).rejects.toMatchObject(refusal)
+  await run(earlier)
+  {
+    await using restored = await openSoloNode(to)
+    await restored.log.read()
+    expect(await all(restored.events)).toEqual(events)
+    await append(restored, 3)
+  }
+  await expect(run(earlier)).rejects.toMatchObject(refusal)
 })
 
 test('a restore that cannot open its store leaves it unfounded', async () => {

@@ -6,7 +6,7 @@
  * the old one is still running.
  */
 import { bytesEqual, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
-import { chainKey, installingKey, logValue } from '../store/log-values.ts'
+import { chainKey, installedKey, installingKey, logValue } from '../store/log-values.ts'
 import { logIdentity, type Genesis } from '../members/configuration.ts'
 import { encodeEntry } from '../entries/entry-codec.ts'
 import { StoreError, type LogStore } from '../log-store.ts'
@@ -16,6 +16,7 @@ import type { MachineSnapshots } from '../snapshot/machine-snapshots.ts'
 import { chainOf, digestOf, encodeManifest, nameOf, type Manifest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
 import { decodeRequest, encodeReply, manifestPart, type SnapshotReply, type SnapshotRequest } from '../snapshot/snapshot-messages.ts'
+import type { Epoch } from '../slot.ts'
 import type { BackupFolder } from './backup-folder.ts'
 import type { RestorePoint } from './restore-point.ts'
 
@@ -24,7 +25,7 @@ export interface RestoreBackupOptions {
   readonly point: RestorePoint
   /** The genesis record for this member of the new cluster. */
   readonly genesis: Genesis
-  /** An empty store, or a store left by an interrupted attempt at the same restore. No other process may use it. */
+  /** An empty store, or a store left by an earlier attempt at the same restore. No other process may use it. */
   readonly store: LogStore
   /** The machine's snapshot interface. The machine must not be open. */
   readonly machine: MachineSnapshots
@@ -51,10 +52,16 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
   if ((await store.genesis()) !== undefined) await store.writeGenesis(genesis)
   const recovered = await store.open(node, configuration.cluster)
   const begun = logValue(recovered, installingKey)
-  if (recovered.epochs.length > 0 && begun === undefined)
-    throw new StoreError('already_founded', `the store of ${node} already has events: restore the backup into an empty store`)
   const restored = new RestoredSnapshot(folder, point, genesis)
   const mark = hexToBytes(restored.name)
+  if (recovered.epochs.length > 0 && begun === undefined) {
+    // The caller may have been killed just after this restore was complete. There is then nothing left to do. But once
+    // the node has written to the new cluster's log, the store no longer matches the backup.
+    const installed = logValue(recovered, installedKey)
+    if (installed !== undefined && bytesEqual(installed, mark) && recovered.epochs.every(({ epoch }) => epoch <= restored.sealedEpoch))
+      return
+    throw new StoreError('already_founded', `the store of ${node} already has events: restore the backup into an empty store`)
+  }
   // Refuse a store that contains part of a different restore. An installation skips the slots that the store already
   // has, so the other restore's seal could remain in the log, or this restore's seal could be skipped.
   if (begun !== undefined && !bytesEqual(begun, mark))
@@ -80,6 +87,8 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
 /** Serves a backup as a snapshot: answers the requests that `installSnapshot` makes for the manifest and its pages. */
 class RestoredSnapshot {
   readonly name: string
+  /** The last epoch of the old cluster. */
+  readonly sealedEpoch: Epoch
   readonly #folder: BackupFolder
   readonly #manifest: Manifest
   readonly #encoded: Bytes
@@ -105,6 +114,7 @@ class RestoredSnapshot {
       slots: [{ index, header: new Uint8Array(0), entry: encodeEntry({ kind: 'seal', next }) }],
     }
     const sealPage = encodeLogPage(sealed)
+    this.sealedEpoch = epoch
     this.#folder = folder
     this.#ownPages = new Map([...ownPages, sealPage].map((page) => [bytesToHex(digestOf(page).sha256), page]))
     // If the backup's last slot is a seal, the current epoch has no slots yet, and may be absent from

@@ -11,7 +11,16 @@ import { noopEntry } from '../entries/entry-codec.ts'
 import { LogState } from '../entries/log-state.ts'
 import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type StoredSlot, type StoreOperation } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
-import { chainKey, installingChainKey, installingKey, logValue, savedChain, snapshotNeeded, stateKey } from '../store/log-values.ts'
+import {
+  chainKey,
+  installedKey,
+  installingChainKey,
+  installingKey,
+  logValue,
+  savedChain,
+  snapshotNeeded,
+  stateKey,
+} from '../store/log-values.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { requireContinuation, storedSlots } from './stored-slots.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
@@ -50,8 +59,8 @@ export interface InstallSnapshotOptions {
    */
   readonly ask: AskForSnapshot
   /**
-   * The value that the store has under the key `installing` until the installation is complete. It must be neither
-   * empty nor equal to `snapshotNeeded`.
+   * The value that the store has under the key `installing` until the installation is complete, and under the key
+   * `installed` afterwards. It must be neither empty nor equal to `snapshotNeeded`.
    */
   readonly mark?: Bytes
   readonly scheduler?: Scheduler
@@ -170,7 +179,9 @@ class Installation {
     this.hasBegun = true
     await this.#installLog(peer, manifest)
     await this.#installMachine(peer, manifest)
-    await this.#writeMeta(new Map([...manifest.meta, [chainKey, chain], [installingKey, noValue], [installingChainKey, noValue]]))
+    const final = new Map([...manifest.meta, [chainKey, chain], [installingKey, noValue], [installingChainKey, noValue]])
+    if (this.#options.mark !== undefined) final.set(installedKey, this.#options.mark)
+    await this.#writeMeta(final)
     return true
   }
 

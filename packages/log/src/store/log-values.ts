@@ -14,6 +14,8 @@ export const stateKey = 'log'
 export const installingKey = 'installing'
 /** The value of `installingKey` from the moment when a snapshot is needed until its installation begins. */
 export const snapshotNeeded: Bytes = Uint8Array.of(0)
+/** After a restore, this key has the value that `installingKey` had during that restore (restore-backup.ts). */
+export const installedKey = 'installed'
 /** During an installation, this key has a chain of epochs that covers the slots in the store (stored-slots.ts). */
 export const installingChainKey = 'installing_chain'
 
