@@ -2,15 +2,20 @@ import { dirname, join } from 'node:path'
 import { mkdirSync } from 'node:fs'
 import { readSnapshotHeader } from '@synod/events'
 import { lockFolder } from '@synod/local-servers'
-import { BackupFolder, takeBackup } from '@synod/log/backup'
+import { BackupFolder, takeBackup, type Manifest } from '@synod/log/backup'
 
 /** The timeout for one request during a backup. To answer, a node has to read and hash a page of a few megabytes. */
 export const answerMilliseconds = 60_000
 
-export interface BackUpOptions extends Omit<Parameters<typeof takeBackup>[0], 'folder'> {
+export interface BackUpOptions extends Omit<Parameters<typeof takeBackup>[0], 'folder' | 'onManifest'> {
   readonly path: string
   /** How many backups to keep. By default, none is deleted. */
   readonly keep?: number | undefined
+  /**
+   * Whether a failed backup deletes the pages that earlier failures have left. It keeps its own pages for the next
+   * attempt. Do not set this if the next attempt may use another node, because that node may need the deleted pages.
+   */
+  readonly removesLeftovers?: boolean
 }
 
 export interface MeasuredBackup {
@@ -42,7 +47,7 @@ export function backUp(options: BackUpOptions): Promise<BackupResult> {
   })
 }
 
-async function addToFolder({ path, keep, ...options }: BackUpOptions): Promise<BackupResult> {
+async function addToFolder({ path, keep, removesLeftovers = false, ...options }: BackUpOptions): Promise<BackupResult> {
   // The folder is private, because a backup contains all events and the keys for personal data. Its parent folders
   // get the usual permissions, because other users may share them.
   mkdirSync(dirname(path), { recursive: true })
@@ -50,8 +55,16 @@ async function addToFolder({ path, keep, ...options }: BackUpOptions): Promise<B
   // No other program may use this file name. Its file would be mistaken for a stale lock, and deleted.
   const lock = lockFolder(join(path, 'synod-backup.lock'))
   const folder = new BackupFolder(path, lock.check)
+  let unfinished: Manifest | undefined
+  const cleanUp = async (error: unknown): Promise<never> => {
+    // An aborted backup skips the cleanup, so that it ends at once. An error of the cleanup is ignored, because it
+    // would hide why the backup has failed.
+    if (removesLeftovers && unfinished !== undefined && options.signal?.aborted !== true)
+      await folder.removeLeftovers(unfinished).catch(() => undefined)
+    throw error
+  }
   try {
-    const taken = await takeMeasured({ ...options, folder })
+    const taken = await takeMeasured({ ...options, folder, onManifest: (manifest) => (unfinished = manifest) }).catch(cleanUp)
     return { ...taken, deleted: keep === undefined ? 0 : (await folder.keepNewest(keep, taken.file)).backups }
   } finally {
     lock.release()

@@ -87,6 +87,7 @@ export class ScheduledBackups {
       const taken = await backUp({
         path: this.#path,
         keep,
+        removesLeftovers: true,
         node: this.#node.id,
         bytesPerSecondMax: mebibytesPerSecondMax * mebibyte,
         signal,

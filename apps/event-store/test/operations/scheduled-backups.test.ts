@@ -1,10 +1,15 @@
-import fs, { mkdtempSync, rmSync } from 'node:fs'
+import fs, { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { encodeRecord, parseUuid } from '@synod/event-record'
+import { memoryReadSideStorage } from '@synod/events/memory'
+import { BackupFolder, verifyBackup } from '@synod/log/backup'
+import { MemoryDisk } from '@synod/log/memory'
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { backUp } from '../../src/node/back-up.ts'
 import { ScheduledBackups } from '../../src/node/scheduled-backups.ts'
+import { openSoloNode, type SoloNode } from '../fixtures/solo-node.ts'
 
 /** Starts the backups of a node that never answers, as if its disk hung. Resolves when the node has been asked. */
 async function backUpHangingNode(): Promise<ScheduledBackups> {
@@ -46,4 +51,71 @@ test.for(['ENOSPC', 'EDQUOT'])('a backup that fails with %s names the folder tha
   })
   const message = expect.stringContaining(`no space left for the backup in ${path}:`) as string
   await expect(backUp({ path, node: 'n1', ask: vi.fn() })).rejects.toMatchObject({ code, syscall: 'write', message })
+})
+
+describe('a scheduled backup that fails', () => {
+  let node: SoloNode
+  let path: string
+  const pages = (): string[] => globSync('pages/*/*', { cwd: path }).toSorted()
+
+  async function append(): Promise<void> {
+    const record = encodeRecord({ type: 'Added', data: new Uint8Array(10) }, parseUuid(crypto.randomUUID())!, 0)
+    await node.events.append({ writes: [{ stream: 'a', records: [record] }] })
+  }
+
+  /** Takes a backup that is dated long ago, so that a scheduled backup is still due. */
+  async function succeed(): ReturnType<typeof backUp> {
+    const source = node.source()
+    const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
+    const taken = await backUp({ path, node: 'n1', ask, now: () => new Date(0) })
+    await source.close()
+    return taken
+  }
+
+  /** Lets a scheduled backup of a new state fail after it has fetched its pages. */
+  async function fail(beforeFailing = (): void => {}): Promise<void> {
+    await append()
+    using _ = vi.spyOn(BackupFolder.prototype, 'add').mockImplementation(() => {
+      beforeFailing()
+      return Promise.reject(new Error('bad sector'))
+    })
+    const source = node.source()
+    const options = { folder: path, everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 }
+    const answerSnapshot = (request: Uint8Array) => source.answer(request)
+    const backups = new ScheduledBackups(options, '/node.json', { id: 'n1', answerSnapshot }, { event: () => {} }, 0)
+    await expect.poll(() => backups.status.failure).toBe('bad sector')
+    await backups.stop()
+    await source.close()
+  }
+
+  beforeEach(async () => {
+    path = mkdtempSync(join(tmpdir(), 'synod-backup-'))
+    node = await openSoloNode({ disk: new MemoryDisk(), storage: memoryReadSideStorage() })
+    await append()
+    await succeed()
+    await fail()
+    return async () => {
+      await node[Symbol.asyncDispose]()
+      rmSync(path, { recursive: true })
+    }
+  })
+
+  test('deletes the pages of earlier failures, but keeps its own and those of finished backups', async () => {
+    const { length } = pages()
+    await fail()
+    expect(pages()).toHaveLength(length)
+    const folder = new BackupFolder(path)
+    await verifyBackup(folder, (await folder.backups())[0]!)
+    expect(await succeed()).toMatchObject({ bytes: 0 })
+  })
+
+  test.for([
+    ['another machine has taken its lock', 'synod-backup.lock'],
+    ['a manifest is damaged', `1999-01-01T00-00-00.000Z_n1_${'0'.repeat(64)}.backup`],
+    ['a backup was renamed', 'renamed.backup'],
+  ] as const)('deletes nothing if %s', async ([, file]) => {
+    const before = pages()
+    await fail(() => writeFileSync(join(path, file), 'other'))
+    expect(pages()).toEqual(expect.arrayContaining(before))
+  })
 })

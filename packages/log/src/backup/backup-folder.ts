@@ -148,20 +148,27 @@ export class BackupFolder {
         old.push(backup)
         continue
       }
-      for (const [at, { sha256 }] of pagesOf(manifest).entries()) {
-        // Yield now and then, because a scheduled backup runs inside the node, which has to keep serving.
-        if (at % pagesPerTurn === 0) await setImmediate()
-        needed.add(Buffer.from(sha256).toString('hex')) // these strings need much less memory than those of `bytesToHex`
-      }
+      await addPageNames(needed, manifest)
     }
     for (const { file } of old) await this.#remove(join(this.path, file))
-    // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
-    await syncFolder(this.path)
     return { backups: old.length, pages: await this.#removePagesExcept(needed) }
+  }
+
+  /**
+   * Deletes the pages that belong neither to a backup in the folder nor to the `unfinished` one. Rejects without
+   * deleting anything if a backup was renamed or its manifest cannot be read, because its pages are then unknown.
+   */
+  async removeLeftovers(unfinished: Manifest): Promise<void> {
+    const needed = new Set<string>()
+    await addPageNames(needed, unfinished)
+    for (const backup of await this.backups()) await addPageNames(needed, await this.manifest(backup))
+    await this.#removePagesExcept(needed)
   }
 
   /** Deletes all pages whose names are not in `needed`. Returns how many were deleted. */
   async #removePagesExcept(needed: ReadonlySet<string>): Promise<number> {
+    // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
+    await syncFolder(this.path)
     let pages = 0
     for (const folder of await this.#pageFolders()) {
       // Delete only pages and their temporary files. Anything else belongs to other programs, such as the folder
@@ -210,8 +217,12 @@ function readContent(path: string): Promise<Bytes> {
   return readFile(path).catch((error: NodeJS.ErrnoException) => (error.code === 'EISDIR' ? new Uint8Array(0) : Promise.reject(error)))
 }
 
-function pagesOf({ logPages, machinePages }: Manifest): readonly PageDigest[] {
-  return [...logPages, ...machinePages]
+async function addPageNames(names: Set<string>, { logPages, machinePages }: Manifest): Promise<void> {
+  for (const [at, { sha256 }] of [...logPages, ...machinePages].entries()) {
+    // Yield now and then, because a scheduled backup runs inside the node, which has to keep serving.
+    if (at % pagesPerTurn === 0) await setImmediate()
+    names.add(Buffer.from(sha256).toString('hex')) // these strings need much less memory than those of `bytesToHex`
+  }
 }
 
 /** Returns undefined if this is not a valid name for a backup. */

@@ -29,6 +29,8 @@ export interface TakeBackupOptions {
   readonly now?: () => Date
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: BackupProgress) => void
+  /** Called with the manifest of each snapshot that the backup begins to fetch. */
+  readonly onManifest?: (manifest: Manifest) => void
 }
 
 export interface TakenBackup extends BackupProgress {
@@ -116,6 +118,7 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions, damaged: Set
     await pause(scheduler, preparingMs, signal)
     manifest = await peer.latest()
   }
+  options.onManifest?.(manifest)
   const wanted = wantedPages(manifest)
   const pace = pacer(scheduler, signal, options.bytesPerSecondMax)
   const progress = { pages: wanted.length, pagesStored: 0, bytes: 0 }
