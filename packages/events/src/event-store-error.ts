@@ -110,6 +110,10 @@ export function tombstoned(stream: string): EventStoreError {
   return new EventStoreError('stream_tombstoned', `stream ${JSON.stringify(stream)} was permanently deleted: use another name`)
 }
 
+export function groupNotFound(group: string): EventStoreError {
+  return new EventStoreError('group_not_found', `there is no group ${JSON.stringify(group)}: create it first`)
+}
+
 /** Throws an EventStoreError `aborted` if a read has been aborted. */
 export function checkAborted(signal: AbortSignal | undefined): void {
   if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted')

@@ -16,7 +16,7 @@ import { messageOf } from '@synod/codec'
 import type { GroupRecord, Rejection } from '@synod/event-record'
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
-import { EventStoreError } from '../event-store-error.ts'
+import { EventStoreError, groupNotFound } from '../event-store-error.ts'
 import type { ConsumeOptions } from './consumer-groups.ts'
 import { DeliveryDeadlines } from './delivery-deadlines.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
@@ -384,11 +384,11 @@ export class GroupDispatcher {
   }
 
   #onRefused(consumer: LocalConsumer, verdict: GroupVerdict): void {
-    const group = JSON.stringify(this.#options.group)
+    const { group } = this.#options
     const error =
       verdict.result === 'full'
-        ? new EventStoreError('busy', `group ${group} has reached its limit of consumers: stop some of them`)
-        : new EventStoreError('group_not_found', `there is no group ${group}: create it first`)
+        ? new EventStoreError('busy', `group ${JSON.stringify(group)} has reached its limit of consumers: stop some of them`)
+        : groupNotFound(group)
     consumer.number = 0
     this.remove(consumer, error)
   }

@@ -5,7 +5,7 @@
 import { rejections, type Consistency, type GroupDefinition, type GroupStatus, type Rejection } from '@synod/event-record'
 import { atMost, nextTurn, within, type Scheduler } from '@synod/scheduler'
 import { checkCount, checkInteger, checkText, readEventsMax } from '../check-arguments.ts'
-import { EventStoreError, invalid, failRead, shuttingDown } from '../event-store-error.ts'
+import { EventStoreError, invalid, failRead, groupNotFound, shuttingDown } from '../event-store-error.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { ChangeOptions } from '../event-store.ts'
 import { interruptible } from '../interruptible.ts'
@@ -22,6 +22,8 @@ import { GroupPages } from './group-pages.ts'
 import { replayFilter, type GroupView } from './group-state.ts'
 import { ProgressWatch, groupStatus } from './group-status.ts'
 import type { LocalConsumer } from './local-consumer.ts'
+
+const consumeElsewhere = 'consume at another one'
 
 interface StoreGroupsOptions extends StoreParts {
   /** This node's name, as shown in a group's status. */
@@ -82,7 +84,7 @@ export class StoreGroups implements ConsumerGroups {
         this.#progress.observe(groups.all(), options.machine.position(), now)
         this.#removeStrays()
       },
-      onSilent: () => this.#end('this node has been cut off from the others for too long: consume at another one'),
+      onSilent: () => this.#end(`this node has been cut off from the others for too long: ${consumeElsewhere}`),
     })
   }
 
@@ -228,7 +230,7 @@ export class StoreGroups implements ConsumerGroups {
    */
   async close(): Promise<void> {
     this.#closed = true
-    this.#end('this node is shutting down: consume at another one')
+    this.#end(`this node is shutting down: ${consumeElsewhere}`)
     this.#liveness.stop()
     if (!this.isIdle) await atMost(this.#scheduler, leaveMs, new Promise<void>((resolve) => (this.#onIdle = resolve)))
     for (const dispatcher of this.#dispatchers.values()) dispatcher.abandon()
@@ -243,7 +245,7 @@ export class StoreGroups implements ConsumerGroups {
   ): AsyncGenerator<GroupMessage, void, undefined> {
     this.#checkOpen()
     if (this.#consumers >= groupConsumersMax)
-      throw new EventStoreError('busy', `this node has ${groupConsumersMax} consumers, which is its limit: consume at another one`)
+      throw new EventStoreError('busy', `this node has ${groupConsumersMax} consumers, which is its limit: ${consumeElsewhere}`)
     const { signal } = options
     if (signal?.aborted === true) return
     this.#consumers++
@@ -328,7 +330,7 @@ export class StoreGroups implements ConsumerGroups {
 
   #view(group: string): GroupView {
     const view = this.#index.groups.get(group)
-    if (view === undefined) throw notFound(group)
+    if (view === undefined) throw groupNotFound(group)
     return view
   }
 
@@ -370,12 +372,8 @@ export class StoreGroups implements ConsumerGroups {
 }
 
 function requireFound(group: string, verdict: GroupVerdict): GroupVerdict {
-  if (verdict.result === 'notFound') throw notFound(group)
+  if (verdict.result === 'notFound') throw groupNotFound(group)
   return verdict
-}
-
-function notFound(group: string): EventStoreError {
-  return new EventStoreError('group_not_found', `there is no group ${JSON.stringify(group)}: create it first`)
 }
 
 function checkRejection(rejection: Rejection): Rejection {

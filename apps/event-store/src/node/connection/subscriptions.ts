@@ -12,7 +12,7 @@ import {
 } from '@synod/client-protocol'
 import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { busy, invalidArgument, unavailable } from '../http/http-error.ts'
-import { subscriptionEnded } from '../http/open-subscriptions.ts'
+import { stopMessages, subscriptionEnded } from '../http/open-subscriptions.ts'
 import { requireLog, servingStore, subscribedStore } from '../http/serving.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import { CreditWindow } from './credit-window.ts'
@@ -22,12 +22,6 @@ import type { OpenRequest } from './open-requests.ts'
 type MessageOf<K extends ClientMessage['kind']> = Extract<ClientMessage, { kind: K }>
 
 export type SubscribeMessage = MessageOf<'subscribe' | 'consume'>
-
-/** The advice that the client gets in the error message when this node stops. */
-const stopAdvice = {
-  subscribe: 'subscribe at another one, after the last event received',
-  consume: 'consume at another one; events that are not settled are delivered again',
-}
 
 export class Subscriptions {
   readonly #parts: ConnectionParts
@@ -130,7 +124,7 @@ class Feed implements OpenRequest {
     // waiting for room could be granted new room that nothing would ever release.
     this.cancel()
     this.room.release()
-    if (requests.close(request, this)) refuse(request, why ?? unavailable(`this node is stopping: ${stopAdvice[kind]}`))
+    if (requests.close(request, this)) refuse(request, why ?? unavailable(stopMessages[kind]))
   }
 
   /** Passes the client's message to the group. If there is an outcome to report, the group sends it later. */
