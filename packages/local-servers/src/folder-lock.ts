@@ -85,8 +85,12 @@ export async function lockSharedFolder(file: string, signal?: AbortSignal): Prom
   const touch = (): Promise<void> => lock.check().then(() => utimes(file, new Date(), new Date()))
   // Ignore errors. If the lock was lost, there is nothing to update. After any other error, the next tick tries again.
   const touching = setInterval(() => void touch().catch(() => {}), touchMilliseconds).unref()
+  let isReleased = false
   return {
     release() {
+      // By the time of a second call, the descriptor's number may belong to another file.
+      if (isReleased) return
+      isReleased = true
       clearInterval(touching)
       lock.release()
       closeSync(descriptor)

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { lockFolder, lockSharedFolder } from '@synod/local-servers'
 import { expect, it, vi } from 'vitest'
+import { tryKernelLock } from '../src/kernel-lock.ts'
 
 it.runIf(process.platform === 'linux')('a lock held by process 1, which is the node in a container, is respected', ({ onTestFinished }) => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-lock-'))
@@ -162,4 +163,15 @@ it.runIf(process.platform === 'linux')('a shared folder is not taken from a susp
   rmSync(file)
   owner.release()
   ;(await lockSharedFolder(file)).release()
+})
+
+it.runIf(process.platform === 'linux')('releasing a shared folder twice does not unlock it for its next owner', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const file = join(folder.path, 'lock')
+  const first = await lockSharedFolder(file)
+  first.release()
+  const second = await lockSharedFolder(file) // gets the same descriptor number
+  first.release()
+  expect(tryKernelLock(folder.path)).toBeUndefined()
+  second.release()
 })
