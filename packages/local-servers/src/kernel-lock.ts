@@ -12,7 +12,7 @@ import { closeSync, openSync } from 'node:fs'
 export function tryKernelLock(folder: string): number | undefined {
   const descriptor = openSync(folder, 'r')
   const { error, status, signal, stderr } = spawnSync('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'pipe', descriptor] })
-  const isMissing = ['ENOENT', 'EACCES'].includes(String((error as NodeJS.ErrnoException | undefined)?.code))
+  const isMissing = ['ENOENT', 'ENOTDIR', 'EACCES'].includes(String((error as NodeJS.ErrnoException | undefined)?.code))
   // The `flock` of BusyBox exits with 1 after any failure, but it stays silent only if the folder is locked.
   const isRefused = signal !== null || (status === 1 && stderr.length === 0)
   if (isMissing || (error === undefined && !isRefused)) return descriptor

@@ -175,3 +175,12 @@ it.runIf(process.platform === 'linux')('releasing a shared folder twice does not
   expect(tryKernelLock(folder.path)).toBeUndefined()
   second.release()
 })
+
+it('a shared folder can be locked without flock, even if PATH ends with a file', async ({ onTestFinished }) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  vi.stubEnv('PATH', process.execPath)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const lock = await lockSharedFolder(join(folder.path, 'lock'))
+  expect(readdirSync(folder.path)).toEqual(['lock'])
+  lock.release()
+})
