@@ -328,6 +328,23 @@ test('a restore can only be resumed or repeated with the same events, and only u
   await expect(run(earlier)).rejects.toMatchObject(refusal)
 })
 
+test('a repeated restore also fills a read side that has been replaced in the meantime', async () => {
+  await using node = await openSoloNode(memory())
+  await append(node, 1)
+  const newest = await backUp(node)
+  const disk = new MemoryDisk()
+  const [first, second] = [memoryReadSideStorage(), memoryReadSideStorage()]
+  for (const storage of [first, second]) {
+    const readSide = memoryReadSide({ storage })
+    const { point } = await findRestorePoint({ folder, newest, readSide })
+    const store = memoryLogStore(disk)
+    await restoreBackup({ folder, point, genesis: soloGenesis, store, machine: createEventMachine({ readSide }).snapshots })
+    await store.close()
+  }
+  expect(first.events).not.toHaveLength(0)
+  expect(second.events).toEqual(first.events)
+})
+
 test('a restore that cannot open its store leaves it unfounded', async () => {
   await using node = await openSoloNode(memory())
   const point = { manifest: await folder.manifest(await backUp(node)), ownPages: [] }

@@ -55,12 +55,13 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
   const restored = new RestoredSnapshot(folder, point, genesis)
   const mark = hexToBytes(restored.name)
   if (recovered.epochs.length > 0 && begun === undefined) {
-    // The caller may have been killed just after this restore was complete. There is then nothing left to do. But once
-    // the node has written to the new cluster's log, the store no longer matches the backup.
+    // A complete restore may be repeated, because the caller may have been killed just after it. The installation then
+    // runs again, in case the machine's storage has been replaced. But once the node has written to the new cluster's
+    // log, the store no longer matches the backup.
     const installed = logValue(recovered, installedKey)
-    if (installed !== undefined && bytesEqual(installed, mark) && recovered.epochs.every(({ epoch }) => epoch <= restored.sealedEpoch))
-      return
-    throw new StoreError('already_founded', `the store of ${node} already has events: restore the backup into an empty store`)
+    const isSameRestore = installed !== undefined && bytesEqual(installed, mark)
+    if (!isSameRestore || recovered.epochs.some(({ epoch }) => epoch > restored.sealedEpoch))
+      throw new StoreError('already_founded', `the store of ${node} already has events: restore the backup into an empty store`)
   }
   // Refuse a store that contains part of a different restore. An installation skips the slots that the store already
   // has, so the other restore's seal could remain in the log, or this restore's seal could be skipped.
