@@ -151,6 +151,7 @@ class PostgresLogStore implements LogStore {
     try {
       return await readMeta(this.#reader.pool, this.#settings.schema, epoch)
     } catch (error) {
+      this.#refuseClosed()
       throw storeErrorOf(error)
     }
   }
@@ -182,6 +183,7 @@ class PostgresLogStore implements LogStore {
       )
       return { writtenTo: Number(rows[0]?.written), neededFrom: Number(rows[0]?.needed) }
     } catch (error) {
+      this.#refuseClosed()
       throw storeErrorOf(error)
     }
   }

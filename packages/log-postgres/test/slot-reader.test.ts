@@ -91,6 +91,15 @@ it('a read that is waiting for a connection fails as soon as the store is closed
   expect((await reads).at(-1)).toMatchObject({ reason: { name: 'StoreError', code: 'closed' } })
 })
 
+it.for(['meta', 'writeAheadLog'] as const)('%s fails as closed if the store is closed while it waits for a connection', async (method) => {
+  await using database = await testDatabase()
+  const store = postgresLogStore({ connectionString: database.connectionString, readConnectionsMax: 2 })
+  await store.open('n1')
+  const reads = Promise.allSettled(Array.from({ length: 200 }, async () => store[method]?.(0)))
+  await store.close()
+  expect((await reads).at(-1)).toMatchObject({ reason: { name: 'StoreError', code: 'closed' } })
+})
+
 it('a read of reclaimed slots takes only a few thousand parts at a time, however many parts each slot has', async () => {
   await using database = await testDatabase()
   const store = postgresLogStore({ connectionString: database.connectionString })
