@@ -68,8 +68,9 @@ function takeLock(file: string, beforeTakeover: (held: string) => void): FolderL
 /**
  * Like `lockFolder`, but also respects an owner in another container or on another machine, unless both sides run
  * macOS. The owner holds a kernel lock on the file's folder. Other machines cannot see that lock, and neither can
- * containers in a virtual machine, so the owner also keeps updating the modification time of the lock file. They take
- * over if that time stays the same for five seconds, even if the owner is only suspended.
+ * containers in a virtual machine, so the owner also keeps updating the modification time of the lock file. A process
+ * that cannot see the kernel lock takes over if that time stays the same for five seconds, even if the owner is only
+ * suspended.
  * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
  */
 export async function lockSharedFolder(file: string, signal?: AbortSignal): Promise<Pick<FolderLock, 'release'>> {
