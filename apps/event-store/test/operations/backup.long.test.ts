@@ -73,6 +73,8 @@ test('a new cluster has the events, streams and groups that the old one had at a
     expect(restored.log('n1')).toContainEqual(expect.objectContaining({ code: 'other_node' }))
   }
   expect(await restored.run('n2', 'restore', folder, '--to-position', '302')).toMatchObject({ code: 0 })
+  // A complete restore can be repeated.
+  expect(await restored.run('n2', 'restore', folder, '--to-position', '302')).toMatchObject({ code: 0 })
   // A folder can be packed into one file at any time.
   const file = `${folder}.tar.gz`
   execFileSync('tar', ['-czf', file, '-C', folder, '.'])
