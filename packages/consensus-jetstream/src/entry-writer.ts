@@ -27,17 +27,11 @@ export class EntryWriter {
   #bytes = 0
   #savedThrough: Index
   #savedAt = 0
-  #decidedThrough: Index
   #onRoom: () => void = () => {}
 
   constructor(options: EntryWriterOptions) {
     this.#options = options
-    this.#savedThrough = this.#decidedThrough = options.savedThrough
-  }
-
-  /** The last index that is durably marked as decided. */
-  get decidedThrough(): Index {
-    return this.#decidedThrough
+    this.#savedThrough = options.savedThrough
   }
 
   /**
@@ -55,7 +49,6 @@ export class EntryWriter {
     this.#bytes += bytes
     this.persist(operations, () => {
       this.#bytes -= bytes
-      this.#decidedThrough = decidedThrough
       if (this.#bytes <= writingBytesMax / 2) this.#onRoom()
       if (entries.length > 0) onWritten(entries)
     })

@@ -65,11 +65,6 @@ export class Publications {
     return this.#refusal?.why
   }
 
-  /** Whether no offer is open, and the stream accepts messages. */
-  get isIdle(): boolean {
-    return this.#offers.size === 0 && this.#refusal === undefined
-  }
-
   counters(): Readonly<Record<string, number>> {
     return { offersPending: this.#offers.size, offeredBytes: this.#bytes, markers: this.#markers.size, published: this.#number }
   }
@@ -99,10 +94,15 @@ export class Publications {
     this.#joined ??= new Promise((resolve, reject) => {
       this.#options.scheduler.defer(() => {
         this.#joined = undefined
-        this.#publishMarker(0, resolve, reject)
+        this.#publishMarker(new Uint8Array(0), resolve, reject)
       })
     })
     return this.#joined
+  }
+
+  /** Like `marker`, but the marker carries these bytes. */
+  markerWith(bytes: Bytes): Promise<Index> {
+    return new Promise((resolve, reject) => this.#publishMarker(bytes, resolve, reject))
   }
 
   /**
@@ -111,14 +111,15 @@ export class Publications {
    * the marker is padded to the size of the first message of the largest refused entry.
    */
   probe(): void {
-    const { scheduler } = this.#options
+    const { scheduler, sequencer } = this.#options
     if (this.#refusal === undefined || scheduler.now() < this.#probeAt) return
     this.#probeAt = Infinity
     const onAccepted = (): void => {
       this.#refusal = undefined
       this.#probeAt = 0
     }
-    this.#publishMarker(this.#refusal.entryBytes, onAccepted, () => (this.#probeAt = scheduler.now() + probePauseMs))
+    const padding = new Uint8Array(Math.min(this.#refusal.entryBytes, sequencer.messageBytesMax))
+    this.#publishMarker(padding, onAccepted, () => (this.#probeAt = scheduler.now() + probePauseMs))
   }
 
   /** Called for each message in the stream. `reached` is the index of the last entry at or before the message. */
@@ -146,18 +147,18 @@ export class Publications {
     for (const number of this.#markers.keys()) this.#takeMarker(number)?.reject(error)
   }
 
-  #publishMarker(entryBytes: number, resolve: Marker['resolve'], reject: Marker['reject']): void {
+  #publishMarker(bytes: Bytes, resolve: Marker['resolve'], reject: Marker['reject']): void {
     const { sequencer, publisher } = this.#options
     const number = ++this.#number
     const giveUp = (why: string): void => this.#takeMarker(number)?.reject(new LogError('unavailable', why))
-    const message = encodeMarker(publisher, number, entryBytes, sequencer.messageBytesMax)
+    const message = encodeMarker(publisher, number, bytes, sequencer.messageBytesMax)
     this.#markers.set(number, {
       resolve,
       reject,
       cancel: this.#after(() => giveUp('reading the marker back from the stream took too long'), message.length),
     })
     const isSent = sequencer.publish([message], (why) => {
-      this.#onRefused(why, entryBytes)
+      this.#onRefused(why, bytes.length)
       giveUp(why)
     })
     if (!isSent) giveUp('there is no connection to the stream')

@@ -15,15 +15,13 @@ export type ReplicaMessage =
       readonly asks: boolean
       /** Whether the sender has found that the stream has lost messages. */
       readonly broken: boolean
-      /** Whether the sender may have acknowledged entries that no majority has. */
-      readonly decidesAlone: boolean
     }
   /** Asks the receiver for the index up to which it has all entries on disk. */
   | { readonly kind: 'where'; readonly round: number }
   | { readonly kind: 'there'; readonly round: number; readonly index: Index }
 
 export const replicaMessages = messages<ReplicaMessage>('replica', {
-  report: { index: u53, chain: bytes, asks: bool, broken: bool, decidesAlone: bool },
+  report: { index: u53, chain: bytes, asks: bool, broken: bool },
   where: { round: u53 },
   there: { round: u53, index: u53 },
 })

@@ -19,9 +19,10 @@ export interface ReplicasOptions {
   readonly send: (to: NodeId, message: ReplicaMessage) => void
   /** Called when `through` may have risen, or when this node may have started or stopped hearing from a peer. */
   readonly onChange: () => void
-  readonly decidesAlone: () => boolean
-  /** Called with the reason if this node must take no further part in the epoch. */
-  readonly onBroken: (why: string) => void
+  /** Called when the entries of a peer differ from those of this node, at or before the index. */
+  readonly onDisagreement: (peer: NodeId, index: Index) => void
+  /** Called when a peer reports that the stream has lost messages. */
+  readonly onBroken: (peer: NodeId) => void
 }
 
 interface Peer {
@@ -125,6 +126,12 @@ export class Replicas {
     return this.#chain !== undefined
   }
 
+  /** Whether this node cannot belong to a majority, because too many peers have different entries. */
+  get isInMinority(): boolean {
+    const disagreeing = [...this.#peers.values()].filter(({ disagrees }) => disagrees)
+    return this.#peers.size + 1 - disagreeing.length < this.#majority
+  }
+
   /**
    * Called when more entries have become durable on this node. `chain` is the chained digest of the last of these
    * entries.
@@ -148,8 +155,7 @@ export class Replicas {
     // The peer has been silent and may have just started, so send it a report immediately.
     if (now - peer.heardAt >= silenceMsMax) this.#report(from, false)
     peer.heardAt = now
-    // Stop if the peer may have acknowledged the lost entries on its own.
-    if (report.broken && report.decidesAlone) this.#options.onBroken(`${from} has read entries that the stream no longer has`)
+    if (report.broken && !peer.broken) this.#options.onBroken(from)
     peer.broken = report.broken
     peer.reported = Math.max(peer.reported, report.index)
     if (report.index <= this.#options.entries.durable) this.#compare(from, peer, report)
@@ -189,11 +195,7 @@ export class Replicas {
   #report(to: NodeId, asks: boolean): void {
     const chain = this.#chain ?? chainStart
     const index = this.#chain === undefined ? 0 : this.#options.entries.durable
-    this.#send(to, index, chain, asks)
-  }
-
-  #send(to: NodeId, index: Index, chain: Bytes, asks: boolean): void {
-    this.#options.send(to, { kind: 'report', index, chain, asks, broken: this.#broken, decidesAlone: this.#options.decidesAlone() })
+    this.#options.send(to, { kind: 'report', index, chain, asks, broken: this.#broken })
   }
 
   #compare(from: NodeId, peer: Peer, report: Report): void {
@@ -212,25 +214,14 @@ export class Replicas {
     })
   }
 
-  #onChain(from: NodeId, peer: Peer, { index, chain, asks, decidesAlone }: Report, own: Bytes): void {
-    if (asks) this.#send(from, index, own, false)
+  #onChain(from: NodeId, peer: Peer, { index, chain, asks }: Report, own: Bytes): void {
+    if (asks) this.#options.send(from, { kind: 'report', index, chain: own, asks: false, broken: this.#broken })
     peer.disagrees = /* @fault stream-counts-indexes-only */ !bytesEqual(chain, own)
-    if (peer.disagrees) {
-      // This node carries on only if the peer cannot have acknowledged its differing entries.
-      if (decidesAlone || this.#isInMinority)
-        this.#options.onBroken(
-          `${from} and this node have read different entries, at or before index ${index}${peer.agreed === 0 ? ' (check that they use the same stream)' : ''}`,
-        )
-    } else if (index > peer.agreed) {
+    if (peer.disagrees) this.#options.onDisagreement(from, index)
+    else if (index > peer.agreed) {
       peer.agreed = index
       this.#options.onChange()
     }
-  }
-
-  /** Whether this node cannot belong to a majority, because too many peers have different entries. */
-  get #isInMinority(): boolean {
-    const disagreeing = [...this.#peers.values()].filter(({ disagrees }) => disagrees)
-    return this.#peers.size + 1 - disagreeing.length < this.#majority
   }
 
   #majorityIndex(indexes: readonly Index[]): Index {

@@ -3,16 +3,12 @@
  * its own store. An entry is decided once it is durable in that store. With the durability `quorumDisk`, it must also
  * be durable on a majority of the voters, so no acknowledged entry is lost if the stream loses its newest messages.
  *
- * With the durability `external`, a node also needs that majority, but only for a no-op at the start of the epoch.
- * Nodes may have been given unrelated streams by mistake, and only one of these streams can have a majority.
- *
  * If the stream has lost messages that this node has already read, the epoch is broken at this node. From then on, the
  * node reports this and takes no part in the epoch. It never withdraws entries that it has delivered.
  */
 import { asError, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
 import {
   LogError,
-  noopEntry,
   type Capabilities,
   type DecidedEntry,
   type Index,
@@ -30,6 +26,7 @@ import { Publications } from './publications.ts'
 import { replicaMessages, type ReplicaMessage } from './replica-message.ts'
 import { Replicas } from './replicas.ts'
 import type { Sequencer, SequencerFactory } from './sequencer.ts'
+import { StreamConfirmation } from './stream-confirmation.ts'
 import { StreamFollower } from './stream-follower.ts'
 
 export interface SequencedLogletOptions extends LogletOptions {
@@ -41,7 +38,7 @@ export interface SequencedLogletOptions extends LogletOptions {
 const channel = 1
 const tickMs = 100
 const brokenKey = 'broken'
-const unconfirmed = 'a majority of the voters has yet to confirm that this node reads the same stream'
+const voteKey = 'stream'
 
 export class SequencedLoglet implements Loglet {
   readonly #options: SequencedLogletOptions
@@ -53,14 +50,11 @@ export class SequencedLoglet implements Loglet {
   readonly #rounds: BarrierRounds
   readonly #publications: Publications
   readonly #follower: StreamFollower
+  /** Undefined if the stream needs no confirmation. */
+  readonly #confirmation: StreamConfirmation | undefined
   readonly #listeners: (() => void)[] = []
   readonly #writer: EntryWriter
   readonly #counters = { entriesRead: 0, malformed: 0 }
-  /**
-   * Whether this node is known to read the stream that a majority reads. The header of a decided entry proves this too,
-   * because reading continues only in a stream that has the node's last message (entry-order.ts).
-   */
-  #isStreamConfirmed: boolean
   #broken: string | undefined
   #status: LogletStatus
   #cancelTick: () => void = () => {}
@@ -74,9 +68,9 @@ export class SequencedLoglet implements Loglet {
     const peers = voters.filter((node) => node !== self)
     const last = recovered.window.at(-1)
     const stored = last?.index ?? recovered.decidedThrough
-    this.#order = new EntryOrder(voters, stored, last?.header ?? recovered.decidedHeader)
-    this.#entries = new DurableEntries(store, configuration.epoch, stored, recovered.decidedThrough)
-    this.#isStreamConfirmed = recovered.decidedHeader !== undefined
+    const header = last?.header ?? recovered.decidedHeader
+    this.#order = new EntryOrder(voters, stored, header)
+    this.#entries = new DurableEntries(store, configuration.epoch, stored, this.#isQuorum ? recovered.decidedThrough : stored)
     this.#writer = new EntryWriter({
       store,
       epoch: configuration.epoch,
@@ -91,8 +85,8 @@ export class SequencedLoglet implements Loglet {
       entries: this.#entries,
       send: this.#send,
       onChange: () => this.#advance(),
-      decidesAlone: () => this.#decidesAlone,
-      onBroken: (why) => this.#break(why),
+      onDisagreement: (peer, index) => this.#onDisagreement(peer, index),
+      onBroken: (peer) => this.#onPeerBroken(peer),
     })
     this.#rounds = new BarrierRounds({ boot, peers, scheduler, durable: () => this.#entries.durable, send: this.#send })
     this.#sequencer = sequencers.open({ self, configuration, scheduler })
@@ -102,6 +96,16 @@ export class SequencedLoglet implements Loglet {
       scheduler,
       offerMsMax,
     })
+    // With `quorumDisk`, a majority confirms every entry. A stored entry confirms the stream too, because reading
+    // continues only in a stream that has this entry (entry-order.ts).
+    if (/* @fault stream-trusted-without-majority */ !this.#isQuorum && header === undefined)
+      this.#confirmation = new StreamConfirmation({
+        self,
+        voterCount: voters.length,
+        vote: recovered.meta.get(voteKey),
+        saveVote: (value, then) => this.#writer.persist([{ op: 'meta', epoch: configuration.epoch, key: voteKey, value }], then),
+        publish: (bytes) => this.#publications.markerWith(bytes),
+      })
     this.#status = { role: 'replica', available: false, decidedHigh: this.#entries.released }
     this.#follower = new StreamFollower({
       sequencer: this.#sequencer,
@@ -128,9 +132,9 @@ export class SequencedLoglet implements Loglet {
 
   barrier(): Promise<Index> {
     if (this.#closed) return Promise.reject(LogError.closed())
-    if (this.#broken !== undefined) return Promise.reject(new LogError('unavailable', this.#broken))
-    if (this.#isQuorum) return this.#rounds.barrier()
-    return this.#decidesAlone ? this.#publications.marker() : Promise.reject(new LogError('unavailable', unconfirmed))
+    const why = this.#broken ?? this.#confirmation?.why
+    if (why !== undefined) return Promise.reject(new LogError('unavailable', why))
+    return this.#isQuorum ? this.#rounds.barrier() : this.#publications.marker()
   }
 
   decided(from: Index): AsyncIterable<readonly DecidedEntry[]> {
@@ -167,15 +171,6 @@ export class SequencedLoglet implements Loglet {
     await this.#writer.settled()
   }
 
-  get #decidesAlone(): boolean {
-    return !this.#isQuorum && /* @fault stream-trusted-without-majority */ this.#isStreamConfirmed
-  }
-
-  /** Returns the index to mark as decided in the store, given the index of the last entry there. */
-  #decidedThrough(stored: Index): Index {
-    return this.#decidesAlone ? stored : this.#entries.released
-  }
-
   #stop(): void {
     if (this.#closed) return
     this.#closed = true
@@ -195,11 +190,10 @@ export class SequencedLoglet implements Loglet {
     this.#replicas.onTick()
     if (this.#broken === undefined && this.#follower.why === undefined) {
       this.#publications.probe()
-      // The nodes need an entry in order to compare their streams.
-      const isEmpty = this.#entries.durable === 0 && this.#counters.entriesRead === 0
-      if (!this.#isQuorum && isEmpty && this.#publications.isIdle) void this.#publications.offer(noopEntry)
+      // A node that has entries does not vote, because the stream of these entries already has its majority.
+      if (this.#entries.durable === 0 && this.#publications.refusal === undefined) this.#confirmation?.step()
     }
-    this.#writer.onTick(this.#decidedThrough(this.#entries.durable))
+    this.#writer.onTick(this.#entries.released)
     this.#advance()
     this.#cancelTick = scheduler.at(scheduler.now() + tickMs, () => this.#tick())
   }
@@ -209,12 +203,13 @@ export class SequencedLoglet implements Loglet {
     const entries: DecidedEntry[] = []
     for (const { message, reached, decided } of taken) {
       if (decided !== undefined) entries.push(decided)
+      this.#confirmation?.onRead(message)
       this.#publications.onRead(message, reached, decided !== undefined)
     }
     const last = entries.at(-1)
     if (last === undefined) return undefined
     this.#counters.entriesRead += entries.length
-    return this.#writer.write(entries, this.#decidedThrough(last.index))
+    return this.#writer.write(entries, this.#isQuorum ? this.#entries.released : last.index)
   }
 
   #onWritten(entries: readonly DecidedEntry[]): void {
@@ -231,9 +226,8 @@ export class SequencedLoglet implements Loglet {
    */
   #advance(): void {
     if (this.#closed) return
-    const agreed = /* @fault stream-own-copy-is-enough */ this.#replicas.through
-    if (agreed > 0 && this.#broken === undefined) this.#isStreamConfirmed = true
-    const through = Math.max(agreed, this.#writer.decidedThrough)
+    // @fault stream-own-copy-is-enough
+    const through = this.#isQuorum ? this.#replicas.through : this.#entries.durable
     if (through > this.#entries.released) {
       this.#entries.release(through)
       this.#publications.release(through)
@@ -264,19 +258,18 @@ export class SequencedLoglet implements Loglet {
     // Report both problems, because a full stream can also cause failures in reading.
     if (refusal !== undefined) return `the stream refuses messages: ${refusal}${why === undefined ? '' : `. Also, ${why}`}`
     if (why !== undefined) return why
-    if (!this.#decidesAlone && !this.#replicas.isMajorityHeard) {
+    if (this.#isQuorum && !this.#replicas.isMajorityHeard) {
       const { broken } = this.#replicas
       if (broken.length > 0)
         return `${broken.join(' and ')} found that the stream has lost entries: force a new epoch with synod members force`
       return 'fewer than a majority of the voters answer this node'
     }
-    if (!this.#decidesAlone && !this.#replicas.isMajorityFollowing)
+    if (this.#isQuorum && !this.#replicas.isMajorityFollowing)
       return 'fewer than a majority of the voters receive the messages that this node reads from the stream'
-    if (!this.#isQuorum && !this.#decidesAlone) return unconfirmed
     // This process may be a copy of a member, started at another address. Only the peers can detect that, because the
     // stream accepts entries from any process.
     if (this.#replicas.isUnanswered) return 'another voter must confirm that this node is not a copy, and none has answered yet'
-    return undefined
+    return this.#confirmation?.why
   }
 
   #onMessage(from: NodeId, body: Bytes): void {
@@ -289,6 +282,21 @@ export class SequencedLoglet implements Loglet {
   }
 
   readonly #send = (to: NodeId, message: ReplicaMessage): void => this.#options.network.send(to, channel, replicaMessages.encode(message))
+
+  #onDisagreement(peer: NodeId, index: Index): void {
+    // With the durability `quorumDisk`, this node carries on as long as a majority of the voters, including this node,
+    // may still have identical entries. Only the nodes in the minority treat the epoch as broken.
+    if (this.#isQuorum && !this.#replicas.isInMinority) return
+    this.#break(`${peer} and this node have read different entries, at or before index ${index}`)
+  }
+
+  /**
+   * Called when a peer reports that the stream has lost messages. With the durability `external`, all nodes have to
+   * stop, because a single node may have acknowledged the lost entries on its own.
+   */
+  #onPeerBroken(peer: NodeId): void {
+    if (!this.#isQuorum) this.#break(`${peer} has read entries that the stream no longer has`)
+  }
 
   #break(what: string): void {
     if (this.#broken !== undefined || this.#closed) return

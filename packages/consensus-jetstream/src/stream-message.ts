@@ -6,7 +6,8 @@
  *   message = mark u8 · version u8 · from string · boot u53 · nonce u53 · number u53 · part u32 · parts u32 · bytes
  *
  * A marker is a message that carries no entry (`parts` is 0), and gets no index. It is used to find out where the
- * stream ended when the marker was published, or whether the stream accepts messages again. Its bytes are padding.
+ * stream ended when the marker was published, or whether the stream accepts messages again. Its bytes are padding, or
+ * a vote for the stream (stream-confirmation.ts).
  */
 import { ByteReader, type Bytes, ByteWriter, type NodeId, nodeIdBytesMax, unlessMalformed } from '@synod/codec'
 
@@ -42,10 +43,9 @@ export function encodeEntry(publisher: Publisher, number: number, entry: Bytes, 
   )
 }
 
-/** The marker is as large as the first message of an entry of `entryBytes` bytes. */
-export function encodeMarker(publisher: Publisher, number: number, entryBytes: number, messageBytesMax: number): Bytes {
-  const bytes = new Uint8Array(Math.min(entryBytes, messageBytesMax - headBytesMax))
-  return encode({ ...publisher, number, part: 0, parts: 0, bytes })
+/** Cuts `bytes` off so that the marker fits into one message. */
+export function encodeMarker(publisher: Publisher, number: number, bytes: Bytes, messageBytesMax: number): Bytes {
+  return encode({ ...publisher, number, part: 0, parts: 0, bytes: bytes.subarray(0, messageBytesMax - headBytesMax) })
 }
 
 /**

@@ -249,3 +249,15 @@ test('with the durability external, a minority keeps its epoch, because it could
   await logs.crash('n1')
   expect(logs.failures).toEqual([])
 })
+
+test('with the durability external, the protocol can be switched while the other nodes cannot reach the stream', async () => {
+  const logs = new Logs()
+  for (const id of members) await logs.start(id)
+  await logs.switch('n1', 'external')
+  for (const stream of logs.streams.values()) for (const id of ['n2', 'n3']) stream.cut(id)
+  await logs.scheduler.run(10_000)
+  await logs.wait(logs.logs.get('n1')!.reconfigure({ kind: 'switch', protocol: 'quorumDisk' }))
+  await logs.until(() => members.every((id) => logs.logs.get(id)!.status().state === 'serving'))
+  for (const id of members) await logs.crash(id)
+  expect(logs.failures).toEqual([])
+})

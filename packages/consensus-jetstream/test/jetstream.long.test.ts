@@ -67,8 +67,7 @@ describe('three NATS servers', () => {
     await open({ durability: 'external' })
     for (const text of numbers(10)) {
       await nodes.decide('n1', text)
-      const { index } = await vi.waitUntil(() => nodes.node('n1').delivered.find(({ entry }) => Buffer.from(entry).toString() === text))
-      expect(await nodes.node('n2').loglet.barrier()).toBe(index)
+      expect(await nodes.node('n2').loglet.barrier()).toBe(Number(text) + 1)
     }
     await nodes.agree(numbers(10))
   })

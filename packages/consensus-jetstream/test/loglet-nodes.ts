@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { bytesEqual } from '@synod/codec'
-import { logIdentity, noopEntry, type Configuration, type DecidedEntry, type Loglet, type LogletFactory } from '@synod/log'
+import { logIdentity, type Configuration, type DecidedEntry, type Loglet, type LogletFactory } from '@synod/log'
 import { PeerNetwork, recoverEpoch } from '@synod/log/loglet-parts'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import type { Transport } from '@synod/transport'
@@ -134,7 +133,7 @@ export class LogletNodes {
 }
 
 function textsOf(delivered: readonly DecidedEntry[]): string[] {
-  return delivered.flatMap(({ entry }) => (bytesEqual(entry, noopEntry) ? [] : decoder.decode(entry)))
+  return delivered.map(({ entry }) => decoder.decode(entry))
 }
 
 async function collect({ loglet, delivered, failures }: LogletNode): Promise<void> {

@@ -1,14 +1,13 @@
-import { bytesEqual } from '@synod/codec'
 import { SimulatedStream } from '@synod/consensus-jetstream/simulated'
-import { noopEntry, type Capabilities } from '@synod/log'
+import type { Capabilities } from '@synod/log'
 import { LogletCluster } from '@synod/log/loglet-conformance'
 import { afterEach, describe, expect, test } from 'vitest'
 import type { SequencedMessage } from '../src/sequencer.ts'
 
 let stream: SimulatedStream
 let cluster: LogletCluster
-/** The number of no-ops with which the stream begins. Only the durability `external` needs them. */
-let noops: number
+/** The number of markers with which the stream begins. Only the durability `external` needs them. */
+let markers: number
 
 async function open(durability: Capabilities['durability'], messageBytesMax = 1024): Promise<void> {
   cluster = new LogletCluster(
@@ -21,9 +20,7 @@ async function open(durability: Capabilities['durability'], messageBytesMax = 10
   )
   await cluster.start()
   await cluster.ready()
-  // Let the nodes store that their stream is confirmed.
-  if (durability === 'external') await cluster.scheduler.run(2000)
-  noops = stream.length
+  markers = stream.length
 }
 
 afterEach(async () => {
@@ -33,7 +30,7 @@ afterEach(async () => {
 })
 
 function texts(id: string): string[] {
-  return cluster.node(id).delivered.flatMap(({ entry }) => (bytesEqual(entry, noopEntry) ? [] : new TextDecoder().decode(entry)))
+  return cluster.node(id).delivered.map(({ entry }) => new TextDecoder().decode(entry))
 }
 
 function why(id: string): string | undefined {
@@ -45,7 +42,7 @@ async function decide(id: string, ...entries: readonly string[]): Promise<void> 
 }
 
 function lacking(missing: number): (messages: SequencedMessage[]) => SequencedMessage[] {
-  return (messages) => messages.filter(({ sequence }) => sequence !== noops + missing)
+  return (messages) => messages.filter(({ sequence }) => sequence !== markers + missing)
 }
 
 function changingAll(messages: SequencedMessage[]): SequencedMessage[] {
@@ -110,7 +107,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await everywhere(1)
     stream.recreate()
     await cluster.until(() =>
-      cluster.members.every((id) => why(id)?.includes(`the stream has 0 messages, but this node has read ${noops + 1} from it`) === true),
+      cluster.members.every((id) => why(id)?.includes(`the stream has 0 messages, but this node has read ${markers + 1} from it`) === true),
     )
   })
 
@@ -118,11 +115,9 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await open(durability)
     await cluster.crash('n3')
     await decide('n1', 'a', 'b', 'c')
-    stream.purge(noops + 2)
+    stream.purge(markers + 2)
     await cluster.startNode('n3')
-    await cluster.until(
-      () => why('n3')?.includes(`message ${Math.max(noops, 1)} is missing, and message ${noops + 3} came instead`) === true,
-    )
+    await cluster.until(() => why('n3')?.includes(`message 1 is missing, and message ${markers + 3} came instead`) === true)
     expect(texts('n3')).toEqual([])
   })
 
@@ -150,7 +145,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await decide('n1', 'a', 'b', 'c')
     stream.damagedCopies.push(...Array.from({ length: 1000 }, () => lacking(2)))
     await cluster.startNode('n3')
-    await cluster.until(() => why('n3') === `message ${noops + 2} is missing, and message ${noops + 3} came instead`)
+    await cluster.until(() => why('n3') === `message ${markers + 2} is missing, and message ${markers + 3} came instead`)
     const reasons: (string | undefined)[] = []
     cluster.node('n3').loglet.onStatus(() => reasons.push(why('n3')))
     await cluster.until(() => broken.test(why('n3') ?? ''))
@@ -182,7 +177,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     for (const byte of [2, 3]) stream.add(new Uint8Array([byte]))
     stream.damagedCopies.push(...cluster.members.map(() => lacking(2)))
     stream.heal()
-    await cluster.until(() => cluster.members.every((id) => why(id)?.startsWith(`message ${noops + 2} is missing`) === true))
+    await cluster.until(() => cluster.members.every((id) => why(id)?.startsWith(`message ${markers + 2} is missing`) === true))
     stream.losePower()
     await cluster.ready()
     await decide('n1', 'b')
@@ -193,7 +188,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await cluster.crash('n3')
     await decide('n1', 'b'.repeat(500))
     stream.damagedCopies.push((messages) =>
-      messages.map(({ sequence, data }) => ({ sequence, data: sequence === noops + 1 ? data.with(-1, 0) : data })),
+      messages.map(({ sequence, data }) => ({ sequence, data: sequence === markers + 1 ? data.with(-1, 0) : data })),
     )
     await cluster.startNode('n3')
     await cluster.until(() => /have read different entries/.test(why('n3') ?? ''))
@@ -221,7 +216,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     stream.lag(1)
     await cluster.scheduler.run(500)
     for (const id of cluster.members)
-      expect(why(id)).toBe(`the stream has ${noops + 1} message${noops > 0 ? 's' : ''}, but this node has read ${noops + 2} from it`)
+      expect(why(id)).toBe(`the stream has ${markers + 1} message${markers > 0 ? 's' : ''}, but this node has read ${markers + 2} from it`)
     stream.stop()
     await cluster.scheduler.run(15_000)
     stream.start()
@@ -243,7 +238,7 @@ describe('an entry that only one node has read from a lost stream', () => {
     stream.cut('n1')
     stream.cut('n2')
     const outcome = cluster.node('n3').loglet.offer(new TextEncoder().encode('lost'))
-    await cluster.until(() => stream.length === noops + 2)
+    await cluster.until(() => stream.length === markers + 2)
     await cluster.scheduler.run(100)
     expect(await cluster.wait(outcome)).toBe(durability === 'quorumDisk' ? 'abandoned' : 'offered')
     stream.losePower()

@@ -21,8 +21,6 @@ test.each(['quorumDisk', 'external'] as const)('entries without headers are coun
   const cluster = new LogletCluster(create, 3, 1)
   await cluster.start()
   await cluster.ready()
-  await cluster.scheduler.run(1000)
-  const noops = cluster.node('n1').delivered.length
   const entries = Array.from({ length: 30 }, (_, at) => new Uint8Array(10 + at * 20).fill(at))
   for (const entry of entries.slice(0, 20)) await cluster.decide('n1', entry)
   await cluster.scheduler.run(3000)
@@ -30,10 +28,10 @@ test.each(['quorumDisk', 'external'] as const)('entries without headers are coun
   await cluster.start()
   await cluster.ready()
   for (const entry of entries.slice(20)) await cluster.decide('n2', entry)
-  await cluster.until(() => [...cluster.nodes.values()].every(({ delivered }) => delivered.length >= noops + 30))
+  await cluster.until(() => [...cluster.nodes.values()].every(({ delivered }) => delivered.length >= 30))
   for (const { delivered, failures } of cluster.nodes.values()) {
     expect(failures).toEqual([])
-    expect(delivered.slice(noops).map(({ entry }) => Buffer.from(entry))).toEqual(entries.map((entry) => Buffer.from(entry)))
+    expect(delivered.map(({ entry }) => Buffer.from(entry))).toEqual(entries.map((entry) => Buffer.from(entry)))
   }
   await cluster.close()
 })

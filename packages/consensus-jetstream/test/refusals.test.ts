@@ -35,8 +35,6 @@ test.each([
   await cluster.start()
   await cluster.ready()
   const { loglet, delivered } = cluster.node('n1')
-  await cluster.scheduler.run(1000)
-  const noops = [...delivered]
   stream.roomBytes = roomBytes
   if (entryBytes === undefined) await expect(cluster.wait(loglet.barrier())).rejects.toThrow('there is no room')
   else expect(await cluster.wait(loglet.offer(new Uint8Array(entryBytes)))).toBe('abandoned')
@@ -58,7 +56,7 @@ test.each([
   await cluster.scheduler.run(60_000)
   expect(stream.length).toBe(length + 1)
   expect(stream.from(length + 1)[0]!.data.length).toBeLessThanOrEqual(stream.messageBytesMax)
-  expect(delivered).toEqual(noops)
+  expect(delivered).toEqual([])
   await cluster.decide('n1', new Uint8Array(1000))
   await cluster.close()
 })

@@ -105,7 +105,9 @@ export class Reconfiguration {
       }
       if (configuration.voters.every(({ node }) => node !== self)) throw removedError(self)
       // Usually, deciding the seal proves that a majority is running. With external durability, one node can decide it.
-      if (change.kind === 'remove' || epochs.running.hasExternalDurability === true) await this.#requireQuorum(next, change, admitted)
+      // A switch needs no such proof, because it has its own check (`#checkSwitch`).
+      if (change.kind === 'remove' || (change.kind !== 'switch' && epochs.running.hasExternalDurability === true))
+        await this.#requireQuorum(next, change, admitted)
       await this.#seal({ /* @fault two-members-changed-at-once */ ...next, epoch: configuration.epoch + 1 }, change, signal)
     }
   }
@@ -139,15 +141,13 @@ export class Reconfiguration {
       if (silent.size * 2 >= voters.length) throw incompleteChangeError()
     })
     await Promise.any(answers).catch(() => {
-      const leaving = change.kind === 'remove' ? [change.node] : []
+      const others = epochs.running.record.configuration.voters.flatMap(({ node }) => (node === self ? [] : node))
+      const canForce = epochs.running.hasExternalDurability === true && voters.some(({ node }) => node === self)
       const when = change.kind === 'remove' ? `without ${change.node}` : 'after this change'
       const advice = `first start, replace or remove the members that are not serving (${[...silent].join(', ')})`
       // Advise a restart: a serving node refuses a forced end, but a restarted node serves only once a peer answers.
-      const force = `. If all other members are lost for good, restart ${self}, and run synod members force ${self} --without ${[...leaving, ...silent].join(' ')}`
-      throw new LogError(
-        'unavailable',
-        `${when}, the cluster would have no quorum: ${advice}${epochs.running.hasExternalDurability === true && !leaving.includes(self) ? force : ''}`,
-      )
+      const force = `. If all other members are lost for good, restart ${self}, and run synod members force ${self} --without ${others.join(' ')}`
+      throw new LogError('unavailable', `${when}, the cluster would have no quorum: ${advice}${canForce ? force : ''}`)
     })
   }
 

@@ -80,11 +80,7 @@ const brokenEpoch: Explained = {
 
 const lostEpoch: Explained = {
   ...brokenEpoch,
-  steps: ({ id }) => [
-    step(
-      `Keep the store of ${id}, because the other nodes are about to stop too. Run the doctor again in a minute. If they are still serving then, check the NATS_URL of ${id}, and replace it (docs/troubleshooting.md).`,
-    ),
-  ],
+  steps: ({ id }) => [step(`Keep the store of ${id}, because the other nodes are about to stop too. Run the doctor again in a minute.`)],
 }
 
 /** Nothing can be done about these states until the cluster has a quorum. */
