@@ -55,6 +55,8 @@ export class SequencedLoglet implements Loglet {
   readonly #listeners: (() => void)[] = []
   readonly #writer: EntryWriter
   readonly #counters = { entriesRead: 0, malformed: 0 }
+  /** Why this node has stopped reading a stream that was not confirmed. Unlike `#broken`, this ends with a restart. */
+  #distrust: string | undefined
   #broken: string | undefined
   #status: LogletStatus
   #cancelTick: () => void = () => {}
@@ -98,7 +100,7 @@ export class SequencedLoglet implements Loglet {
     })
     // With `quorumDisk`, a majority confirms every entry. A stored entry confirms the stream too, because reading
     // continues only in a stream that has this entry (entry-order.ts).
-    if (/* @fault stream-trusted-without-majority */ !this.#isQuorum && header === undefined)
+    if (/* @fault stream-trusted-without-majority */ !this.#isQuorum && peers.length > 0 && header === undefined)
       this.#confirmation = new StreamConfirmation({
         self,
         voterCount: voters.length,
@@ -113,7 +115,7 @@ export class SequencedLoglet implements Loglet {
       scheduler,
       onTaken: (taken) => this.#onTaken(taken),
       onChange: () => this.#changed(),
-      onBroken: (why) => this.#break(`the stream no longer has the messages that this node has read: ${why}`),
+      onBroken: (why) => this.#onStreamLost(why),
       onFailure: (error) => this.#fail(error),
     })
     network.on(channel, (from, body) => this.#onMessage(from, body))
@@ -188,11 +190,7 @@ export class SequencedLoglet implements Loglet {
     const { storedChain } = this.#order
     if (storedChain !== undefined && !this.#replicas.hasOwnChain) this.#replicas.onDurable(storedChain)
     this.#replicas.onTick()
-    if (this.#broken === undefined && this.#follower.why === undefined) {
-      this.#publications.probe()
-      // A node that has entries does not vote, because the stream of these entries already has its majority.
-      if (this.#entries.durable === 0 && this.#publications.refusal === undefined) this.#confirmation?.step()
-    }
+    if (this.#broken === undefined && this.#follower.why === undefined) this.#publications.probe()
     this.#writer.onTick(this.#entries.released)
     this.#advance()
     this.#cancelTick = scheduler.at(scheduler.now() + tickMs, () => this.#tick())
@@ -201,11 +199,17 @@ export class SequencedLoglet implements Loglet {
   #onTaken(taken: readonly OrderedMessage[]): Promise<void> | undefined {
     if (this.#closed || this.#broken !== undefined) return undefined
     const entries: DecidedEntry[] = []
+    const wasConfirmed = this.#isConfirmed
     for (const { message, reached, decided } of taken) {
+      if (!this.#isConfirmed) {
+        // This entry was meant for another stream. Its publisher has switched to an unrelated server.
+        if (message.parts > 0) return void this.#giveUpStream('the stream has an entry before the votes of a majority')
+        this.#confirmation?.onRead(message)
+      }
       if (decided !== undefined) entries.push(decided)
-      this.#confirmation?.onRead(message)
       this.#publications.onRead(message, reached, decided !== undefined)
     }
+    if (!wasConfirmed) this.#changed()
     const last = entries.at(-1)
     if (last === undefined) return undefined
     this.#counters.entriesRead += entries.length
@@ -237,6 +241,7 @@ export class SequencedLoglet implements Loglet {
 
   #changed(): void {
     if (this.#closed) return
+    this.#vote()
     const why = this.#unavailableReason()
     const decidedHigh = Math.max(this.#entries.released, this.#replicas.reported)
     const { available, why: before } = this.#status
@@ -251,8 +256,19 @@ export class SequencedLoglet implements Loglet {
     if (available !== this.#status.available || why !== before) for (const listener of this.#listeners) listener()
   }
 
+  get #isConfirmed(): boolean {
+    return this.#confirmation?.why === undefined
+  }
+
+  #vote(): void {
+    // A node that has entries does not vote, because the stream of these entries already has its majority.
+    if (this.#isConfirmed || this.#entries.durable > 0) return
+    if ((this.#broken ?? this.#distrust ?? this.#follower.why ?? this.#publications.refusal) === undefined) this.#confirmation?.step()
+  }
+
   #unavailableReason(): string | undefined {
-    if (this.#broken !== undefined) return this.#broken
+    const end = this.#broken ?? this.#distrust
+    if (end !== undefined) return end
     const { why } = this.#follower
     const { refusal } = this.#publications
     // Report both problems, because a full stream can also cause failures in reading.
@@ -296,6 +312,18 @@ export class SequencedLoglet implements Loglet {
    */
   #onPeerBroken(peer: NodeId): void {
     if (!this.#isQuorum) this.#break(`${peer} has read entries that the stream no longer has`)
+  }
+
+  #onStreamLost(why: string): void {
+    if (this.#isConfirmed) this.#break(`the stream no longer has the messages that this node has read: ${why}`)
+    else this.#giveUpStream(why)
+  }
+
+  /** The other nodes need not stop, because this node has acknowledged nothing from this stream. */
+  #giveUpStream(why: string): void {
+    this.#distrust = `this node cannot confirm its stream: ${why}. Check its NATS_URL, and restart it. If that does not help, replace this node`
+    this.#follower.stop()
+    this.#changed()
   }
 
   #break(what: string): void {

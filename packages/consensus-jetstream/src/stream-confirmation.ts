@@ -5,7 +5,7 @@
  * 1. Each voter publishes a marker.
  * 2. When a voter has read messages from a majority, it stores the stream's id, and publishes that id as its vote. It
  *    never votes for another stream, so at most one stream gets the votes of a majority.
- * 3. Nodes publish entries only to a stream that has these votes. So an entry confirms its stream too.
+ * 3. A node publishes and stores entries only after it has read the votes of a majority.
  *
  * The proof is in the stream itself, so a node that starts late can catch up even if all its peers are lost.
  */
@@ -31,7 +31,6 @@ export class StreamConfirmation {
   /** Identifies the stream by its first message. */
   #id: Bytes | undefined
   #vote: Bytes | undefined
-  #hasEntry = false
   #isBusy = false
 
   constructor(options: StreamConfirmationOptions) {
@@ -41,16 +40,14 @@ export class StreamConfirmation {
 
   /** Explains why the stream is not confirmed. Undefined if it is. */
   get why(): string | undefined {
-    if (this.#hasEntry || this.#isMajority(this.#votes)) return undefined
+    if (this.#isMajority(this.#votes)) return undefined
     if (this.#hasVotedElsewhere)
       return 'this node began the epoch on another stream: check its NATS_URL. If that stream was lost, force a new epoch with synod members force'
     return 'a majority of the voters has not confirmed this stream yet: check that they are running, and that they all use the same NATS cluster'
   }
 
-  /** Called for each message of a voter, in the order of the stream. */
-  onRead({ from, boot, nonce, number, parts, bytes }: StreamMessage): void {
-    if (parts > 0) this.#hasEntry = true
-    if (this.#hasEntry) return
+  /** Called for each marker, from the start of the stream until it is confirmed. */
+  onRead({ from, boot, nonce, number, bytes }: StreamMessage): void {
     this.#id ??= digestOf(new TextEncoder().encode(`${from} ${boot} ${nonce} ${number}`))
     this.#publishers.add(from)
     if (bytesEqual(bytes, this.#id)) this.#votes.add(from)
@@ -81,7 +78,10 @@ export class StreamConfirmation {
 
   #publish(bytes: Bytes): void {
     this.#isBusy = true
-    const onSettled = (): void => void (this.#isBusy = false)
-    this.#options.publish(bytes).then(onSettled, onSettled)
+    const onRead = (): void => {
+      this.#isBusy = false
+      this.step()
+    }
+    this.#options.publish(bytes).then(onRead, () => (this.#isBusy = false))
   }
 }

@@ -20,6 +20,7 @@ async function open(durability: Capabilities['durability'], messageBytesMax = 10
   )
   await cluster.start()
   await cluster.ready()
+  await cluster.scheduler.run(100)
   markers = stream.length
 }
 

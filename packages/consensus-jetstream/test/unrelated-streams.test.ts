@@ -6,6 +6,7 @@ import type { Scheduler } from '@synod/scheduler'
 import { afterEach, expect, test } from 'vitest'
 
 let cluster: LogletCluster
+let streams: SimulatedStream[]
 /** The nodes that use the second stream from their next start on. */
 let strays: string[]
 /** Whether a starting node finds only a decided index in its store, as it does after a snapshot. */
@@ -15,7 +16,8 @@ async function open(size: number, ...ids: string[]): Promise<void> {
   strays = ids
   hasNoHeaders = false
   const create = (scheduler: Scheduler): LogletFactory => {
-    const [first, second] = ['first', 'second'].map((seed) => new SimulatedStream({ scheduler, seed }).loglet('external'))
+    streams = ['first', 'second'].map((seed) => new SimulatedStream({ scheduler, seed }))
+    const [first, second] = streams.map((stream) => stream.loglet('external'))
     const openOne = (options: LogletOptions) => {
       const { epoch, meta, decidedThrough } = options.recovered
       const recovered = hasNoHeaders ? { epoch, meta, decidedThrough, window: [] } : options.recovered
@@ -93,4 +95,27 @@ test('a node that missed the start of the epoch reads all entries without any pe
   strays = []
   await restart('n3')
   expect(texts('n3')).toEqual(['a'])
+})
+
+test('an entry that reaches the wrong stream is neither delivered there nor taken as proof', async () => {
+  await open(3, 'n3')
+  await cluster.decide('n1', encode('a'))
+  // A node with two unrelated servers in its NATS_URL can publish an entry just after it has switched servers.
+  streams[1]!.add(streams[0]!.from(streams[0]!.length)[0]!.data)
+  await cluster.scheduler.run(1000)
+  await expectUnavailable('n3', /Check its NATS_URL/)
+  await restart('n3')
+  await expectUnavailable('n3', /Check its NATS_URL/)
+  expect(texts('n3')).toEqual([])
+})
+
+test('a node whose unconfirmed stream disappears does not stop the others, and works after a restart', async () => {
+  await open(3, 'n3')
+  streams[1]!.recreate()
+  await cluster.scheduler.run(20_000)
+  await expectUnavailable('n3', /the stream has 0 messages.*Check its NATS_URL/)
+  expect(await offer('n1', 'a')).toBe('offered')
+  strays = []
+  await restart('n3')
+  expect(await offer('n3', 'b')).toBe('offered')
 })
