@@ -644,17 +644,15 @@ describe('changing the members', () => {
     expect(await change('n1', { kind: 'remove', node: 'n3' })).toMatchObject({ epoch: 2 })
   })
 
-  test('a removal needs only two of the remaining members if the protocol needs no quorum', async () => {
+  test('a removal needs a majority of the remaining members, even if the protocol could continue without one', async () => {
     cluster = await LogCluster.openFive()
     await change('n1', { kind: 'switch', protocol: 'external', protocolOptions: 'multi', acceptDurability: 'external' })
     await cluster.converge()
     await cluster.crash('n4')
     await cluster.crash('n5')
-    void cluster
-      .node('n1')
-      .log.reconfigure({ kind: 'remove', node: 'n2' })
-      .catch(() => undefined)
-    await cluster.until(() => cluster.node('n1').log.status().epoch === 5)
+    const removal = cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'remove', node: 'n2' }))
+    await expect(removal).rejects.toThrow(/no quorum.*n4, n5.*force n1 --without n2 n3 n4 n5$/)
+    expect(cluster.node('n1').log.status().epoch).toBe(4)
   })
 
   test('a removal does not wait for a member that is down if the others are a quorum', async () => {
