@@ -109,8 +109,8 @@ export class LogCluster {
   }
 
   /** Returns a cluster with five members in epoch 3. */
-  static async openFive(): Promise<LogCluster> {
-    const cluster = await LogCluster.open()
+  static async openFive(options?: LogClusterOptions): Promise<LogCluster> {
+    const cluster = await LogCluster.open(options)
     for (const node of ['n4', 'n5']) {
       await cluster.startEmpty(node)
       await cluster.change('n1', { kind: 'add', node, address: node, url: `http://${node}` })

@@ -37,3 +37,22 @@ test('old slots are reclaimed, the newest ones are kept, and a node that needs o
   expect(cluster.node('n2').list).toEqual(numbers(120))
   expect(['n1', 'n3'].some((id) => (cluster.node(id).log.counters()['snapshots_taken'] ?? 0) > 0)).toBe(true)
 })
+
+test.each([1000, 2500, 4000])('two nodes that need a snapshot do not keep taking it from each other (%i ms apart)', async (apartMs) => {
+  cluster = await LogCluster.openFive({ pieceBytes: 200, keptSlotsMin })
+  await cluster.proposeNumbers('n3', 1, 10)
+  await cluster.converge()
+  for (const id of ['n1', 'n2']) await cluster.crash(id)
+  await cluster.proposeNumbers('n3', 11, 120)
+  await cluster.scheduler.run(15_000)
+  for (const id of ['n3', 'n4', 'n5']) await cluster.crash(id)
+  for (const id of ['n3', 'n4', 'n5']) await cluster.wait(cluster.start(id))
+  await cluster.scheduler.run(3000)
+  for (const id of ['n1', 'n2']) {
+    await cluster.wait(cluster.start(id))
+    await cluster.scheduler.run(apartMs)
+  }
+  await cluster.until(() => ['n1', 'n2'].every((id) => cluster.node(id).log.status().applied > 100))
+  await cluster.converge()
+  for (const id of ['n1', 'n2']) expect(cluster.node(id).list).toEqual(numbers(120))
+})

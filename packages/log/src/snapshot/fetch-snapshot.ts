@@ -42,6 +42,9 @@ export async function fetchSnapshot<O>(
       const askForPage = (): Promise<Bytes> => exchange.ask(peer, 'snapshot', request, pageMs)
       return askForPage().catch((error: Error) => (signal?.aborted === true ? Promise.reject(error) : askForPage()))
     },
+    // A peer may be as far behind as this node, and two such nodes would keep installing each other's snapshots. So try
+    // every peer once for a newer snapshot. After that, accept any snapshot, because the node cannot start without one.
+    wantsNewer: () => isNeeded && turn < network.peers.length,
     onRefused: () => turn++,
     isOptional: !isNeeded,
     ...(signal !== undefined && { signal }),

@@ -75,6 +75,8 @@ export interface InstallSnapshotOptions {
    * optional.
    */
   readonly isOptional?: boolean
+  /** While this returns true, a snapshot is refused unless it goes beyond the slots that the store has. */
+  readonly wantsNewer?: () => boolean
   /** Called if a request got no answer, or an unusable one. The next request should go to a different peer. */
   readonly onRefused?: () => void
   readonly signal?: AbortSignal
@@ -224,6 +226,8 @@ class Installation {
     const known = savedChain(this.recovered(), installingChainKey) ?? savedChain(this.recovered()) ?? given.asOf(0)
     const stored = storedSlots(known, (epoch) => this.#epoch(epoch).decidedThrough)
     requireContinuation(stored, { chain: given, slot: manifest.slot })
+    if (!this.hasBegun && manifest.slot <= stored.slot && this.#options.wantsNewer?.() === true)
+      throw new SnapshotError('outdated', `a peer sent a snapshot of slot ${manifest.slot}, which this node already has`)
     return (stored.chain.current.configuration.epoch > given.current.configuration.epoch ? stored.chain : given).encode()
   }
 
