@@ -201,11 +201,12 @@ export class SequencedLoglet implements Loglet {
     const entries: DecidedEntry[] = []
     const wasConfirmed = this.#isConfirmed
     for (const { message, reached, decided } of taken) {
-      if (!this.#isConfirmed) {
-        // This entry was meant for another stream. Its publisher has switched to an unrelated server.
-        if (message.parts > 0) return void this.#giveUpStream('the stream has an entry before the votes of a majority')
-        this.#confirmation?.onRead(message)
+      if (!this.#isConfirmed && message.parts > 0) {
+        // This entry was meant for another stream, but its publisher had switched to an unrelated server.
+        this.#giveUpStream('the stream has an entry before the votes of a majority')
+        return undefined
       }
+      if (!this.#isConfirmed) this.#confirmation?.onRead(message)
       if (decided !== undefined) entries.push(decided)
       this.#publications.onRead(message, reached, decided !== undefined)
     }
