@@ -55,7 +55,7 @@ export class SequencedLoglet implements Loglet {
   readonly #listeners: (() => void)[] = []
   readonly #writer: EntryWriter
   readonly #counters = { entriesRead: 0, malformed: 0 }
-  /** Why this node has stopped reading a stream that was not confirmed. Unlike `#broken`, this ends with a restart. */
+  /** Why this node has stopped reading a stream that was not confirmed. Unlike `#broken`, this is not stored. */
   #distrust: string | undefined
   #broken: string | undefined
   #status: LogletStatus
@@ -202,7 +202,7 @@ export class SequencedLoglet implements Loglet {
     const wasConfirmed = this.#isConfirmed
     for (const { message, reached, decided } of taken) {
       if (!this.#isConfirmed && message.parts > 0) {
-        // This entry was meant for another stream, but its publisher had switched to an unrelated server.
+        // Either the entry's publisher had switched to an unrelated server, or the stream has lost the votes.
         this.#giveUpStream('the stream has an entry before the votes of a majority')
         return undefined
       }
@@ -322,7 +322,7 @@ export class SequencedLoglet implements Loglet {
 
   /** The other nodes need not stop, because this node has acknowledged nothing from this stream. */
   #giveUpStream(why: string): void {
-    this.#distrust = `this node cannot confirm its stream: ${why}. Check its NATS_URL, and restart it. If that does not help, replace this node`
+    this.#distrust = `this node cannot confirm its stream: ${why}. Check its NATS_URL, and restart it. If that does not help and the other nodes are serving, replace this node. Otherwise force a new epoch with synod members force`
     this.#follower.stop()
     this.#changed()
   }

@@ -3,7 +3,7 @@
  * must be kept, no matter which survivor is asked to end the epoch.
  */
 import { afterEach, expect, test } from 'vitest'
-import { command, LogCluster, to } from './log-cluster.ts'
+import { command, LogCluster, numbers, to } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -257,4 +257,25 @@ test('a learner gets large forced slots over a link of 3 KB/s', async () => {
   cluster.faults.set({ to: learner }, { bytesPerSecond: 3000 })
   await cluster.start(learner)
   expect(await cluster.scheduler.runUntil(() => cluster.node(learner).list.length === 1, 300_000)).toBe(true)
+})
+
+test('an emptied node does not take its snapshot from a node on the discarded branch', async () => {
+  cluster = await LogCluster.openFive()
+  const abandoned = ['n1', 'n2', 'n3']
+  await cluster.proposeNumbers('n3', 1, 10)
+  await cluster.converge()
+  for (const id of ['n4', 'n5']) await cluster.crash(id)
+  await cluster.proposeNumbers('n1', 101, 120)
+  await cluster.converge()
+  for (const id of abandoned) await cluster.crash(id)
+  for (const id of ['n4', 'n5']) await cluster.wait(cluster.start(id))
+  await cluster.scheduler.run(5000)
+  await cluster.change('n4', { kind: 'force', without: abandoned })
+  await cluster.proposeNumbers('n4', 11, 20)
+  await cluster.wait(cluster.start('n1'))
+  await cluster.scheduler.run(5000)
+  await cluster.startEmpty('n2')
+  await cluster.change('n4', { kind: 'add', node: 'n2', address: 'n2', url: 'http://n2' })
+  await cluster.until(() => cluster.node('n2').list.length >= 20)
+  expect(cluster.node('n2').list).toEqual(numbers(20))
 })

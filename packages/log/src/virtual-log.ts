@@ -345,9 +345,15 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { store, chain, scheduler, warn } = this.#parts
     const source = new SnapshotSource({ logIdentity: this.identity, store, machine, chain, scheduler, ...(warn && { warn }) })
     this.#options.store.onReplacing = () => source.onReplacingPiece()
-    // A node that takes no part in the epoch and only learns from its peers may be far behind, so it does not serve
-    // snapshots.
-    this.#parts.exchange.answer('snapshot', (_, request) => (this.#epochs.running.isFollowed ? undefined : source.answer(request)))
+    this.#parts.exchange.answer('snapshot', (_, request) => {
+      // A node that takes no part in the epoch, and only learns from its peers, may be far behind.
+      if (this.#epochs.running.isFollowed) return undefined
+      // An empty node cannot tell the branches of a split log apart. So a branch that is about to be discarded sends no
+      // snapshots.
+      const { split } = this.#epochs
+      if (split !== undefined && (split.isOurs || (!split.isChosen && this.#refusal() !== undefined))) return undefined
+      return source.answer(request)
+    })
     return source
   }
 

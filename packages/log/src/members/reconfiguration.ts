@@ -104,8 +104,8 @@ export class Reconfiguration {
         continue
       }
       if (configuration.voters.every(({ node }) => node !== self)) throw removedError(self)
-      // The majority that decides the seal is usually enough for the next epoch. It may not be after a removal, or with
-      // external durability, where one node can decide the seal. A switch has its own check (`#checkSwitch`).
+      // The majority that decides the seal is usually enough for the next epoch. But it may be too small after a
+      // removal. And with external durability, one node can decide the seal. A switch is checked by `#checkSwitch`.
       if (change.kind === 'remove' || (change.kind !== 'switch' && epochs.running.hasExternalDurability === true))
         await this.#requireQuorum(next, change, admitted)
       await this.#seal({ /* @fault two-members-changed-at-once */ ...next, epoch: configuration.epoch + 1 }, change, signal)
@@ -146,7 +146,7 @@ export class Reconfiguration {
       const when = change.kind === 'remove' ? `without ${change.node}` : 'after this change'
       const advice = `first start, replace or remove the members that are not serving (${[...silent].join(', ')})`
       // Advise a restart: a serving node refuses a forced end, but a restarted node serves only once a peer answers.
-      const force = `. If they are lost for good, stop all other members, restart ${self}, and run synod members force ${self} --without ${others.join(' ')}`
+      const force = `. If all other members are lost for good, restart ${self}, and run synod members force ${self} --without ${others.join(' ')}`
       throw new LogError('unavailable', `${when}, the cluster would have no quorum: ${advice}${canForce ? force : ''}`)
     })
   }

@@ -75,7 +75,7 @@ export interface InstallSnapshotOptions {
    * optional.
    */
   readonly isOptional?: boolean
-  /** While this returns true, a snapshot is refused unless it goes beyond the slots that the store has. */
+  /** While this returns true, an installation begins only with a snapshot that goes beyond the store's slots. */
   readonly wantsNewer?: () => boolean
   /** Called if a request got no answer, or an unusable one. The next request should go to a different peer. */
   readonly onRefused?: () => void
@@ -227,7 +227,7 @@ class Installation {
     const stored = storedSlots(known, (epoch) => this.#epoch(epoch).decidedThrough)
     requireContinuation(stored, { chain: given, slot: manifest.slot })
     if (!this.hasBegun && manifest.slot <= stored.slot && this.#options.wantsNewer?.() === true)
-      throw new SnapshotError('outdated', `a peer sent a snapshot of slot ${manifest.slot}, which this node already has`)
+      throw new SnapshotError('outdated', `a peer sent a snapshot of slot ${manifest.slot}, but this node already has that slot`)
     return (stored.chain.current.configuration.epoch > given.current.configuration.epoch ? stored.chain : given).encode()
   }
 
