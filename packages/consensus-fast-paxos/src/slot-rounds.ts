@@ -181,9 +181,9 @@ export class SlotRounds {
     const silent = options.members.filter((node) => !round.yes.has(node) && !round.no.has(node))
     const longestMs = waitMsMax(settings, round.entry)
     if (round.phase === 'Fast') {
-      // End the fast round only once a classic quorum has answered, because a classic round would need that many
-      // answers too. After `longestMs`, end it regardless. This timeout is for the explorer, which may drop all
-      // refusals. Without the timeout, the classic round would then never start.
+      // Keep the fast round open until a classic quorum has answered, because a classic round would need that many
+      // answers too. After `longestMs`, end it regardless. This timeout is for the explorer, which may drop every
+      // refusal that the acceptors send. Without the timeout, the classic round would then never start.
       if (quorums.phase1(new Set([...round.yes.keys(), ...round.no])) || clock.now - round.sentAt >= longestMs) {
         if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
         return this.#prepare(index, round)

@@ -98,8 +98,8 @@ export class SequencedLoglet implements Loglet {
       scheduler,
       offerMsMax,
     })
-    // With `quorumDisk`, a majority confirms every entry. A stored entry confirms the stream too, because reading
-    // continues only in a stream that has this entry (entry-order.ts).
+    // No confirmation is needed with `quorumDisk`, where a majority confirms every entry. Nor is it needed if this node
+    // has stored an entry, because the node then only reads from a stream that contains that entry (entry-order.ts).
     if (/* @fault stream-trusted-without-majority */ !this.#isQuorum && peers.length > 0 && header === undefined)
       this.#confirmation = new StreamConfirmation({
         self,
@@ -203,7 +203,7 @@ export class SequencedLoglet implements Loglet {
     for (const { message, reached, decided } of taken) {
       if (!this.#isConfirmed && message.parts > 0) {
         // Either the entry's publisher had switched to an unrelated server, or the stream has lost the votes.
-        this.#giveUpStream('the stream has an entry before the votes of a majority')
+        this.#giveUpStream('it contains an entry that was published before a majority had voted for it')
         return undefined
       }
       if (!this.#isConfirmed) this.#confirmation?.onRead(message)
@@ -262,7 +262,7 @@ export class SequencedLoglet implements Loglet {
   }
 
   #vote(): void {
-    // A node that has entries does not vote, because the stream of these entries already has its majority.
+    // A node that has entries does not vote, because a majority has already confirmed the stream they came from.
     if (this.#isConfirmed || this.#entries.durable > 0) return
     if ((this.#broken ?? this.#distrust ?? this.#follower.why ?? this.#publications.refusal) === undefined) this.#confirmation?.step()
   }

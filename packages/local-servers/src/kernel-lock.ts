@@ -6,14 +6,14 @@ import { closeSync, openSync } from 'node:fs'
  * already locked. The kernel keeps the lock until every process that has or inherits the descriptor has closed it or
  * ended. So the lock works across the containers of one machine, and a suspended process keeps it.
  *
- * Node cannot call `flock`, so the program of that name locks the descriptor. If that program is missing, as on macOS,
- * or if the file system has no such locks, the descriptor is returned without a lock.
+ * Node has no API for the `flock` system call, so this function runs the `flock` command on the descriptor. If that
+ * command is missing, as on macOS, or if the file system has no such locks, the descriptor is returned without a lock.
  */
 export function tryKernelLock(folder: string): number | undefined {
   const descriptor = openSync(folder, 'r')
   const { error, status, signal, stderr } = spawnSync('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'pipe', descriptor] })
   const isMissing = ['ENOENT', 'ENOTDIR', 'EACCES'].includes(String((error as NodeJS.ErrnoException | undefined)?.code))
-  // The `flock` of BusyBox exits with 1 after any failure, but it stays silent only if the folder is locked.
+  // BusyBox's `flock` exits with 1 on any failure. It prints an error unless the folder was already locked.
   const isRefused = signal !== null || (status === 1 && stderr.length === 0)
   if (isMissing || (error === undefined && !isRefused)) return descriptor
   closeSync(descriptor)

@@ -101,8 +101,8 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
   }
 
   /**
-   * Runs `#createTable` until it has succeeded once. Concurrent calls do not share a run, because a handler on SQLite
-   * would then wait forever for a run that is queued behind its own transaction.
+   * Runs `#createTable`, unless an earlier run has succeeded. Concurrent calls do not share a run, because a handler on
+   * SQLite would then wait forever for a run that is queued behind its own transaction.
    */
   async #ensureTable(): Promise<void> {
     if (!this.#hasTable) await this.#createTable()

@@ -158,7 +158,7 @@ function checkExposure({ config, options, log }: NodeContext): void {
     log.event('exposed', { host, what }, `${what} at ${host} can be reached from other machines, without ${missing.join(' and ')}`)
 }
 
-/** A blocked port is not refused, because a proxy or a container may forward another port to it. */
+/** Only warns, because a proxy or a container may forward another port to the blocked one. */
 async function warnOfBlockedPorts({ config, log }: NodeContext): Promise<void> {
   for (const [setting, port] of Object.entries({ 'http.port': config.http.port, 'operating.port': operatingPortOf(config) }))
     if (await isBlockedPort(port))

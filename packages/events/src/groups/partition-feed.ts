@@ -254,7 +254,8 @@ export class PartitionFeed {
     if (held === undefined) return false
     if (held.isHidden) return this.settle(position)
     // A missed deadline counts as a failed attempt too. So if the rejection comes after the deadline, `attempts` may
-    // already include this attempt. If `isLate` is true, a redelivery does not count, because it has not begun.
+    // already include this attempt. If `isLate` is true, the event may have been delivered again, but that attempt has
+    // not begun and does not count.
     const attempt = (held.stage === 'atConsumer' && !isLate) || held.isRejected ? held.attempts + 1 : held.attempts
     held.isRejected = true
     this.#fail(held, attempt, parks, reason)

@@ -10,8 +10,9 @@ const largeReadsAtOnceMax = 16
 /** A read is large if it costs more than this. The unit is the cost of one small event. */
 const smallReadCostMax = 256
 /**
- * Limits the total cost of the small reads that use the database at the same time. A read counts with its cost at the
- * time it first calls `beforeDatabase`. That cost excludes the size of its records, which is not known yet.
+ * Limits the total cost of the small reads that use the database at the same time. Each read is charged the cost that
+ * it has run up when it first calls `beforeDatabase`. That cost excludes the size of its records, which is not known
+ * yet.
  */
 const databaseCostMax = 4096
 /** The extra cost of a small read's database queries. It counts towards `databaseCostMax`. */

@@ -103,8 +103,8 @@ function requireSameHistory({ self, states }: SurvivingLogOptions, furthest: Nod
   const differing = [...states]
     .filter(([, state]) => !bytesEqual(hashes.get(state.applied) ?? state.hash, state.hash))
     .map(([node]) => node)
-  // Find a node whose history differs from that of `furthest`. If the hash of `furthest` itself does not match, the
-  // node that differs is this one.
+  // Find a node whose history differs from that of `furthest`. If `furthest` itself is in `differing`, that node is
+  // `self`, because `hashes` was built from the hash of `self`.
   const odd = differing.includes(furthest) ? self : differing[0]
   if (odd !== undefined)
     throw new LogError(

@@ -104,8 +104,9 @@ export class Reconfiguration {
         continue
       }
       if (configuration.voters.every(({ node }) => node !== self)) throw removedError(self)
-      // The majority that decides the seal is usually enough for the next epoch. But it may be too small after a
-      // removal. And with external durability, one node can decide the seal. A switch is checked by `#checkSwitch`.
+      // The majority that decides the seal is usually enough for the next epoch. Check in the two cases where it may
+      // not be: a removal, and external durability, where a single node can decide the seal. `#checkSwitch` checks
+      // protocol switches.
       if (change.kind === 'remove' || (change.kind !== 'switch' && epochs.running.hasExternalDurability === true))
         await this.#requireQuorum(next, change, admitted)
       await this.#seal({ /* @fault two-members-changed-at-once */ ...next, epoch: configuration.epoch + 1 }, change, signal)
