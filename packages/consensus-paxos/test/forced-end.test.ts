@@ -279,3 +279,46 @@ test('an emptied node does not take its snapshot from a node on the discarded br
   await cluster.until(() => cluster.node('n2').list.length >= 20)
   expect(cluster.node('n2').list).toEqual(numbers(20))
 })
+
+/**
+ * Forces n3 to continue alone, although n1 and n2 are a majority, and acknowledge another command. n2 is so far behind
+ * that it will ask for a snapshot.
+ */
+async function splitWithLaggingVoter(): Promise<void> {
+  cluster = await LogCluster.open({ pieceBytes: 200, keptSlotsMin: 20 })
+  await cluster.proposeNumbers('n1', 1, 10)
+  await cluster.converge()
+  await cluster.crash('n2')
+  await cluster.proposeNumbers('n1', 11, 120)
+  await cluster.scheduler.run(15_000)
+  cluster.readMs.set('n1', 0)
+  for (const id of ['n1', 'n3']) await cluster.crash(id)
+  for (const id of ['n1', 'n3']) await cluster.wait(cluster.start(id))
+  await cluster.scheduler.run(3000)
+  cluster.faults.isolate('n3')
+  await cluster.scheduler.run(6000)
+  await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
+  await cluster.proposeNumbers('n3', 901, 905)
+  await cluster.wait(cluster.start('n2'))
+  await cluster.until(() => cluster.node('n1').log.status().state === 'serving')
+  await cluster.proposeNumbers('n1', 121, 121)
+  cluster.faults.heal()
+  await cluster.scheduler.run(1500)
+}
+
+test('in a split log, a node without a quorum still sends a snapshot to a voter of its own branch', async () => {
+  await splitWithLaggingVoter()
+  cluster.readMs.set('n1', 1000)
+  await cluster.scheduler.run(300_000)
+  expect(cluster.node('n2').list).toEqual(numbers(121))
+  expect(cluster.node('n1').log.status().state).toBe('serving')
+})
+
+test('a voter does not take its snapshot from a branch that was forced to continue without it', async () => {
+  await splitWithLaggingVoter()
+  cluster.faults.isolate('n1')
+  await cluster.scheduler.run(60_000)
+  cluster.faults.heal()
+  await cluster.scheduler.run(60_000)
+  expect(cluster.node('n2').list).toEqual(numbers(121))
+})

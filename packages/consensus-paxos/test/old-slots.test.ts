@@ -1,4 +1,5 @@
 /** Tests the option `keptSlotsMin`, which frees old slots automatically. Nodes that were away must still catch up. */
+import { memoryLogStore } from '@synod/log/memory'
 import { afterEach, expect, test } from 'vitest'
 import { LogCluster, numbers } from './log-cluster.ts'
 
@@ -55,4 +56,26 @@ test.each([1000, 2500, 4000])('two nodes that need a snapshot do not keep taking
   await cluster.until(() => ['n1', 'n2'].every((id) => cluster.node(id).log.status().applied > 100))
   await cluster.converge()
   for (const id of ['n1', 'n2']) expect(cluster.node(id).list).toEqual(numbers(120))
+})
+
+test('a node that looks for a newer snapshot does not stop because an older one has another history', async () => {
+  const other = await LogCluster.open()
+  await other.proposeNumbers('n1', 101, 110)
+  await other.scheduler.run(3000)
+  await other.close()
+  cluster = await LogCluster.open()
+  await cluster.proposeNumbers('n1', 1, 10)
+  await cluster.scheduler.run(3000)
+  for (const id of ['n2', 'n3']) await cluster.crash(id)
+  // n2 has every slot, but asks for a snapshot, as it does if its read side is incomplete.
+  const store = memoryLogStore(cluster.disks('n2').log)
+  await store.open('n2')
+  await store.write([{ op: 'meta', epoch: 0, key: 'installing', value: Uint8Array.of(0) }])
+  await store.close()
+  cluster.takeDisks('n3', other)
+  await cluster.wait(cluster.start('n3'))
+  await cluster.scheduler.run(5000)
+  await cluster.wait(cluster.start('n2'))
+  await cluster.until(() => cluster.node('n2').log.status().state === 'serving')
+  expect(cluster.node('n2').list).toEqual(numbers(10))
 })

@@ -11,7 +11,7 @@ import { asError, bytesToHex, hexToBytes, type Bytes, type NodeId } from '@synod
 import { Applier } from './entries/applier.ts'
 import { RecentHashes } from './history/chain-hash.ts'
 import type { Change } from './members/change.ts'
-import { logIdentity, type Configuration, type Genesis } from './members/configuration.ts'
+import { hasVote, logIdentity, type Configuration, type Genesis } from './members/configuration.ts'
 import { answerEntries } from './epochs/decided-entries.ts'
 import { principalBytesMax } from './entries/entry-codec.ts'
 import type { Envelope } from './entries/entry.ts'
@@ -345,16 +345,20 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { store, chain, scheduler, warn } = this.#parts
     const source = new SnapshotSource({ logIdentity: this.identity, store, machine, chain, scheduler, ...(warn && { warn }) })
     this.#options.store.onReplacing = () => source.onReplacingPiece()
-    this.#parts.exchange.answer('snapshot', (_, request) => {
-      // A node that takes no part in the epoch, and only learns from its peers, may be far behind.
-      if (this.#epochs.running.isFollowed) return undefined
-      // An empty node cannot tell the branches of a split log apart. So a branch that is about to be discarded sends no
-      // snapshots.
-      const { split } = this.#epochs
-      if (split !== undefined && (split.isOurs || (!split.isChosen && this.#refusal() !== undefined))) return undefined
-      return source.answer(request)
-    })
+    this.#parts.exchange.answer('snapshot', (from, request) => (this.#sendsSnapshotsTo(from) ? source.answer(request) : undefined))
     return source
+  }
+
+  #sendsSnapshotsTo(node: NodeId): boolean {
+    const { running, split } = this.#epochs
+    // If this node takes no part in the epoch, and only learns from its peers, it may be far behind.
+    if (running.isFollowed) return false
+    // An empty node cannot tell the branches of a split log apart, so it gets no snapshot from a branch that the
+    // operator may be discarding. Voters always get one, because this branch may need them to regain its quorum.
+    const mayBeDiscarded = split !== undefined && (split.isOurs || (!split.isChosen && this.#refusal() !== undefined))
+    if (!mayBeDiscarded) return true
+    const asker = this.#parts.network.latestStart(node)
+    return asker !== undefined && hasVote(running.record.configuration, { node, incarnation: bytesToHex(asker.incarnation) })
   }
 
   /** Brings the log up to the machine's flushed slot, and then applies entries until the log is closed. */

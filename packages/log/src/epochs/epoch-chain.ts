@@ -7,7 +7,7 @@
  */
 import { hash } from 'node:crypto'
 import { bytesEqual, list, MalformedError, optional, record, u53, type Bytes, type NodeId, encode, decode } from '@synod/codec'
-import { configurationShape, type Configuration } from '../members/configuration.ts'
+import { configurationShape, hasVote, type Configuration, type Voter } from '../members/configuration.ts'
 import { fixed, versioned } from '../shapes.ts'
 import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
 import { takenVotesShape, type TakenVotes } from '../forced-end/taken-votes.ts'
@@ -101,6 +101,14 @@ export class EpochChain {
   /** Whether the node was a voter in an earlier epoch, but is not a voter in the current one. */
   hasRemoved(node: NodeId): boolean {
     return this.current.configuration.voters.every((voter) => voter.node !== node) && this.hasEverHad(node)
+  }
+
+  /** Whether this voter was left out when an operator ended the epoch `from`, or a later one, by force. */
+  hasAbandoned(voter: Pick<Voter, 'node' | 'incarnation'>, from: Epoch): boolean {
+    return this.#records.some(({ configuration }) => {
+      const taken = configuration.epoch >= from ? this.of(configuration.epoch + 1)?.taken : undefined
+      return taken !== undefined && hasVote(configuration, voter) && !taken.digests.has(voter.node)
+    })
   }
 
   /** Whether the node is a voter in any epoch. */

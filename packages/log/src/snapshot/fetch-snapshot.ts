@@ -27,6 +27,7 @@ export async function fetchSnapshot<O>(
   let turn = 0
   return installSnapshot({
     logIdentity: bytesToHex(logIdentity(genesis.configuration)),
+    self: genesis,
     store,
     recovered,
     machine: machine.snapshots,

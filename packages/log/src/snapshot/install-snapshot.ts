@@ -10,6 +10,7 @@ import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import { noopEntry } from '../entries/entry-codec.ts'
 import { LogState } from '../entries/log-state.ts'
 import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type StoredSlot, type StoreOperation } from '../log-store.ts'
+import type { Voter } from '../members/configuration.ts'
 import { LogError } from '../ordered-log.ts'
 import {
   chainKey,
@@ -22,7 +23,7 @@ import {
   stateKey,
 } from '../store/log-values.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
-import { requireContinuation, storedSlots } from './stored-slots.ts'
+import { requireContinuation, storedSlots, type LogPrefix } from './stored-slots.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'
 import { chainOf, type LogPageDigest, type Manifest } from './manifest.ts'
@@ -75,6 +76,8 @@ export interface InstallSnapshotOptions {
    * optional.
    */
   readonly isOptional?: boolean
+  /** This node and its current incarnation. A snapshot is refused if a forced end has left out this voter. */
+  readonly self?: Pick<Voter, 'node' | 'incarnation'>
   /** While this returns true, an installation begins only with a snapshot that goes beyond the store's slots. */
   readonly wantsNewer?: () => boolean
   /** Called if a request got no answer, or an unusable one. The next request should go to a different peer. */
@@ -164,13 +167,17 @@ class Installation {
   }
 
   /**
-   * Makes one attempt to install the peer's latest snapshot. Returns false if the peer has no snapshot yet. Rejects
-   * with a SnapshotError if another attempt may succeed.
+   * Makes one attempt to install the peer's latest snapshot. Returns false if the peer has no snapshot yet, or if
+   * the node first wants to look for a newer one. Rejects with a SnapshotError if another attempt may succeed.
    */
   async install(peer: PeerSnapshot): Promise<boolean> {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
+    if (!this.hasBegun && this.#options.wantsNewer?.() === true && manifest.slot <= this.#stored(manifest).slot) {
+      this.#options.onRefused?.()
+      return false
+    }
     // Compare the entries first. If they differ, the node can stop at once instead of trying other peers.
     if (!this.hasBegun) await this.#compareLog(peer, manifest)
     const chain = this.#chainFor(manifest)
@@ -205,6 +212,16 @@ class Installation {
         'wrong_cluster',
         'a peer sent a snapshot of another branch of the log, which began when an epoch was ended by force: run synod status there',
       )
+    // The forced end may have been a mistake, and the old epoch may still need this node for its quorum.
+    const { self } = this.#options
+    if (
+      self !== undefined &&
+      /* @fault abandoned-voter-installs-a-forced-end */ given.hasAbandoned(self, own?.current.configuration.epoch ?? 1)
+    )
+      throw new SnapshotError(
+        'wrong_cluster',
+        "a peer was forced to continue without this node: run synod status on the peers. If that peer is on the branch that you want to keep, empty this node's store, and add the node again",
+      )
     for (const [epoch, { reclaimedThrough = 0 }] of this.#epochs) {
       // If the snapshot does not list this epoch, this node will need every slot of the epoch at its next start.
       const { wholeFrom } = epochs.find((given) => given.epoch === epoch) ?? { wholeFrom: 1 }
@@ -216,18 +233,21 @@ class Installation {
     }
   }
 
+  /** Returns the part of the log that the store already has. */
+  #stored(manifest: Manifest): LogPrefix {
+    // A store that has no chain yet is in the first epoch.
+    const known = savedChain(this.recovered(), installingChainKey) ?? savedChain(this.recovered()) ?? chainOf(manifest).asOf(0)
+    return storedSlots(known, (epoch) => this.#epoch(epoch).decidedThrough)
+  }
+
   /**
    * Throws a SnapshotError if the snapshot may not continue the slots that the store already has. Otherwise, returns an
    * encoded chain of epochs that covers both these slots and the snapshot.
    */
   #chainFor(manifest: Manifest): Bytes {
     const given = chainOf(manifest)
-    // A store that has no chain yet is in the first epoch.
-    const known = savedChain(this.recovered(), installingChainKey) ?? savedChain(this.recovered()) ?? given.asOf(0)
-    const stored = storedSlots(known, (epoch) => this.#epoch(epoch).decidedThrough)
+    const stored = this.#stored(manifest)
     requireContinuation(stored, { chain: given, slot: manifest.slot })
-    if (!this.hasBegun && manifest.slot <= stored.slot && this.#options.wantsNewer?.() === true)
-      throw new SnapshotError('outdated', `a peer sent a snapshot of slot ${manifest.slot}, but this node already has that slot`)
     return (stored.chain.current.configuration.epoch > given.current.configuration.epoch ? stored.chain : given).encode()
   }
 

@@ -12,7 +12,7 @@ export class SnapshotError extends Error {
     | 'damaged'
     | 'wrong_cluster'
     | 'unknown_version'
-    /** The snapshot is too old: it adds no slots to this node's log, or requires slots that the node has reclaimed. */
+    /** The snapshot is too old for this node's log: the node has reclaimed slots that the snapshot requires. */
     | 'outdated'
   constructor(code: SnapshotError['code'], message: string, options?: ErrorOptions) {
     super(message, options)

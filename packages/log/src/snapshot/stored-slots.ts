@@ -9,7 +9,7 @@ import type { Epoch, Index, Slot } from '../slot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
 /** A log from its first slot up to `slot`, and the epochs that these slots belong to. */
-interface LogPrefix {
+export interface LogPrefix {
   readonly chain: EpochChain
   readonly slot: Slot
 }
