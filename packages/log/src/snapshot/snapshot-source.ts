@@ -353,8 +353,9 @@ export class SnapshotSource {
 }
 
 /**
- * Decodes the log's saved state, but returns undefined if that state is ahead of the machine's copy. That can happen
- * while a state machine is being rebuilt from the log. A node that starts from such a snapshot applies the whole log.
+ * Decodes the log's saved state. Returns undefined if that state is ahead of the snapshot's copy of the state machine,
+ * which can happen while the machine is being rebuilt from the log. The snapshot then has no saved state, and a node
+ * that starts from it applies the whole log.
  */
 function usableState(encoded: Bytes | undefined, machineSlot: Slot): CopiedState['saved'] {
   if (encoded === undefined) return undefined

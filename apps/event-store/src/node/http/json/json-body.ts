@@ -24,8 +24,8 @@ export const payloadKeys: readonly string[] = ['data', 'metadata']
 
 /**
  * Parses the JSON of a request. `refuse` creates the error from a description of the problem, such as "is not UTF-8".
- * In an append, data and metadata are validated, but may be replaced with 0 in the result. Their contents do not count
- * towards `entriesMax` and `appendKeysMax`.
+ * In an append, data and metadata are checked to be valid JSON, but are not always parsed: the result may have the
+ * placeholder 0 instead. Their contents do not count towards `entriesMax` and `appendKeysMax`.
  */
 export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError, kind?: 'append'): unknown {
   const problem = jsonProblem(bytes, depthMax)
