@@ -230,30 +230,6 @@ describe('changing the members', () => {
     expect(await change('n1', add)).toMatchObject({ epoch: 4 })
   })
 
-  test('a node that cannot load the consensus package is not replaced', async () => {
-    cluster = await LogCluster.open()
-    await cluster.crash('n3')
-    cluster.withoutPackages.add('n3')
-    await cluster.startEmpty('n3')
-    const replace: Change = { kind: 'replace', node: 'n3' }
-    await expect(change('n1', replace)).rejects.toMatchObject({ code: 'refused', message: 'n3 says: no package paxos' })
-    cluster.withoutPackages.clear()
-    expect(await change('n1', replace)).toMatchObject({ epoch: 2 })
-  })
-
-  test('a set-back node that cannot load the consensus package reports once why it does not get its vote back', async () => {
-    cluster = await LogCluster.open()
-    await cluster.crash('n3')
-    cluster.disks('n3').log.setBack(cluster.disks('n3').log.copy(), 'a copy was restored')
-    cluster.withoutPackages.add('n3')
-    await cluster.wait(cluster.start('n3'))
-    await cluster.scheduler.run(20_000)
-    expect(cluster.node('n1').log.status().epoch).toBe(1)
-    expect(cluster.warnings).toEqual(['n3 cannot get its vote back: n3 says: no package paxos'])
-    cluster.withoutPackages.clear()
-    await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
-  })
-
   test.each([0, 3])('a new node gets no vote before it has restarted, even if the log has only %i commands', async (commands) => {
     cluster = await LogCluster.open()
     await cluster.proposeNumbers('n1', 1, commands)

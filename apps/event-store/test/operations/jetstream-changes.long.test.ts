@@ -8,15 +8,12 @@ import { main, ThreeMachines } from './three-machines.ts'
 const toJetstream = ['switch', '--consensus', '@synod/consensus-jetstream', '--options']
 const forSlowLinks = '{"replicas":1,"answerMsMax":20000,"offerMsMax":60000}'
 
-function setNatsUrl(machines: ThreeMachines, id: string, url: string): void {
-  machines.install(id, '--import', `data:text/javascript,process.env.NATS_URL=${JSON.stringify(url)}`, main)
-}
-
 /** Starts a cluster in which each node has its own `NATS_URL`. */
 async function startCluster(natsUrlOf: (id: string) => string): Promise<ThreeMachines> {
   const machines = await ThreeMachines.prepare()
   machines.drawIds()
-  for (const id of machines.ids) setNatsUrl(machines, id, natsUrlOf(id))
+  for (const id of machines.ids)
+    machines.install(id, '--import', `data:text/javascript,process.env.NATS_URL=${JSON.stringify(natsUrlOf(id))}`, main)
   await Promise.all(machines.ids.map((id) => machines.init(id)))
   for (const id of machines.ids) machines.start(id)
   await machines.ready(...machines.ids)
@@ -79,9 +76,8 @@ test('a member can be added if the link to NATS is slow', { timeout: 180_000 }, 
   expect(await machines.run('n1', 'members', 'add', 'n3', ...addresses, '--wait', '55')).toMatchObject({ code: 0 })
 })
 
-test('with external durability, members are not changed if only one node would be serving', { timeout: 120_000 }, async () => {
+test('with external durability, a member is not removed if only one node would be serving', { timeout: 120_000 }, async () => {
   await using nats = await startNats({ jetstream: true })
-  await using other = await startNats({ jetstream: true })
   await using machines = await startCluster(() => nats.url)
   await machines.run('n1', ...toJetstream, '{"replicas":1,"durability":"external"}', '--accept-durability', 'external')
   await machines.ready(...machines.ids)
@@ -89,10 +85,5 @@ test('with external durability, members are not changed if only one node would b
   const { printed } = await machines.run('n1', 'members', 'remove', 'n2', '--wait', '8')
   expect(printed).toContain('without n2, the cluster would have no quorum')
   expect(printed).toContain('restart n1, and run synod members force n1 --without n2 n3')
-
-  await machines.loseDatabase('n3')
-  setNatsUrl(machines, 'n3', other.url)
-  machines.start('n3')
-  expect((await machines.run('n1', 'members', 'replace', 'n3', '--wait', '40')).printed).toMatch(/n3 says: .* the same NATS cluster/)
   expect(await machines.run('n1', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
 })

@@ -37,7 +37,7 @@ export function admit(options: AdmissionOptions, change: Admission, isCancelled:
     const former = options.epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     if (node === options.self) return admitSelf(options, change, former)
     if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
-    const { incarnation } = await waitForLearner(options, change, isCancelled)
+    const { incarnation } = await waitForLearner(options, change, former !== undefined, isCancelled)
     return { ...former, ...addressesIn(change), node, incarnation }
   }
   return change.kind === 'add' ? options.addressBook.tryAddress(change.node, change.address, isCancelled, reach) : reach()
@@ -61,10 +61,15 @@ function admitSelf({ self, addresses }: AdmissionOptions, change: Admission, for
 }
 
 /** Asks the node to join again and again, until it has caught up as a learner. Resolves with its last answer. */
-async function waitForLearner(options: AdmissionOptions, change: Admission, isCancelled: () => boolean): Promise<Joined> {
+async function waitForLearner(
+  options: AdmissionOptions,
+  change: Admission,
+  isMember: boolean,
+  isCancelled: () => boolean,
+): Promise<Joined> {
   const { epochs, scheduler } = options
   const { node } = change
-  let isProtocolChecked = false
+  let isProtocolChecked = isMember
   for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs)) {
     if (isCancelled()) throw new LogError('unavailable', problem)
     if (epochs.split?.members.includes(node) === true) {
@@ -98,19 +103,16 @@ async function askToJoin(
   isProtocolChecked: boolean,
 ): Promise<Joined> {
   const { node } = change
-  const { configuration } = epochs.running.record
-  // Leave out the node's old incarnation, because a node does not answer `prepare` if it is listed with another one.
-  const others = { ...configuration, voters: configuration.voters.filter((voter) => voter.node !== node) }
   const [answer] = await Promise.all([
     exchange.ask(node, 'join', encode(configurationShape, epochs.chain.first.configuration), answerMs).then((joined) => {
       if (change.kind === 'add') addressBook.confirm(node, change.address)
       return joined
     }),
-    // Check that the node can run the protocol, because the next epoch may need its vote.
-    !isProtocolChecked && exchange.ask(node, 'prepare', encode(configurationShape, others), answerMs),
+    // Check that a new member can run the protocol. Otherwise, it would make the quorum larger without ever voting.
+    !isProtocolChecked && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
   ])
   const learner = readAnswer(joinedShape, answer)
-  const { formats = firstFormats } = configuration
+  const { formats = firstFormats } = epochs.running.record.configuration
   // @fault older-build-joins
   if (!isKnown(formats, learner.formats))
     throw new LogError(

@@ -2,7 +2,6 @@ import type { NodeId } from '@synod/codec'
 import { within } from '@synod/scheduler'
 import { repeat } from '../waiting.ts'
 import type { LogParts } from '../log-parts.ts'
-import { LogError } from '../ordered-log.ts'
 
 const askPauseMs = 1000
 /**
@@ -19,8 +18,7 @@ const replaceMs = 5000
  *
  * Returns a function that stops this node from asking to get its own vote back.
  */
-export function restoreVotes(parts: LogParts): () => void {
-  const { self, incarnation, setBack, epochs, exchange, scheduler, refusal, reconfigure, warn } = parts
+export function restoreVotes({ self, incarnation, setBack, epochs, exchange, scheduler, refusal, reconfigure }: LogParts): () => void {
   /** The nodes whose votes this node is currently restoring. */
   const returning = new Set<NodeId>()
   exchange.answer('vote', async (from) => {
@@ -35,12 +33,6 @@ export function restoreVotes(parts: LogParts): () => void {
   })
   if (setBack === undefined) return () => {}
   let turn = 0
-  let reported: string | undefined
-  const report = (error: unknown): void => {
-    if (!(error instanceof LogError) || error.code !== 'refused' || error.message === reported) return
-    reported = error.message
-    warn?.(`${self} cannot get its vote back: ${reported}`)
-  }
   // Keep asking until this node has its vote back. Ask the members in turn, because any one of them may be down or not
   // serving.
   return repeat(scheduler, askPauseMs, async () => {
@@ -49,7 +41,7 @@ export function restoreVotes(parts: LogParts): () => void {
     if (own?.incarnation === incarnation) return undefined
     const others = voters.filter(({ node }) => node !== self)
     const peer = others[turn++ % others.length]
-    if (own !== undefined && peer !== undefined) await exchange.ask(peer.node, 'vote', new Uint8Array(0), replaceMs).catch(report)
+    if (own !== undefined && peer !== undefined) await exchange.ask(peer.node, 'vote', new Uint8Array(0), replaceMs).catch(() => undefined)
     return askPauseMs
   })
 }
