@@ -353,10 +353,13 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { running, split } = this.#epochs
     // If this node takes no part in the epoch, and only learns from its peers, it may be far behind.
     if (running.isFollowed) return false
-    // An empty node cannot tell the branches of a split log apart, so it gets no snapshot from a branch that the
-    // operator may be discarding. Voters always get one, because this branch may need them to regain its quorum.
-    const mayBeDiscarded = split !== undefined && (split.isOurs || (!split.isChosen && this.#refusal() !== undefined))
-    if (!mayBeDiscarded) return true
+    // A node that needs a snapshot cannot always tell the branches of a split log apart, so the sender has to check.
+    if (split === undefined) return true
+    if (split.isOurs) return false
+    if (split.isChosen || this.#refusal() === undefined) return true
+    // This branch is not serving. The operator may have abandoned it, or it may only be waiting for the node that is
+    // asking. So answer the voters of this branch, except those that the other branch has kept.
+    if (split.survivors.includes(node)) return false
     const asker = this.#parts.network.latestStart(node)
     return asker !== undefined && hasVote(running.record.configuration, { node, incarnation: bytesToHex(asker.incarnation) })
   }

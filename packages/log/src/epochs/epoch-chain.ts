@@ -103,10 +103,10 @@ export class EpochChain {
     return this.current.configuration.voters.every((voter) => voter.node !== node) && this.hasEverHad(node)
   }
 
-  /** Whether this voter was left out when an operator ended the epoch `from`, or a later one, by force. */
-  hasAbandoned(voter: Pick<Voter, 'node' | 'incarnation'>, from: Epoch): boolean {
+  /** Whether a forced end has left out this voter. Epochs before `firstEpoch` are ignored. */
+  hasAbandoned(voter: Pick<Voter, 'node' | 'incarnation'>, firstEpoch: Epoch): boolean {
     return this.#records.some(({ configuration }) => {
-      const taken = configuration.epoch >= from ? this.of(configuration.epoch + 1)?.taken : undefined
+      const taken = configuration.epoch >= firstEpoch ? this.of(configuration.epoch + 1)?.taken : undefined
       return taken !== undefined && hasVote(configuration, voter) && !taken.digests.has(voter.node)
     })
   }

@@ -80,7 +80,7 @@ export interface InstallSnapshotOptions {
   readonly self?: Pick<Voter, 'node' | 'incarnation'>
   /** While this returns true, an installation begins only with a snapshot that goes beyond the store's slots. */
   readonly wantsNewer?: () => boolean
-  /** Called if a request got no answer, or an unusable one. The next request should go to a different peer. */
+  /** Called if a request got no answer, or the answer was not used. The next request should go to another peer. */
   readonly onRefused?: () => void
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: InstallProgress) => void
@@ -168,7 +168,7 @@ class Installation {
 
   /**
    * Makes one attempt to install the peer's latest snapshot. Returns false if the peer has no snapshot yet, or if
-   * the node first wants to look for a newer one. Rejects with a SnapshotError if another attempt may succeed.
+   * its snapshot is skipped because of `wantsNewer`. Rejects with a SnapshotError if another attempt may succeed.
    */
   async install(peer: PeerSnapshot): Promise<boolean> {
     const manifest = await peer.latest()
@@ -212,15 +212,15 @@ class Installation {
         'wrong_cluster',
         'a peer sent a snapshot of another branch of the log, which began when an epoch was ended by force: run synod status there',
       )
-    // The forced end may have been a mistake, and the old epoch may still need this node for its quorum.
-    const { self } = this.#options
-    if (
-      self !== undefined &&
-      /* @fault abandoned-voter-installs-a-forced-end */ given.hasAbandoned(self, own?.current.configuration.epoch ?? 1)
-    )
+    const { self, recovered } = this.#options
+    // A node whose restore is unfinished has not voted in any epoch yet.
+    const ownEpoch = own?.current.configuration.epoch ?? (recovered.genesis?.isRestored === true ? Infinity : 1)
+    // Stay out of a branch that has left out this node. That branch may have been forced by mistake, and this node's
+    // own branch may still need its vote.
+    if (self !== undefined && /* @fault abandoned-voter-installs-a-forced-end */ given.hasAbandoned(self, ownEpoch))
       throw new SnapshotError(
         'wrong_cluster',
-        "a peer was forced to continue without this node: run synod status on the peers. If that peer is on the branch that you want to keep, empty this node's store, and add the node again",
+        `a peer sent a snapshot of a branch that was forced to continue without this node: run synod status on the peers. To keep that branch, empty this node's store, and run synod members add ${self.node}`,
       )
     for (const [epoch, { reclaimedThrough = 0 }] of this.#epochs) {
       // If the snapshot does not list this epoch, this node will need every slot of the epoch at its next start.
