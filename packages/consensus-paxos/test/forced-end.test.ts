@@ -281,78 +281,52 @@ test('an emptied node does not take its snapshot from a node on the discarded br
 })
 
 /**
- * Forces n3 to continue alone, although n1 and n2 are a majority, and acknowledge another command. n2 is so far behind
- * that it will ask for a snapshot.
+ * Splits the log: n3 ends the epoch by force, but n1 and n2 regain their quorum, and acknowledge another command. n2 is
+ * so far behind that it will ask for a snapshot.
  */
-async function splitWithLaggingVoter(): Promise<void> {
+async function splitWithLaggingVoter(without: readonly string[]): Promise<void> {
   cluster = await LogCluster.open({ pieceBytes: 200, keptSlotsMin: 20 })
   await cluster.proposeNumbers('n1', 1, 10)
   await cluster.converge()
   await cluster.crash('n2')
-  await cluster.proposeNumbers('n1', 11, 120)
+  await cluster.proposeNumbers('n1', 11, 119)
   await cluster.scheduler.run(15_000)
   cluster.readMs.set('n1', 0)
   for (const id of ['n1', 'n3']) await cluster.crash(id)
   for (const id of ['n1', 'n3']) await cluster.wait(cluster.start(id))
   await cluster.scheduler.run(3000)
-  cluster.faults.isolate('n3')
-  await cluster.scheduler.run(6000)
-  await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
-  await cluster.proposeNumbers('n3', 901, 905)
+  for (const from of cluster.members) cluster.faults.set({ from, kind: '1' }, { cut: true })
   await cluster.wait(cluster.start('n2'))
+  await cluster.scheduler.run(6000)
+  cluster
+    .node('n3')
+    .log.reconfigure({ kind: 'force', without })
+    .catch(() => undefined)
+  await cluster.until(() => cluster.node('n3').log.status().epoch === 2)
+  cluster.faults.heal()
+  cluster.faults.isolate('n3')
   await cluster.until(() => cluster.node('n1').log.status().state === 'serving')
-  await cluster.proposeNumbers('n1', 121, 121)
+  await cluster.proposeNumbers('n1', 120, 120)
   cluster.faults.heal()
   await cluster.scheduler.run(1500)
 }
 
-test('in a split log, a node without a quorum still sends a snapshot to a voter of its own branch', async () => {
-  await splitWithLaggingVoter()
+test.each([
+  ['abandoned', ['n1', 'n2']],
+  ['kept', []],
+])('in a split log, a node without a quorum still sends a snapshot to a voter that the forced end has %s', async (_, without) => {
+  await splitWithLaggingVoter(without)
   cluster.readMs.set('n1', 1000)
   await cluster.scheduler.run(300_000)
-  expect(cluster.node('n2').list).toEqual(numbers(121))
+  expect(cluster.node('n2').list).toEqual(numbers(120))
   expect(cluster.node('n1').log.status().state).toBe('serving')
 })
 
 test('a voter does not take its snapshot from a branch that was forced to continue without it', async () => {
-  await splitWithLaggingVoter()
+  await splitWithLaggingVoter(['n1', 'n2'])
   cluster.faults.isolate('n1')
   await cluster.scheduler.run(60_000)
   cluster.faults.heal()
   await cluster.scheduler.run(60_000)
-  expect(cluster.node('n2').list).toEqual(numbers(121))
-})
-
-test('a lagging survivor does not take its snapshot from an abandoned node', async () => {
-  cluster = await LogCluster.openFive({ pieceBytes: 200 })
-  const abandoned = ['n1', 'n2', 'n3']
-  await cluster.proposeNumbers('n3', 1, 5)
-  await cluster.converge()
-  // A restart releases the snapshot that n1 took for the new members, so that n1 can reclaim slots.
-  await cluster.crash('n1')
-  await cluster.wait(cluster.start('n1'))
-  await cluster.scheduler.run(5000)
-  const loseAndContinue = async (lost: string, at: string, from: number, through: number): Promise<void> => {
-    await cluster.crash(lost)
-    await cluster.proposeNumbers(at, from, through)
-    await cluster.converge()
-    await cluster.scheduler.run(3000)
-    expect(await cluster.reclaim(at, Infinity)).toBeGreaterThan(20)
-  }
-  await loseAndContinue('n5', 'n4', 6, 40)
-  await loseAndContinue('n4', 'n1', 101, 120)
-  for (const id of abandoned) await cluster.crash(id)
-  for (const id of ['n4', 'n5']) await cluster.wait(cluster.start(id))
-  await cluster.until(() => cluster.node('n4').log.status().state === 'unavailable')
-  // The request fails if n5 takes too long to catch up, but the epoch has ended by then.
-  const forcing = cluster
-    .node('n4')
-    .log.reconfigure({ kind: 'force', without: abandoned })
-    .catch(() => {})
-  await cluster.until(() => cluster.node('n4').log.status().epoch === 4)
-  await cluster.wait(cluster.start('n1'))
-  await cluster.wait(forcing)
-  await cluster.scheduler.run(60_000)
-  expect(cluster.node('n5').list).toEqual(numbers(40))
-  expect(cluster.node('n4').log.status().state).toBe('serving')
+  expect(cluster.node('n2').list).toEqual(numbers(120))
 })

@@ -358,8 +358,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
     if (split.isOurs) return false
     if (split.isChosen || this.#refusal() === undefined) return true
     // This branch is not serving. The operator may have abandoned it, or it may only be waiting for the node that is
-    // asking. So answer the voters of this branch, except those that the other branch has kept.
-    if (split.survivors.includes(node)) return false
+    // asking. So answer only the voters of this branch. That includes the voters that the forced end has kept, because
+    // they stay in this branch if they have voted since.
     const asker = this.#parts.network.latestStart(node)
     return asker !== undefined && hasVote(running.record.configuration, { node, incarnation: bytesToHex(asker.incarnation) })
   }

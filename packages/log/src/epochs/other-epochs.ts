@@ -48,8 +48,6 @@ export interface Split {
   readonly isOurs: boolean
   /** True if the latest forced end happened on this side, which makes this branch the operator's latest choice. */
   readonly isChosen: boolean
-  /** The voters that the other side kept when it ended this node's epoch by force. Some may not know of this yet. */
-  readonly survivors: readonly NodeId[]
 }
 
 /** Proves to another member that an epoch has ended. */
@@ -132,8 +130,7 @@ export class OtherEpochs {
     const forced = this.#options.chain().lastForced
     const isOurs = forced > 0 && [...this.#onOtherBranch.values()].some((other) => other.isAvailable && other.forced <= forced)
     const isChosen = this.#onOtherBranch.values().every((other) => other.forced < forced)
-    const survivors = [...this.#onOtherBranch.values()].flatMap(({ seal }) => [...(seal?.next.taken?.digests.keys() ?? [])])
-    return { members: [...this.#onOtherBranch.keys()].toSorted(), isOurs, isChosen, survivors }
+    return { members: [...this.#onOtherBranch.keys()].toSorted(), isOurs, isChosen }
   }
 
   close(): void {

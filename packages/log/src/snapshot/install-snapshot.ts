@@ -220,7 +220,7 @@ class Installation {
     if (self !== undefined && /* @fault abandoned-voter-installs-a-forced-end */ given.hasAbandoned(self, ownEpoch))
       throw new SnapshotError(
         'wrong_cluster',
-        `a peer sent a snapshot of a branch that was forced to continue without this node: run synod status on the peers. To keep that branch, empty this node's store, and run synod members add ${self.node}`,
+        `a peer sent a snapshot of a branch that was forced to continue without this node: run synod status on the peers. To keep that branch, empty this node's store, and run synod members add ${self.node}. Otherwise start the other members, and start this node again`,
       )
     for (const [epoch, { reclaimedThrough = 0 }] of this.#epochs) {
       // If the snapshot does not list this epoch, this node will need every slot of the epoch at its next start.
