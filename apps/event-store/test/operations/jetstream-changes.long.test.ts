@@ -76,7 +76,7 @@ test('a member can be added if the link to NATS is slow', { timeout: 180_000 }, 
   expect(await machines.run('n1', 'members', 'add', 'n3', ...addresses, '--wait', '55')).toMatchObject({ code: 0 })
 })
 
-test('with external durability, a member is not removed if only one node would be serving', { timeout: 120_000 }, async () => {
+test('with external durability, a lone node cannot remove a member, but can replace one', { timeout: 120_000 }, async () => {
   await using nats = await startNats({ jetstream: true })
   await using machines = await startCluster(() => nats.url)
   await machines.run('n1', ...toJetstream, '{"replicas":1,"durability":"external"}', '--accept-durability', 'external')
@@ -86,4 +86,9 @@ test('with external durability, a member is not removed if only one node would b
   expect(printed).toContain('without n2, the cluster would have no quorum')
   expect(printed).toContain('restart n1, and run synod members force n1 --without n2 n3')
   expect(await machines.run('n1', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
+
+  await machines.loseDatabase('n3')
+  machines.start('n3')
+  expect(await machines.run('n1', 'members', 'replace', 'n3', '--wait', '60')).toMatchObject({ code: 0 })
+  expect(await machines.run('n3', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
 })
