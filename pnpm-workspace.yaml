@@ -40,4 +40,4 @@ packageExtensions:
       '@types/uuid': { optional: true }
 
 # The scripts run with the version of Node in the root's devDependencies, whichever version starts pnpm.
-nodeVersion: 26.10.0
+nodeVersion: 26.15.1

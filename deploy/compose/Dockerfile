@@ -1,12 +1,12 @@
 # One node of Synod, installed from npm. docs/containers.md explains how to use the image.
-FROM node:26.10.0-trixie-slim AS installed
+FROM node:26.15.1-trixie-slim AS installed
 ARG SYNOD_VERSION=latest
 # Only needed for a registry of your own.
 ARG npm_config_registry
 WORKDIR /opt/synod
 RUN npm install --save-exact --omit=dev --no-audit --no-fund "synod@$SYNOD_VERSION"
 
-FROM node:26.10.0-trixie-slim
+FROM node:26.15.1-trixie-slim
 COPY --from=installed /opt/synod /opt/synod
 # Mount a volume here. The folder holds the journal, the keys for personal data, and a cache that speeds up starts.
 RUN install --directory --owner=node --group=node /var/lib/synod

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatList, linkToEvents, parseEventCriteria, parseList } from '../src/events/event-criteria.ts'
 import { parseRoute } from '../src/route.ts'
@@ -6,7 +6,7 @@ import { parseRoute } from '../src/route.ts'
 const everything = { types: [], tags: [], prefixes: [], categories: [], text: '' }
 const names = fc.uniqueArray(fc.string({ minLength: 1, unit: 'grapheme' }))
 
-test('a link preserves the criteria that select the events', () => {
+test('a link preserves the criteria that select the events', async () => {
   const anyCriteria = fc.record({
     types: names,
     tags: names,
@@ -15,7 +15,7 @@ test('a link preserves the criteria that select the events', () => {
     text: fc.string(),
     before: fc.bigInt({ min: 0n, max: 10n ** 15n - 1n }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(anyCriteria, (criteria) => {
       expect(parseEventCriteria(parseRoute(linkToEvents(criteria)))).toEqual(criteria)
     }),
@@ -24,9 +24,9 @@ test('a link preserves the criteria that select the events', () => {
   expect(parseEventCriteria(parseRoute(linkToEvents({ stream })))).toEqual({ ...everything, stream })
 })
 
-test('a list of values can be edited as text', () => {
+test('a list of values can be edited as text', async () => {
   const values = fc.oneof(names, fc.uniqueArray(fc.string({ minLength: 1, unit: fc.constantFrom('a', '"', ',', ' ') })))
-  fc.assert(
+  await fc.assert(
     fc.property(values, (all) => {
       expect(parseList(formatList(all))).toEqual(all)
     }),

@@ -1,5 +1,5 @@
 import { parseJsonExactly } from '@synod/codec'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatJson } from '../src/parts/json-text.ts'
 
@@ -8,8 +8,8 @@ const shown = (text: string): string =>
     .map(({ text: token }) => token)
     .join('')
 
-test('JSON is indented as JSON.stringify does it', () => {
-  fc.assert(
+test('JSON is indented as JSON.stringify does it', async () => {
+  await fc.assert(
     fc.property(fc.json(), (text) => {
       expect(shown(text)).toBe(JSON.stringify(JSON.parse(text), undefined, 2))
     }),

@@ -8,11 +8,10 @@ import module from 'node:module'
 import { exitCodes } from './exit-codes.ts'
 import { exitCodeOfSignal, stopSignals } from './stop-signals.ts'
 
-// These are the versions in `engines` in package.json, which npm does not enforce. Older ones silently ignore the
-// option `shouldUpgradeCallback`, with which a node keeps web pages from opening client connections (http-listener.ts).
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-if (!(major > 24 || (major === 24 && minor >= 9) || (major === 22 && minor >= 21))) {
-  process.stderr.write(`error: Synod needs Node.js 22.21+ or 24.9+, but this is ${process.versions.node}: upgrade Node.js\n`)
+// npm does not enforce `engines` in package.json. Some older versions would start, but silently ignore the option
+// `shouldUpgradeCallback`, with which a node keeps web pages from opening client connections (http-listener.ts).
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  process.stderr.write(`error: Synod needs Node.js 26 or newer, but this is ${process.versions.node}: upgrade Node.js\n`)
   process.exit(exitCodes.nodeRefused)
 }
 

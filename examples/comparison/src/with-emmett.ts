@@ -33,7 +33,7 @@ export const openEmmettShop: OpenShop = async ({ database, thank }) => {
   })()
 
   return {
-    decide: async (product, decide) => void (await handle(store, `product-${product}`, decide)),
+    decide: (product, decide) => handle(store, `product-${product}`, decide).then(() => undefined),
     pieces: async (product) => (await documents.findOne({ _id: `product-${product}` }))?.pieces,
     async close() {
       isOpen = false

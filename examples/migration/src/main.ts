@@ -33,6 +33,7 @@ async function tableAt(address: string): Promise<Opened> {
 /** Needs @kurrent/kurrentdb-client, which is not a dependency of this example. Install it first. */
 async function kurrentAt(address: string): Promise<Opened> {
   const name = '@kurrent/kurrentdb-client'
+  // @boundaries-ignore the user installs this package
   const { KurrentDBClient } = (await import(name)) as { KurrentDBClient: { connectionString(text: string): KurrentClient } }
   const hosts = address.replace(/^.*(@|:\/\/)/, '').replace(/[/?].*/, '')
   return { store: kurrentStore(KurrentDBClient.connectionString(address)), source: hosts }

@@ -12,7 +12,7 @@ import {
   type ClientMessage,
   type NodeMessage,
 } from '@synod/client-protocol'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 const text = fc.string({ unit: 'binary', maxLength: 40 })
@@ -150,8 +150,8 @@ function nodeFrame(messages: readonly NodeMessage[]): Bytes {
 }
 
 describe('a frame', () => {
-  test('from a client survives a round trip', () => {
-    fc.assert(
+  test('from a client survives a round trip', async () => {
+    await fc.assert(
       fc.property(fc.array(clientMessage, { minLength: 1, maxLength: 6 }), (messages) => {
         expect(readClientFrame(clientFrame(messages))).toEqual(messages)
       }),
@@ -159,8 +159,8 @@ describe('a frame', () => {
     )
   })
 
-  test('from a node survives a round trip', () => {
-    fc.assert(
+  test('from a node survives a round trip', async () => {
+    await fc.assert(
       fc.property(fc.array(nodeMessage, { minLength: 1, maxLength: 6 }), (messages) => {
         expect(readNodeFrame(nodeFrame(messages))).toEqual(messages)
       }),

@@ -25,7 +25,7 @@ export function connect<S extends EventSchemas>(
 export function connect<E extends EventType & Stored<E> = EventType>(options: ConnectOptions & UpcastOptions<E>): Client<E>
 export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSchemas>> & UpcastOptions): Client {
   if ((globalThis as { readonly WebSocket?: unknown }).WebSocket === undefined) {
-    throw new InvalidArgumentError('this platform has no WebSocket: use Node 22 or newer, or a browser')
+    throw new InvalidArgumentError('this platform has no WebSocket: use Node 26 or newer, or a browser')
   }
   toStrictObject(options, 'options', connectKeys)
   const { events = {}, parseJson } = options

@@ -38,7 +38,9 @@ describe('append', () => {
     const client = world.client(nodes)
     await client.append('first', { type: 'T', data: 0 })
     const before = nodes[0].frames
-    const wrapped = async (lane: number, n: number): Promise<void> => void (await client.append(`s${lane}`, { type: 'T', data: n }))
+    const wrapped = async (lane: number, n: number): Promise<void> => {
+      await client.append(`s${lane}`, { type: 'T', data: n })
+    }
     await Promise.all(
       Array.from({ length: 256 }, async (_, lane) => {
         for (let n = 0; n < 4; n++) await wrapped(lane, n)

@@ -94,7 +94,9 @@ describe('decisions on a stream', { concurrent: true }, () => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes) as Client<SeatEvent>
     const opened = { type: 'Opened', data: { seats: 1 } } as const
-    const nested = async (): Promise<undefined> => void (await client.append('other', opened, { expected: 7n }))
+    const nested = async (): Promise<undefined> => {
+      await client.append('other', opened, { expected: 7n })
+    }
     const error = await rejection(client.decide('s', { ...seats, decide: nested }, { attemptsMax: 2 }))
     expect(error).toBeInstanceOf(WrongExpectedRevisionError)
     expect(nodes[0].messages('append')).toHaveLength(1)

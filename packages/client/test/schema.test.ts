@@ -120,7 +120,7 @@ describe('events declared as a union', () => {
       // @ts-expect-error no such type
       () => client.append({ writes: [{ stream: 'c', events: closed }] }),
       // @ts-expect-error it has no name
-      () => client.groups.handle('g', (event) => void event.data.name),
+      () => client.groups.handle('g', (event) => expect(event.data.name).toBeDefined()),
     ]
     expect(wrong).toHaveLength(5)
     const { events } = await client.query({})

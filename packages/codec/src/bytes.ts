@@ -13,14 +13,6 @@ export function plainBytes({ buffer, byteOffset, length }: Bytes): Bytes {
 }
 
 /**
- * Returns the same bytes in a form that is safe to pass to native code. Node 22 passes a null pointer for an array
- * whose buffer is empty. `crc32` then discards its running checksum, and SQLite stores NULL.
- */
-export function nativeBytes(bytes: Bytes): Bytes {
-  return bytes.length > 0 ? bytes : new Uint8Array(new ArrayBuffer(1), 0, 0)
-}
-
-/**
  * Arrays of at least this length are compared four bytes at a time. For shorter ones, creating the 32-bit views would
  * cost more than it saves.
  */

@@ -5,7 +5,7 @@ export { firstWhere } from './first-where.ts'
 export { isNodeId, nodeIdBytesMax, type NodeId } from './node-id.ts'
 export { MalformedError, unlessMalformed } from './malformed-error.ts'
 export { parseJsonExactly } from './parse-json-exactly.ts'
-export { bytesEqual, bytesToHex, fnv1a, hasAt, hexToBytes, nativeBytes, plainBytes, type Bytes } from './bytes.ts'
+export { bytesEqual, bytesToHex, fnv1a, hasAt, hexToBytes, plainBytes, type Bytes } from './bytes.ts'
 export { drawRandom, seededIntegers, seededRandom, type RandomState } from './random.ts'
 export {
   bool,

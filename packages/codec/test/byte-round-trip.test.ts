@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, MalformedError } from '@synod/codec'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 /** One value that can be written and read back. */
@@ -58,8 +58,8 @@ function encode(fields: readonly Field[], initialBytes?: number): Uint8Array {
 }
 
 describe('values are decoded as they were encoded', () => {
-  test('any fields, with any initial size', () => {
-    fc.assert(
+  test('any fields, with any initial size', async () => {
+    await fc.assert(
       fc.property(fc.array(field, { maxLength: 40 }), fc.integer({ min: 0, max: 600 }), (fields, initialBytes) => {
         const reader = new ByteReader(encode(fields, initialBytes))
         expect(fields.map((like) => read(reader, like))).toEqual(fields)
@@ -70,8 +70,8 @@ describe('values are decoded as they were encoded', () => {
     )
   })
 
-  test('at any offset of a larger buffer', () => {
-    fc.assert(
+  test('at any offset of a larger buffer', async () => {
+    await fc.assert(
       fc.property(fc.array(field, { maxLength: 10 }), fc.integer({ min: 0, max: 33 }), (fields, before) => {
         const bytes = encode(fields)
         const larger = new Uint8Array(before + bytes.length + 9).fill(0xa5)
@@ -150,8 +150,8 @@ describe('values that cannot be encoded are refused', () => {
 })
 
 describe('hostile bytes only cause a MalformedError', () => {
-  test('input that is truncated at any byte', () => {
-    fc.assert(
+  test('input that is truncated at any byte', async () => {
+    await fc.assert(
       fc.property(fc.array(field, { minLength: 1, maxLength: 12 }), (fields) => {
         const bytes = encode(fields)
         for (let length = 0; length < bytes.length; length++) {
@@ -162,9 +162,9 @@ describe('hostile bytes only cause a MalformedError', () => {
     )
   })
 
-  test('300,000 random reads of random bytes', () => {
+  test('300,000 random reads of random bytes', async () => {
     const kinds = ['u8', 'u16', 'u32', 'u53', 'bool', 'bytes', 'string', 'count', 'end'] as const
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 64 }),
         fc.array(fc.constantFrom(...kinds), { minLength: 30, maxLength: 30 }),

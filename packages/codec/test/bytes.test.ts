@@ -1,9 +1,9 @@
 import { bytesEqual, bytesToHex, hexToBytes, MalformedError } from '@synod/codec'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-test('bytes are the same after a conversion to hexadecimal and back', () => {
-  fc.assert(
+test('bytes are the same after a conversion to hexadecimal and back', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(bytesToHex(bytes)).toBe(Buffer.from(bytes).toString('hex'))
       expect(hexToBytes(bytesToHex(bytes))).toEqual(bytes)
@@ -16,8 +16,8 @@ test.each(['0', 'zz', '0x', ' 00', '00 ', '00\n', 'é0'])('%j is not hexadecimal
   expect(() => hexToBytes(text)).toThrow(RangeError)
 })
 
-test('bytes are equal if their contents are', () => {
-  fc.assert(
+test('bytes are equal if their contents are', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.uint8Array(), (left, right) => {
       expect(bytesEqual(left, right)).toBe(Buffer.from(left).equals(right))
       expect(bytesEqual(left, Uint8Array.from(left))).toBe(true)

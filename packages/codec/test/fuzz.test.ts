@@ -44,9 +44,8 @@ describe('a decoder', () => {
   })
 
   test('that trusts a length is reported, with the bytes that revealed it', () => {
-    const trusting = (bytes: Uint8Array): void => {
-      if (bytes.length >= 4) void new Uint8Array(new DataView(bytes.buffer, bytes.byteOffset).getUint32(0) * 2 ** 22)
-    }
+    const trusting = (bytes: Uint8Array): Uint8Array =>
+      bytes.length < 4 ? bytes : new Uint8Array(new DataView(bytes.buffer, bytes.byteOffset).getUint32(0) * 2 ** 22)
     expect(() => fuzzDecoder({ samples: [Uint8Array.of(0, 0, 0, 1, 7)], count: 1000, seed: 5, decode: trusting })).toThrow(
       /^seed 5, number \d+, \d+ bytes: [0-9a-f]+$/,
     )

@@ -1,6 +1,6 @@
 import { bool, bytes, checked, decode, encode, list, MalformedError, messages, optional, record, shortNodeId, u53 } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 type Message =
@@ -24,8 +24,8 @@ const message: fc.Arbitrary<Message> = fc.oneof(
   fc.record({ kind: fc.constant('all' as const), isLast: fc.boolean(), items: fc.array(fc.record({ at, value }), { maxLength: 5 }) }),
 )
 
-test('a value is decoded as it was encoded', () => {
-  fc.assert(
+test('a value is decoded as it was encoded', async () => {
+  await fc.assert(
     fc.property(message, (sent) => {
       expect(codec.decode(codec.encode(sent))).toEqual(sent)
     }),
@@ -47,8 +47,8 @@ test.each([
   expect(() => codec.decode(new Uint8Array(encoded))).toThrow(why)
 })
 
-test('hostile bytes are refused, or decode to a possible message', () => {
-  const samples = fc.sample(message, { numRuns: 100, seed: 1 }).map((sent) => codec.encode(sent))
+test('hostile bytes are refused, or decode to a possible message', async () => {
+  const samples = (await fc.sample(message, { numRuns: 100, seed: 1 })).map((sent) => codec.encode(sent))
   const { accepted, refused } = fuzzDecoder({
     samples,
     count: 20_000,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MalformedError } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
@@ -30,8 +30,8 @@ const message: fc.Arbitrary<FastPaxosMessage> = fc.oneof(
   fc.record({ kind: kind('grant'), boot: number, sequence: number, count: index, index }),
 )
 
-test('every message is decoded as it was encoded', () => {
-  fc.assert(
+test('every message is decoded as it was encoded', async () => {
+  await fc.assert(
     fc.property(message, (sent) => {
       expect(codec.decode(codec.encode(sent))).toEqual(sent)
     }),
@@ -39,8 +39,8 @@ test('every message is decoded as it was encoded', () => {
   )
 })
 
-test('hostile bytes are refused as malformed, or decode to a valid message', () => {
-  const samples = fc.sample(message, { numRuns: 60, seed: 1 }).map((sent) => codec.encode(sent))
+test('hostile bytes are refused as malformed, or decode to a valid message', async () => {
+  const samples = (await fc.sample(message, { numRuns: 60, seed: 1 })).map((sent) => codec.encode(sent))
   const report = fuzzDecoder({
     samples,
     count: 60_000,

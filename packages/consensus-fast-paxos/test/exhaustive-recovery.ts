@@ -89,7 +89,9 @@ export function searchRecovery(count: number, options: SearchOptions = {}): Sear
     for (const [at, number] of acceptors.entries()) {
       if (acceptors[at - 1] === number) continue
       const acceptor = known[number]!
-      const move = (next: number): void => void (next !== number && add(acceptors.with(at, next), proposed))
+      const move = (next: number): void => {
+        if (next !== number) add(acceptors.with(at, next), proposed)
+      }
       for (const value of [0, 1] as const) move(stepped(number, `fast ${value}`, () => vote(acceptor, 1, value)))
       for (const round of classicRounds) {
         move(stepped(number, `prepare ${round}`, () => promise(acceptor, round)))

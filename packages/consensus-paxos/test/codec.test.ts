@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MalformedError } from '@synod/codec'
 import type { PaxosMessage } from '@synod/consensus-paxos'
@@ -67,8 +67,8 @@ function decoded(bytes: Uint8Array): PaxosMessage | undefined {
   }
 }
 
-test('every message is decoded as it was encoded', () => {
-  fc.assert(
+test('every message is decoded as it was encoded', async () => {
+  await fc.assert(
     fc.property(message, (sent) => {
       expect(codec.decode(codec.encode(sent))).toEqual(sent)
     }),
@@ -76,8 +76,8 @@ test('every message is decoded as it was encoded', () => {
   )
 })
 
-test('an incomplete message, or one with additional bytes, is malformed', () => {
-  fc.assert(
+test('an incomplete message, or one with additional bytes, is malformed', async () => {
+  await fc.assert(
     fc.property(message, fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }), (sent, part) => {
       const bytes = codec.encode(sent)
       expect(decoded(bytes.subarray(0, Math.floor(bytes.length * part)))).toBeUndefined()
@@ -87,13 +87,13 @@ test('an incomplete message, or one with additional bytes, is malformed', () => 
   )
 })
 
-test('arbitrary bytes are either refused or decode to a valid message', () => {
+test('arbitrary bytes are either refused or decode to a valid message', async () => {
   const mutated = fc.tuple(message, fc.nat(), fc.nat({ max: 255 })).map(([sent, at, byte]) => {
     const bytes = codec.encode(sent).slice()
     bytes[at % bytes.length] = byte
     return bytes
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(mutated, fc.uint8Array({ maxLength: 60 })), (bytes) => {
       const read = decoded(bytes)
       if (read !== undefined) expect(codec.encode(read)).toEqual(bytes)

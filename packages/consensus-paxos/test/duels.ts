@@ -1,7 +1,7 @@
 /** Three proposers without a leader compete at random. Every proposal that a node issues or accepts is recorded. */
 import type { Effect } from '@synod/consensus'
 import { decodeSlotHeader, type Ballot, type PaxosMessage } from '@synod/consensus-paxos'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { Lab, name, value } from './lab.ts'
 import { isBelow } from './oracle.ts'
@@ -66,10 +66,10 @@ function isSame(left: Ballot, right: Ballot): boolean {
 /**
  * Lets three proposers compete for one or two slots in random steps, many times. `holds` checks the result of each run.
  */
-export function inEveryDuel(holds: (observed: Observed) => void): void {
+export async function inEveryDuel(holds: (observed: Observed) => void): Promise<void> {
   let chosen = 0
   let issued = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(999), { minLength: 40, maxLength: 250 }), (choices) => {
       const observed = new Observed()
       const { lab } = observed

@@ -35,37 +35,37 @@ describe('2.2 choosing a value', () => {
     },
   )
 
-  test('P2: every higher-numbered proposal that is chosen has the value of the one that was chosen', () => {
-    inEveryDuel((observed) => {
+  test('P2: every higher-numbered proposal that is chosen has the value of the one that was chosen', async () => {
+    await inEveryDuel((observed) => {
       const chosen = observed.chosen()
       for (const one of chosen)
         for (const other of chosen) if (one.index === other.index && isBelow(one.number, other.number)) expect(other.value).toBe(one.value)
     })
   })
 
-  test('P2a: every higher-numbered proposal that any acceptor accepts has this value', () => {
-    inEveryDuel((observed) => {
+  test('P2a: every higher-numbered proposal that any acceptor accepts has this value', async () => {
+    await inEveryDuel((observed) => {
       for (const one of observed.chosen())
         for (const other of observed.accepted)
           if (one.index === other.index && isBelow(one.number, other.number)) expect(other.value).toBe(one.value)
     })
   })
 
-  test('P2b: every higher-numbered proposal that any proposer issues has this value', () => {
-    inEveryDuel((observed) => {
+  test('P2b: every higher-numbered proposal that any proposer issues has this value', async () => {
+    await inEveryDuel((observed) => {
       for (const one of observed.chosen())
         for (const { proposal } of observed.issued)
           if (one.index === proposal.index && isBelow(one.number, proposal.number)) expect(proposal.value).toBe(one.value)
     })
   })
 
-  test('P2c: for every proposal, there is a majority that accepted no lower number, or the proposal has the value of their highest lower number', () => {
+  test('P2c: for every proposal, there is a majority that accepted no lower number, or the proposal has the value of their highest lower number', async () => {
     const majorities = [
       ['n1', 'n2'],
       ['n1', 'n3'],
       ['n2', 'n3'],
     ]
-    inEveryDuel((observed) => {
+    await inEveryDuel((observed) => {
       for (const { proposal, acceptedBefore } of observed.issued) {
         const allows = majorities.some((majority) => {
           const lower = acceptedBefore.filter(
@@ -282,8 +282,8 @@ describe('2.5 the implementation', () => {
     }
   })
 
-  test('different proposers choose their numbers from disjoint sets, so no two proposals have the same number', () => {
-    inEveryDuel((observed) => {
+  test('different proposers choose their numbers from disjoint sets, so no two proposals have the same number', async () => {
+    await inEveryDuel((observed) => {
       const values = new Map<string, string>()
       for (const { proposal } of observed.issued) {
         const number = `${proposal.index} ${proposal.number.round}.${proposal.number.node}.${proposal.number.boot}`

@@ -1,7 +1,7 @@
 import { MalformedError } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
 import type { RaftMessage } from '@synod/consensus-raft'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Lab, value } from './lab.ts'
 
@@ -44,8 +44,8 @@ const message: fc.Arbitrary<RaftMessage> = fc.oneof(
   fc.record({ kind: kind('answer'), term: number, boot: number, id: number, index: number }),
 )
 
-test('every message is decoded as it was encoded, and incomplete or longer ones are refused', () => {
-  fc.assert(
+test('every message is decoded as it was encoded, and incomplete or longer ones are refused', async () => {
+  await fc.assert(
     fc.property(message, fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }), (sent, part) => {
       const bytes = codec.encode(sent)
       expect(codec.decode(bytes)).toEqual(sent)
@@ -56,8 +56,8 @@ test('every message is decoded as it was encoded, and incomplete or longer ones 
   )
 })
 
-test('hostile bytes are refused, or decode to a valid message', () => {
-  const samples = fc.sample(message, { numRuns: 200, seed: 1 }).map((sent) => codec.encode(sent))
+test('hostile bytes are refused, or decode to a valid message', async () => {
+  const samples = (await fc.sample(message, { numRuns: 200, seed: 1 })).map((sent) => codec.encode(sent))
   const { accepted, refused, grownBytesMax } = fuzzDecoder({
     samples,
     count: 100_000,

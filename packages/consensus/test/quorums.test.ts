@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   bySize,
   checkIntersection,
@@ -75,12 +75,12 @@ describe('by size', () => {
   })
 })
 
-test('any upward-closed sets are accepted exactly if they intersect', () => {
+test('any upward-closed sets are accepted exactly if they intersect', async () => {
   const families = fc.integer({ min: 1, max: 5 }).chain((count) => {
     const family = fc.array(fc.subarray(names(count), { minLength: 1 }), { minLength: 1, maxLength: 4 })
     return fc.tuple(fc.constant(names(count)), family, family)
   })
-  fc.assert(
+  await fc.assert(
     fc.property(families, ([members, first, second]) => {
       const holds = (family: readonly (readonly string[])[]) => (nodes: ReadonlySet<string>) =>
         family.some((quorum) => quorum.every((node) => nodes.has(node)))

@@ -15,7 +15,7 @@ import {
   withPrincipal,
   type EventToRecord,
 } from '@synod/event-record'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 const text = fc.string({ unit: 'binary', maxLength: 60 })
@@ -30,8 +30,8 @@ const event: fc.Arbitrary<EventToRecord> = fc
   .map(({ metadataContentType, ...rest }) => (rest.metadata === undefined ? rest : { ...rest, metadataContentType }))
 
 describe('a record', () => {
-  test('is decoded as it was encoded', () => {
-    fc.assert(
+  test('is decoded as it was encoded', async () => {
+    await fc.assert(
       fc.property(event, uuid, fc.maxSafeNat(), (given, id, recordedAt) => {
         const record = encodeRecord(given, id, recordedAt)
         expect(isRecord(record)).toBe(true)
@@ -42,8 +42,8 @@ describe('a record', () => {
     )
   })
 
-  test('can be given a principal, but only once', () => {
-    fc.assert(
+  test('can be given a principal, but only once', async () => {
+    await fc.assert(
       fc.property(event, uuid, text, (given, id, principal) => {
         const named = withPrincipal(encodeRecord(given, id, 5), principal)
         expect(isRecord(named)).toBe(true)
@@ -53,8 +53,8 @@ describe('a record', () => {
     )
   })
 
-  test('has its type and its tags at the returned offsets', () => {
-    fc.assert(
+  test('has its type and its tags at the returned offsets', async () => {
+    await fc.assert(
       fc.property(event, (given) => {
         const record = encodeRecord(given, drawUuid(), 7)
         const { type, tags = [] } = given
@@ -105,8 +105,8 @@ describe('a record', () => {
     expect([data.buffer, metadata?.buffer]).toEqual([record.buffer, record.buffer])
   })
 
-  test('is timestamped in place at any offset of a buffer, and no other byte changes', () => {
-    fc.assert(
+  test('is timestamped in place at any offset of a buffer, and no other byte changes', async () => {
+    await fc.assert(
       fc.property(event, uuid, fc.maxSafeNat(), fc.nat(20), (given, id, recordedAt, offset) => {
         const record = encodeRecord(given, id, 0)
         const buffer = new Uint8Array(offset + record.length + 5).fill(0xaa)
@@ -183,8 +183,8 @@ describe('a malformed record', () => {
 })
 
 describe('a UUID', () => {
-  test('is parsed and formatted', () => {
-    fc.assert(
+  test('is parsed and formatted', async () => {
+    await fc.assert(
       fc.property(uuid, (id) => {
         const formatted = formatUuid(id)
         expect(formatted).toMatch(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/)
@@ -192,7 +192,7 @@ describe('a UUID', () => {
         expect(parseUuid(formatted.toUpperCase())).toEqual(id)
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uuid(), (id) => {
         expect(formatUuid(parseUuid(id) ?? new Uint8Array(0))).toBe(id)
       }),

@@ -12,7 +12,7 @@ import {
   withoutData,
   withPrincipal,
 } from '@synod/event-record'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 const text = fc.string({ unit: 'binary', maxLength: 20 })
@@ -22,8 +22,8 @@ const event = fc.record(
   { requiredKeys: ['type', 'data', 'subject'] },
 )
 
-test('a record keeps everything but its data when it is encrypted, decrypted or forgotten', () => {
-  fc.assert(
+test('a record keeps everything but its data when it is encrypted, decrypted or forgotten', async () => {
+  await fc.assert(
     fc.property(event, bytes, fc.nat(), fc.boolean(), (given, ciphertext, keyVersion, hasPrincipal) => {
       const plain = encodeRecord(given, drawUuid(), 7)
       const record = hasPrincipal ? withPrincipal(plain, 'shop') : plain

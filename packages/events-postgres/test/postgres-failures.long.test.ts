@@ -456,7 +456,9 @@ test('a database that admits no connections for a while is unavailable, and the 
   const { connectionString, host, port, database } = await testDatabase()
   const role = `role_of_${database}`
   await query(connectionString, `create role ${role} login password 'p'; revoke connect on database ${database} from public`)
-  onTestFinished(async () => void (await query(connectionString, `drop role ${role}`)))
+  onTestFinished(async () => {
+    await query(connectionString, `drop role ${role}`)
+  })
   const side = postgresReadSide({ connectionString: `postgres://${role}:p@${host}:${port}/${database}` })
   opened.push(side)
   await expect(side.open('s')).rejects.toMatchObject({ code: 'unavailable' })

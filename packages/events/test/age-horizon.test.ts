@@ -1,5 +1,5 @@
 // Compares `AgeHorizon`, which merges old ticks, with a plain list that keeps every tick.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { AgeHorizon, retentionTicksMax, type HorizonChange } from '../src/retention/age-horizon.ts'
 
@@ -48,8 +48,8 @@ const gapsMs = fc.oneof(
 /** A number of ticks, and the time between them. */
 const row = fc.tuple(gapsMs, fc.oneof(fc.constant(1), fc.integer({ min: 1, max: 1500 })))
 
-test('the position for a point in time is accurate to a thousandth of its age, and never decreases', () => {
-  fc.assert(
+test('the position for a point in time is accurate to a thousandth of its age, and never decreases', async () => {
+  await fc.assert(
     fc.property(
       fc.array(row, { minLength: 1, maxLength: 12, size: 'max' }),
       fc.array(fc.integer({ min: 1, max: 2000 * day }), { minLength: 10, maxLength: 10 }),
@@ -80,8 +80,8 @@ test('the position for a point in time is accurate to a thousandth of its age, a
   )
 })
 
-test('a list that is restored from its cells behaves like the original', () => {
-  fc.assert(
+test('a list that is restored from its cells behaves like the original', async () => {
+  await fc.assert(
     fc.property(fc.array(row, { minLength: 2, maxLength: 8, size: 'max' }), fc.integer({ min: 1, max: 7 }), (rows, lostAfter) => {
       const ticks = new Ticks()
       const cells = new Map<number, number>()
@@ -119,8 +119,8 @@ test('a list that is restored from its cells behaves like the original', () => {
   )
 })
 
-test('time that is added later only makes earlier events older', () => {
-  fc.assert(
+test('time that is added later only makes earlier events older', async () => {
+  await fc.assert(
     fc.property(
       fc.array(row, { minLength: 1, maxLength: 6, size: 'max' }),
       fc.double({ min: 0, max: 1, noNaN: true }),

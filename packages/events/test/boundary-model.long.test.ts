@@ -5,7 +5,7 @@
  * In a crash, the read side may lose its newest flushes, or all of them.
  */
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { encodeRecord, parseUuid, type Expected } from '@synod/event-record'
 import { createEventMachine, type EventMachine, type EventMachineLimits, type ReadSide, type Verdict } from '@synod/events'
@@ -111,7 +111,7 @@ const sizes = fc.record({
 test('every verdict follows from the log alone', async () => {
   const kinds = new Map<string, number>()
   await fc.assert(
-    fc.asyncProperty(log, schedule, limits, sizes, async (given, steps, pinned, tight) => {
+    fc.property(log, schedule, limits, sizes, async (given, steps, pinned, tight) => {
       const slots = lookUp(resolveAgain(given), pinned)
       const model = new BoundaryModel(pinned)
       const verdicts = slots.map((commands) => commands.map((command) => model.apply(command)))
@@ -119,7 +119,7 @@ test('every verdict follows from the log alone', async () => {
       await replay(slots, verdicts, steps, { ...pinned, ...tight })
     }),
     // Shrinking a failure can take minutes. It never yields to timers, so the test's timeout cannot interrupt it.
-    { numRuns: 200, interruptAfterTimeLimit: 110_000, markInterruptAsFailure: true },
+    { numRuns: 200, plugins: [fc.interruptAfterTimeLimit(110_000, { failOnInterrupt: true })] },
   )
   for (const kind of ['appended', 'violated', 'conditionTooBroad', 'eventIdConflict', 'keyReused', 'streamTombstoned'])
     expect({ kind, count: kinds.get(kind) ?? 0 }).toSatisfy(({ count }) => count > 5)

@@ -1,5 +1,5 @@
 /** Compares `ConditionWindow` with a linear search of a list. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { ConditionWindow } from '../src/append/condition-window.ts'
 
@@ -7,8 +7,8 @@ const shortHash = fc.integer({ min: 0xffff_fff0, max: 0xffff_ffff })
 const shortHashes = fc.uniqueArray(shortHash, { minLength: 1, maxLength: 5 })
 const item = fc.record({ types: fc.uniqueArray(shortHash, { maxLength: 2 }), tags: fc.uniqueArray(shortHash, { maxLength: 2 }) })
 
-test('finds the same matches as a list, also after it grew or was restarted', () => {
-  fc.assert(
+test('finds the same matches as a list, also after it grew or was restarted', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(1, 3, 700),
       fc.nat(1000),

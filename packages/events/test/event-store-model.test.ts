@@ -3,7 +3,7 @@
  * limits are so small that all of them are reached. A subscriber resumes after each restart and must receive all events
  * in the order of the model.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeRecord, type StoredRecord } from '@synod/event-record'
 import { EventStoreError, type EventStore, type SubscriptionMessage } from '@synod/events'
@@ -63,7 +63,7 @@ const machine = fc.record({
 
 test('the store behaves like the model', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 5, maxLength: 60, size: 'max' }),
       machine,
       fc.constantFrom(1, 3, 512),

@@ -1,5 +1,5 @@
 /** Random events and filters, a simple model of filters, and a read side whose answers are delayed. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { EventFilter } from '@synod/event-record'
 import type { ReadSide } from '@synod/events'
 

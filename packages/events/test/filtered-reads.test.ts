@@ -2,7 +2,7 @@
  * Compares reads with a linear search of a list. The reads have a filter, or some of the events are hidden. Flushes are
  * random, caches are tiny, the read side answers late, and events are appended during the reads.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { EventFilter, StoredRecord } from '@synod/event-record'
 import type { QueryPage } from '@synod/events'
@@ -109,7 +109,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 
 test('reads return the same events as the model', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 5, maxLength: 40, size: 'max' }),
       fc.record({
         tailBytesMax: fc.constantFrom(1, 600, 100_000),
@@ -245,25 +245,19 @@ test('lists of different densities are intersected', async () => {
     { requiredKeys: [] },
   )
   await fc.assert(
-    fc.asyncProperty(
-      filters,
-      direction,
-      fc.integer({ min: 1, max: 9000 }),
-      fc.constantFrom(3, 200, 4096),
-      async (filter, way, from, limit) => {
-        const isForward = way === 'forward'
-        const found: number[] = []
-        for (let next = from; ;) {
-          const page = await it.node.store.query({ filter, direction: way, from: next, limit, consistency: local })
-          found.push(...places(page.events))
-          if (page.isEnd || found.length > 500) break
-          next = page.considered + (isForward ? 1 : -1)
-        }
-        const passing = positions(known.filter((one) => passes(filter, one) && (isForward ? one.position >= from : one.position <= from)))
-        const wanted = isForward ? passing : passing.toReversed()
-        expect(found).toEqual(found.length > 500 ? wanted.slice(0, found.length) : wanted)
-      },
-    ),
+    fc.property(filters, direction, fc.integer({ min: 1, max: 9000 }), fc.constantFrom(3, 200, 4096), async (filter, way, from, limit) => {
+      const isForward = way === 'forward'
+      const found: number[] = []
+      for (let next = from; ;) {
+        const page = await it.node.store.query({ filter, direction: way, from: next, limit, consistency: local })
+        found.push(...places(page.events))
+        if (page.isEnd || found.length > 500) break
+        next = page.considered + (isForward ? 1 : -1)
+      }
+      const passing = positions(known.filter((one) => passes(filter, one) && (isForward ? one.position >= from : one.position <= from)))
+      const wanted = isForward ? passing : passing.toReversed()
+      expect(found).toEqual(found.length > 500 ? wanted.slice(0, found.length) : wanted)
+    }),
     { numRuns: 150 },
   )
 }, 60_000)

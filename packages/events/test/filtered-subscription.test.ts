@@ -4,7 +4,7 @@
  * reader's `room` are random. Meanwhile, the read side answers late, events become hidden, subscriptions resume, and
  * appends continue.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { EventFilter, QueryItem } from '@synod/event-record'
 import type { SubscribeOptions, SubscriptionMessage } from '@synod/events'
@@ -99,7 +99,7 @@ class Reader {
 
 test('a filtered subscription delivers the same events as the model under random operations', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 5, maxLength: 40, size: 'max' }),
       fc.tuple(drawnFilter, drawnFilter, fc.constant<EventFilter>({ items: [{ tags: ['rare'] }] })),
       fc.record({

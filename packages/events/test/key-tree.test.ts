@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { KeyTree, leafOf } from '../src/subjects/key-tree.ts'
 
@@ -15,8 +15,8 @@ function secretsIn({ parts }: KeyTree): Set<string> {
   return new Set(secrets.flat())
 }
 
-test('a forgotten key is gone, and all others stay the same', () => {
-  fc.assert(
+test('a forgotten key is gone, and all others stay the same', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(leaf, { maxLength: 12 }), fc.uniqueArray(leaf, { maxLength: 12 }), (forgotten, asked) => {
       const root = randomBytes(32)
       const [tree, whole] = [KeyTree.fromRoot(root), KeyTree.fromRoot(root)]

@@ -3,7 +3,7 @@
  * from bytes or from text.
  */
 import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { categoryOf, drawUuid, encodeRecord, recordTagsAt } from '@synod/event-record'
 import { termOf, type ReadSide, type Term } from '@synod/events'
@@ -29,7 +29,7 @@ const step = fc.oneof(
 
 test('every added posting is either flushed or in memory, exactly once', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 80, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 80, size: 'max' }), async (steps) => {
       const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5), 100)
       // Each stream remembers where the postings of its category are. To test this, several streams share a category.
       const streams = Array.from({ length: 6 }, (_, at) => new StreamState(`s${at % 2}-${at}`))
@@ -69,8 +69,8 @@ test('every added posting is either flushed or in memory, exactly once', async (
   )
 })
 
-test('bytes and text have the same term', () => {
-  fc.assert(
+test('bytes and text have the same term', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: 'binary', maxLength: 40 }),
       fc.constantFrom('type' as const, 'category' as const, 'tag' as const),

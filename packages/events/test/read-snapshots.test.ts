@@ -58,7 +58,9 @@ describe.for(directions)('a read keeps the events that are hidden while it runs:
 
   test('if its events are reclaimed too, the read returns the newer ones', async () => {
     const node = await ReclaimingNode.open(freshRemains())
-    onTestFinished(async () => void (await node.close()))
+    onTestFinished(async () => {
+      await node.close()
+    })
     await node.store.retention.setMetadata('latest', { maxCount: 1 })
     await append(node.store, 1)
     await node.machine.flush()
@@ -82,7 +84,9 @@ describe.for(directions)('a read keeps the events that are hidden while it runs:
 
 test('a page has no gap if only some of its hidden events are reclaimed during the read', async () => {
   const node = await ReclaimingNode.open(freshRemains())
-  onTestFinished(async () => void (await node.close()))
+  onTestFinished(async () => {
+    await node.close()
+  })
   const { store, machine } = node
   await store.retention.setMetadata('latest', {})
   await append(store, 1)

@@ -1,5 +1,5 @@
 /** Tests that RecentKeys always gives the same answer as searching a list from the end. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { RecentKeys } from '../src/machine/recent-keys.ts'
 
@@ -17,8 +17,8 @@ const key = fc.record({
 })
 const step = fc.record({ kind: fc.constantFrom('add' as const, 'addBefore' as const, 'setRevision' as const), key })
 
-test('the most recent keys are found, whether they were added at the front or at the end', () => {
-  fc.assert(
+test('the most recent keys are found, whether they were added at the front or at the end', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { size: 'max', maxLength: 400 }), fc.integer({ min: 1, max: 150 }), fc.integer({ min: 1, max: 200 }), run),
     { numRuns: 200 },
   )

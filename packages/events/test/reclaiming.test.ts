@@ -2,7 +2,7 @@
  * Reclaims space while a store is in use. Visible events stay, and hidden ones are deleted. Readers see no gap, and no
  * event comes back.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import type { StoredRecord, StreamMetadata } from '@synod/event-record'
 import { StoreError } from '@synod/log'
@@ -206,7 +206,7 @@ const step = fc.oneof(
 
 test('a node that reclaims space answers like one that does not, under random retention and restarts', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 30 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 5, maxLength: 30 }), async (steps) => {
       let node = await start(freshRemains(1024))
       const other = await openNode({ machine: { flushDelayMs: 1 } })
       const both = async (run: (store: ReclaimingNode['store']) => Promise<unknown>): Promise<void> => {

@@ -3,7 +3,7 @@
  * flushes and restarts. At a restart, the read side may lose its newest flushes, or all of them. At the end, a state
  * machine that is built from the log alone has the same state. Hidden events never come back.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Expected, StreamMetadata } from '@synod/event-record'
 import { EventStoreError, type EventMachine, type EventStore } from '@synod/events'
@@ -66,7 +66,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 
 test('visible events, the last revision and the metadata match the model across restarts', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 10, maxLength: 50, size: 'max' }),
       fc.record({
         streamCacheMax: fc.constantFrom(1, 3, 100),

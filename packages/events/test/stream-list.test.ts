@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { EventStore, ListStreamsOptions, StreamPage } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
@@ -99,9 +99,9 @@ describe('the list of streams', () => {
   })
 })
 
-test('names are compared as their UTF-8 bytes', () => {
+test('names are compared as their UTF-8 bytes', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', 'é', '\ud7ff', '\ue000', '\uffff', '😀', '\u{10ffff}'), maxLength: 5 })
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (a, b) => {
       expect(Math.sign(compareNames(a, b))).toBe(Buffer.compare(Buffer.from(a), Buffer.from(b)))
     }),
@@ -134,7 +134,7 @@ type Model = ReadonlyMap<string, { readonly revision: number; readonly position:
 
 test('all pages together list each stream once, whatever is appended, deleted or flushed meanwhile', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 5, maxLength: 40, size: 'max' }),
       fc.array(fc.array(step, { maxLength: 4 }), { minLength: 10, maxLength: 10 }),
       fc.record({

@@ -1,7 +1,7 @@
 // Tests random ticks. Clocks may be read long before their ticks are decided, and nodes lag behind, restart, join and
 // leave. No event may be hidden before it has reached its maximum age, and events must expire once a majority ticks
 // again.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
 import { TickProposer, type TestTick } from './tick-proposer.ts'
@@ -120,7 +120,7 @@ class Clocks {
 
 test('no event is hidden before its age has passed, in any order of ticks, and a majority is enough to expire it', async () => {
   await fc.assert(
-    fc.asyncProperty(steps, async (drawn) => {
+    fc.property(steps, async (drawn) => {
       const node = await openNode()
       await node.store.retention.setMetadata('s', { maxAgeSeconds: keptMs / 1000 })
       const clocks = new Clocks(node)

@@ -1,6 +1,6 @@
 // Simulates weeks of random clock errors, restarts and outages. An event may only be hidden once it has reached its
 // maximum age in true time. It must be hidden once the cluster has been running for that long since the append.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { openNode } from './node.ts'
 import { day, hour, minute, TickingCluster, timerStepMs } from './ticking-cluster.ts'
@@ -98,7 +98,7 @@ class Weeks {
 
 test('no event is hidden too early or too late, whatever clocks and outages do', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 10, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 4, maxLength: 10, size: 'max' }), async (steps) => {
       const cluster = new TickingCluster(await openNode(), [0, 0, 0])
       await cluster.keep('days', keptMs)
       cluster.start()

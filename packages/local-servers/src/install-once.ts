@@ -13,9 +13,7 @@ const running = new Map<string, Promise<void>>()
  * @param signal aborts the wait for another process
  */
 export function installOnce(folder: string, proof: string, install: () => Promise<void>, signal?: AbortSignal): Promise<void> {
-  const attempt = running.get(folder) ?? installLocked(folder, proof, install, signal).finally(() => running.delete(folder))
-  running.set(folder, attempt)
-  return attempt
+  return running.getOrInsertComputed(folder, () => installLocked(folder, proof, install, signal).finally(() => running.delete(folder)))
 }
 
 async function installLocked(folder: string, proof: string, install: () => Promise<void>, signal?: AbortSignal): Promise<void> {

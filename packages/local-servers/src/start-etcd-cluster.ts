@@ -43,7 +43,9 @@ export async function startEtcdCluster(): Promise<EtcdCluster> {
   const urls = servers.map(({ url }) => url)
   // Kill the servers, because a graceful stop would wait several seconds for connections, and the data is deleted
   // anyway.
-  const stop = async (): Promise<void> => void (await Promise.all(servers.map(({ process }) => process.end('SIGKILL'))))
+  const stop = async (): Promise<void> => {
+    await Promise.all(servers.map(({ process }) => process.end('SIGKILL')))
+  }
   let leader: Leader | undefined
   await waitUntil(async () => {
     if (servers.some(({ process }) => process.isOver())) return true

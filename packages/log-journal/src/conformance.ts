@@ -8,7 +8,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { LogStore } from '@synod/log'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { damagedFiles, damageFiles, type Damage } from './conformance/damaged-files.ts'
 import { slotsUpTo, textOf, write } from './conformance/written-slots.ts'
@@ -86,7 +86,7 @@ export function journalConformance({ name, create, propertyRuns = 60 }: JournalC
 
     it('after any damage to its files, reports lost acknowledged writes and returns no wrong data', async () => {
       await fc.assert(
-        fc.asyncProperty(fc.integer({ min: 1, max: 60 }), fc.nat(60), damagedFiles, async (slots, copied, damage) => {
+        fc.property(fc.integer({ min: 1, max: 60 }), fc.nat(60), damagedFiles, async (slots, copied, damage) => {
           await end()
           await begin()
           const acknowledged = await writeAndDie(slots, copied)

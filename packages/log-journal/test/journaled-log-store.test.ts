@@ -26,7 +26,11 @@ test('a store that is closed while it opens keeps no lock', async () => {
   let locks = 0
   const lock = (): { release(): void } => {
     locks++
-    return { release: () => void locks-- }
+    return {
+      release: () => {
+        locks--
+      },
+    }
   }
   const store = journaledLogStore(memoryLogStore(new MemoryDisk()), { folder, lock })
   await Promise.all([expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' }), store.close()])

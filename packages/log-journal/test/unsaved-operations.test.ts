@@ -1,7 +1,7 @@
 /** The conformance suites write too little to reach the size limit of a copy. Here, a few records reach it. */
 import type { StoreOperation } from '@synod/log'
 import { MemoryDisk } from '@synod/log/memory'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { UnsavedOperations } from '../src/unsaved-operations.ts'
 
@@ -32,8 +32,8 @@ function stored(disk: MemoryDisk) {
   return { seen: seen(disk), decided: epochs.map((each) => disk.copy().epochs.get(each)?.decidedThrough ?? 0) }
 }
 
-test('after each copy, the inner store matches the log as of some record, and reads always see the latest record', () => {
-  fc.assert(
+test('after each copy, the inner store matches the log as of some record, and reads always see the latest record', async () => {
+  await fc.assert(
     fc.property(steps, (all) => {
       const [log, inner, unsaved] = [new MemoryDisk(), new MemoryDisk(), new UnsavedOperations()]
       const history = [stored(log)]

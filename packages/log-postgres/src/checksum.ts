@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { nativeBytes, type Bytes } from '@synod/codec'
+import type { Bytes } from '@synod/codec'
 import type { Epoch, Index } from '@synod/log'
 
 /**
@@ -7,7 +7,7 @@ import type { Epoch, Index } from '@synod/log'
  * that a row in the wrong place counts as damaged.
  */
 export function slotChecksum(epoch: Epoch, index: Index, header: Bytes, entry: Bytes): number {
-  return crc32(nativeBytes(entry), crc32(nativeBytes(header), crc32(`${epoch}/${index}/${header.length}/`))) | 0
+  return crc32(entry, crc32(header, crc32(`${epoch}/${index}/${header.length}/`))) | 0
 }
 
 /** The size of a block. It is part of the stored format. */
@@ -27,7 +27,7 @@ export function blockChecksums(epoch: Epoch, index: Index, offset: number, bytes
 }
 
 export function metaChecksum(epoch: Epoch, key: string, value: Bytes): number {
-  return crc32(nativeBytes(value), crc32(`${epoch}/${key}/`)) | 0
+  return crc32(value, crc32(`${epoch}/${key}/`)) | 0
 }
 
 /** Returns the checksum of a row of `epochs`. If `through` is 0, the epoch has no row, and the result is 0. */

@@ -152,7 +152,9 @@ it.each(['entry', 'checksum'])('a slot is repaired if damage has made its column
   const { connectionString } = database
   const table = 'synod_log.slots_1'
   const setNull = `alter table ${table} alter ${column} drop not null; update ${table} set ${column} = null where index = 2`
-  const store = await damaged(connectionString, async () => void (await run(connectionString, setNull)))
+  const store = await damaged(connectionString, async () => {
+    await run(connectionString, setNull)
+  })
   onTestFinished(() => store.close())
   expect(await readable(store, 3)).toEqual([1, 3])
   await store.repair(1, [peers(2)])

@@ -80,7 +80,9 @@ export async function postgresProxy(database: TestDatabase, draw?: (message: Buf
     connectionString: database.connectionString.replace(`:${database.port}/`, `:${(proxy.address() as AddressInfo).port}/`),
     arm: (...faults) => void armed.push(...faults),
     armed: () => armed.length,
-    deliverLate: async () => void (await Promise.all(late.splice(0).map((deliver) => deliver()))),
+    deliverLate: async () => {
+      await Promise.all(late.splice(0).map((deliver) => deliver()))
+    },
     close: () => {
       proxy.close()
       for (const socket of sockets) socket.destroy()

@@ -36,7 +36,9 @@ afterAll(() => Promise.all(opened.map((store) => store.close())))
 async function temporaryRole(): Promise<{ role: string; connectionString: string }> {
   const role = `r${Math.random().toString(36).slice(2)}`
   await run(database.connectionString, `create role ${role} login password 'p'`)
-  onTestFinished(async () => void (await run(database.connectionString, `drop owned by ${role} cascade; drop role ${role}`)))
+  onTestFinished(async () => {
+    await run(database.connectionString, `drop owned by ${role} cascade; drop role ${role}`)
+  })
   return { role, connectionString: `postgres://${role}:p@${database.host}:${database.port}/${database.database}` }
 }
 

@@ -7,7 +7,7 @@
  */
 import { DatabaseSync, type StatementSync } from 'node:sqlite'
 import { crc32 } from 'node:zlib'
-import { nativeBytes, type Bytes, type NodeId } from '@synod/codec'
+import type { Bytes, NodeId } from '@synod/codec'
 import {
   StoreError,
   type Epoch,
@@ -162,8 +162,8 @@ export class LogFile {
     this.#sql('INSERT OR REPLACE INTO slot VALUES (?, ?, ?, ?, ?, NULL)').run(
       epoch,
       index,
-      nativeBytes(header),
-      nativeBytes(entry),
+      header,
+      entry,
       checksumOf([epoch, index], header, entry),
     )
   }
@@ -230,13 +230,7 @@ export class LogFile {
     for (const table of ['slot', 'part']) this.#sql(`DELETE FROM ${table} WHERE epoch = ? AND slot BETWEEN ? AND ?`).run(epoch, from, to)
     for (const { index, parts } of entries)
       for (const { offset, bytes } of parts)
-        this.#sql('INSERT INTO part VALUES (?, ?, ?, ?, ?)').run(
-          epoch,
-          index,
-          offset,
-          nativeBytes(bytes),
-          checksumOf([epoch, index, offset], bytes),
-        )
+        this.#sql('INSERT INTO part VALUES (?, ?, ?, ?, ?)').run(epoch, index, offset, bytes, checksumOf([epoch, index, offset], bytes))
   }
 
   /** Throws a StoreError `damaged` if the decided index has a wrong checksum. */
@@ -281,7 +275,7 @@ export class LogFile {
     const { epoch } = operation
     if (operation.op === 'meta') {
       const { key, value } = operation
-      this.#sql('INSERT OR REPLACE INTO value VALUES (?, ?, ?, ?)').run(epoch, key, nativeBytes(value), checksumOf([epoch, key], value))
+      this.#sql('INSERT OR REPLACE INTO value VALUES (?, ?, ?, ?)').run(epoch, key, value, checksumOf([epoch, key], value))
     } else if (operation.op === 'slot') {
       this.pieces.onWrite(epoch, operation.index, operation.header.length + operation.entry.length)
       this.writeSlot(epoch, operation)
@@ -298,9 +292,7 @@ export class LogFile {
   }
 
   #sql(text: string): StatementSync {
-    let statement = this.#statements.get(text)
-    if (statement === undefined) this.#statements.set(text, (statement = this.#database.prepare(text)))
-    return statement
+    return this.#statements.getOrInsertComputed(text, () => this.#database.prepare(text))
   }
 }
 
@@ -308,7 +300,7 @@ export class LogFile {
 function checksumOf(key: readonly (number | string | null)[], ...contents: readonly Bytes[]): number {
   // Damage can change the type of a column. NaN is not equal to any stored checksum.
   if (!contents.every((bytes) => ArrayBuffer.isView(bytes))) return NaN
-  return contents.reduce((sum, bytes) => crc32(nativeBytes(bytes), sum), crc32(`${key.join('/')}/`))
+  return contents.reduce((sum, bytes) => crc32(bytes, sum), crc32(`${key.join('/')}/`))
 }
 
 function isIntact(epoch: Epoch, { slot, header, entry, checksum }: SlotRow): boolean {

@@ -1,6 +1,6 @@
 import { MalformedError } from '@synod/codec'
 import { decodeEntry, encodeEntry, noopEntry, type Entry } from '@synod/log'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 const number = fc.maxSafeNat()
@@ -15,8 +15,8 @@ const id = fc.record({ node: fc.string({ maxLength: 20 }), boot: number, nonce: 
 const commands: fc.Arbitrary<Entry> = fc.record({ kind: fc.constant('commands'), id, commands: fc.array(envelope, { maxLength: 5 }) })
 
 describe('the encoding of an entry', () => {
-  it('is reversible', () => {
-    fc.assert(
+  it('is reversible', async () => {
+    await fc.assert(
       fc.property(commands, (entry) => {
         expect(decodeEntry(encodeEntry(entry))).toEqual(entry)
       }),
@@ -37,8 +37,8 @@ describe('the encoding of an entry', () => {
     expect([...encoded.subarray(offset, offset + blob.length)]).toEqual([7, 8, 9])
   })
 
-  it('is rejected if bytes are missing or added at the end', () => {
-    fc.assert(
+  it('is rejected if bytes are missing or added at the end', async () => {
+    await fc.assert(
       fc.property(commands, fc.nat(), (entry, at) => {
         const encoded = encodeEntry(entry)
         expect(() => decodeEntry(encoded.subarray(0, at % encoded.length))).toThrow(MalformedError)
@@ -47,8 +47,8 @@ describe('the encoding of an entry', () => {
     )
   })
 
-  it('causes no error other than a MalformedError if the bytes are random', () => {
-    fc.assert(
+  it('causes no error other than a MalformedError if the bytes are random', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200, size: 'max' }), (random) => {
         try {
           decodeEntry(random)

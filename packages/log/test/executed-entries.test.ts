@@ -3,7 +3,7 @@
  * the same entries.
  */
 import { encodeEntry, type EntryId } from '@synod/log'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { emptyDisks, openNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
@@ -32,7 +32,7 @@ describe('an entry', () => {
       number: fc.integer({ min: 1, max: 9 }),
     })
     await fc.assert(
-      fc.asyncProperty(fc.array(id, { minLength: 30, maxLength: 60 }), fc.nat(60), async (ids, restartAt) => {
+      fc.property(fc.array(id, { minLength: 30, maxLength: 60 }), fc.nat(60), async (ids, restartAt) => {
         const limits = { saveSlotsMax: 4 }
         const sequencer = new Sequencer()
         for (const one of ids) sequencer.decide(entry(one))

@@ -1,7 +1,7 @@
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { Faults, memoryNetwork } from '@synod/transport/memory'
 import { pause } from '@synod/scheduler'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { answerEntries } from '../src/epochs/decided-entries.ts'
 import { EpochChain } from '../src/epochs/epoch-chain.ts'
 import { FollowedLoglet } from '../src/epochs/followed-loglet.ts'
@@ -32,7 +32,8 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known =
       yield [{ index, header: new Uint8Array(0), entry: new Uint8Array(entryBytes) }]
     }
     opened.exchange.answer('entries', (_, question) => answerEntries({ read }, known, 3, question, scheduler))
-    void new OtherEpochs({ ...opened, scheduler, chain: () => known, part: () => ({ isAvailable: true }) } as never)
+    const others = new OtherEpochs({ ...opened, scheduler, chain: () => known, part: () => ({ isAvailable: true }) } as never)
+    onTestFinished(() => others.close())
     return opened.exchange
   })
   const loglet = new FollowedLoglet({
@@ -51,7 +52,14 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known =
     scheduler,
     why: 'n1 has no vote',
     onDiscarded: () => {},
-    ...(hasSource && { source: { peer: 'n2', onGiveUp: () => void seen.silences++ } }),
+    ...(hasSource && {
+      source: {
+        peer: 'n2',
+        onGiveUp: () => {
+          seen.silences++
+        },
+      },
+    }),
   })
   /** Reads the decided entries in the background, and takes `applyMs` for each batch. */
   const follow = async (applyMs = 0, from = 1): Promise<void> => {

@@ -150,7 +150,12 @@ it('an installation that is interrupted after every request continues, and fetch
           if (request[1] === 3) asked.set(request.join(), (asked.get(request.join()) ?? 0) + 1)
           return ask(request)
         },
-        { signal: controller.signal, onProgress: () => void (asks++ > 0 && controller.abort(new Error('power cut'))) },
+        {
+          signal: controller.signal,
+          onProgress: () => {
+            if (asks++ > 0) controller.abort(new Error('power cut'))
+          },
+        },
       )
       expect(isInstalling(recovered)).toBe(false)
       break
@@ -552,9 +557,13 @@ it('if nobody fetches pages of a snapshot, a new one is taken, even if the old o
   const from = await sender(new Sequencer())
   const machine = { ...from.machine.snapshots }
   let copies = 0
+  const release = async (): Promise<void> => {
+    await new Promise((resolve) => setTimeout(resolve, 50))
+    copies--
+  }
   from.machine.snapshots.take = async (onPage) => {
     if (copies++ > 0) throw new Error('one copy at a time')
-    return { ...(await machine.take(onPage)), release: () => new Promise((resolve) => setTimeout(() => resolve(void copies--), 50)) }
+    return { ...(await machine.take(onPage)), release }
   }
   const source = sourceOf(from, { idleMsMax: 50 })
   const latest = async (): Promise<string> => {
@@ -967,7 +976,11 @@ it('a node refuses the other branch if it switches peers without a restart', asy
     turn === 0 && decodeRequest(request).kind === 'machine'
       ? Promise.reject(new Error('no answer'))
       : asking(turn === 1 ? forced : continued)(request)
-  await install(on, ask, { onRefused: () => void turn++ })
+  await install(on, ask, {
+    onRefused: () => {
+      turn++
+    },
+  })
   await expectSame(node.sequencer, on, node)
 })
 

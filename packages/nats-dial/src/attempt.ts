@@ -1,12 +1,11 @@
 /**
  * An attempt to connect with nats.js. The attempt's socket can be closed at any time.
  *
- * nats.js does not give access to its sockets, which causes three problems. First, an attempt that times out leaves its
- * socket open. This happens, for example, with a suspended server, which accepts connections but does not answer.
- * Second, if a server stops answering, nats.js closes the socket only after writing its last bytes. With a dead server,
- * that write never completes. Third, after a connection has been closed, the kernel still delivers the bytes that it
- * has buffered, however old they are. So this class closes the sockets itself. It gets them from Node, which reports
- * each new socket on a diagnostics channel. The asynchronous context shows which attempt a socket belongs to.
+ * nats.js does not give access to its sockets, which causes two problems. First, an attempt cannot be cancelled while
+ * it is connecting, for example to a suspended server, which accepts connections but does not answer. Second, after a
+ * connection has been closed, the kernel still delivers the bytes that it has buffered, however old they are. So this
+ * class closes the sockets itself. It gets them from Node, which reports each new socket on a diagnostics channel. The
+ * asynchronous context shows which attempt a socket belongs to.
  *
  * Reconnecting is turned off, because nats.js would hold messages back in the meantime and deliver them late. To get a
  * new connection, make a new attempt.
@@ -66,10 +65,6 @@ export class Attempt {
     if (this.#over) return
     this.#sockets.add(socket)
     socket.once('close', () => this.#sockets.delete(socket))
-    // Set `_host` so that TLS checks the certificate against the server's IP address. When a server is given by IP
-    // address, nats.js passes no server name to TLS. Node then falls back to the socket's undocumented `_host`, or to
-    // "localhost" if `_host` is not set.
-    socket.once('connect', () => Object.assign(socket, { _host: socket.remoteAddress }))
     // Node reports a new socket before connecting it. If we destroyed the socket now, it would connect anyway, so wait
     // for the next turn.
     if (this.#abandoned) setImmediate(() => end(socket))
@@ -94,11 +89,6 @@ export class Attempt {
         ...(token !== undefined && { token }),
         ...(requireTls === true && { authenticator: () => this.#refusePlainText() }),
       })
-      // nats.js can return a connection that is already closed. If one address of a host refuses the client, nats.js
-      // marks the connection as closed, but still goes on to the next address.
-      if (this.#opened.isClosed()) throw (await this.#opened.closed()) ?? new Error('the NATS server has closed the connection')
-      // An earlier server may have been unreachable, and nats.js leaves the socket to that server open.
-      for (const socket of this.#sockets) if (socket.connecting) socket.destroy()
       return this.#opened
     } catch (error) {
       this.abandon()

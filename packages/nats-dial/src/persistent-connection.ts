@@ -4,9 +4,9 @@
  *   pausing ──▶ connecting ──▶ open
  *      ▲────────────┴─ lost, silent, refused ─┘
  *
- * Each attempt begins with the next server in the list. This is needed because nats.js skips a server that is down, but
- * gives up at a server that answers and then fails, for example because it has too many connections. nats.js treats the
- * addresses of one host in the same way. So if the list has only one host, retries shuffle its addresses.
+ * Each attempt begins with the next server in the list. nats.js skips a server that is down or refuses the client. But
+ * it would keep choosing a server that accepts the client and then turns out to be unusable. The same is true of the
+ * addresses of one host. So if the list has only one host, retries shuffle its addresses.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NatsConnection } from '@nats-io/transport-node'

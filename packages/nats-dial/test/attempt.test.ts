@@ -88,29 +88,34 @@ test('NATS_URL cannot require TLS for only some of its servers', () => {
   expect(() => parseNatsUrl('nats://a,tls://b')).toThrow('use the same')
 })
 
-test('an attempt returns no closed connection if only the first address of a host refuses the client', async () => {
+test('an attempt returns an open connection if only the first address of a host refuses the client', async () => {
   const replies = ["-ERR 'maximum connections exceeded'\r\n", 'PONG\r\n']
   silent.on('connection', (socket) => {
     socket.write('INFO {"version":"2.10.0","proto":1}\r\n')
     socket.once('data', () => (replies.length > 1 ? socket.end(replies.shift()!) : socket.write(replies[0]!)))
   })
   using _ = resolveTo('127.0.0.1', '127.0.0.1')
-  await expect(new Attempt([address('localhost')], 'test', patient).connection).rejects.toThrow()
+  const attempt = new Attempt([address('localhost')], 'test', patient)
+  expect((await attempt.connection).isClosed()).toBe(false)
+  attempt.abandon()
   await vi.waitFor(() => expect(sockets.size).toBe(0), 10_000)
 })
 
 test('a persistent connection reaches the second address of a host if the first one keeps refusing clients', async () => {
   await using nats = await startNats()
+  let refusals = 0
   const full = createServer((socket) => {
+    refusals++
     socket.on('error', () => undefined).write('INFO {"version":"2.10.0","proto":1}\r\n')
     socket.once('data', () => socket.end("-ERR 'maximum connections exceeded'\r\n"))
   })
   await once(full.listen(nats.port, '127.0.0.2'), 'listening')
   onTestFinished(() => void full.close())
   using _ = resolveTo('127.0.0.2', '127.0.0.1')
-  const handlers = { onOpen: () => true, onClosed: () => {}, onFailed: vi.fn<(error: unknown) => void>(), onSilent: () => {} }
+  const handlers = { onOpen: () => true, onClosed: () => {}, onFailed: () => {}, onSilent: () => {} }
   const connection = new PersistentConnection({ name: 'test', dial: patient, servers: [`localhost:${nats.port}`], ...handlers })
   onTestFinished(() => connection.close())
   await vi.waitFor(() => expect(connection.current).toBeDefined(), 15_000)
-  expect(handlers.onFailed).toHaveBeenCalled()
+  expect(refusals).toBeGreaterThan(0)
+  await connection.current!.flush()
 })

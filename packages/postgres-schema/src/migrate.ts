@@ -69,7 +69,9 @@ async function applyMissing(pool: pg.Pool, schema: string, migrations: Migration
   // Import kysely lazily: it has about 260 modules, and on most starts there is nothing to migrate.
   const [{ Kysely, PostgresDialect, sql }, { Migrator }] = await Promise.all([import('kysely'), import('kysely/migration')])
   const toMigration = (statements: string): Migration => ({
-    up: async (db) => void (await sql.raw(`set local search_path to "${schema}"; ${statements}`).execute(db)),
+    up: async (db) => {
+      await sql.raw(`set local search_path to "${schema}"; ${statements}`).execute(db)
+    },
   })
   const provided = Object.fromEntries(Object.entries(migrations).map(([name, statements]) => [name, toMigration(statements)]))
   const dialect = new PostgresDialect({ pool })

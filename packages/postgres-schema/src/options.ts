@@ -62,7 +62,8 @@ export function checkOptions<D extends { readonly schema: string }>(
  */
 function hasWrongEncoding(connectionString: string): boolean {
   try {
-    void new pg.Client({ connectionString })
+    // oxlint-disable-next-line no-new -- the constructor parses the connection string, and does not connect
+    new pg.Client({ connectionString })
     return false
   } catch (error) {
     return error instanceof URIError

@@ -177,7 +177,14 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   async #runWithLease(signal: AbortSignal, succeeded: () => void): Promise<void> {
     const { store, create, leaseMs, name, version } = this.#options
     const table = this.#tableOf(version)
-    const lease = await store.acquire({ name, version, leaseMs, create: async (db) => void (await create?.({ db, table })) })
+    const lease = await store.acquire({
+      name,
+      version,
+      leaseMs,
+      create: async (db) => {
+        await create?.({ db, table })
+      },
+    })
     if (lease === undefined) {
       succeeded()
       return sleep((leaseMs / 4) * (0.5 + Math.random()), undefined, { signal })

@@ -37,7 +37,7 @@ export function sqliteStore(database: DatabaseSync): ProjectionStore<DatabaseSyn
     async query(_, text, values) {
       const statement = database.prepare(text)
       statement.setReadBigInts(true)
-      statement.setReturnArrays?.(false) // Node has this method from version 22.16
+      statement.setReturnArrays(false)
       return statement.all(Object.fromEntries(values.map((value, index) => [`$${index + 1}`, value])))
     },
   }
@@ -52,12 +52,8 @@ async function inTransaction<R>(database: DatabaseSync, run: (db: DatabaseSync) 
     database.exec('commit')
     return result
   } catch (error) {
-    try {
-      database.exec('rollback')
-    } catch {
-      // After some errors, such as a full disk, SQLite has already rolled back the transaction. `isTransaction` would
-      // say so, but it needs Node 22.16 or newer.
-    }
+    // After some errors, such as a full disk, SQLite has already rolled back the transaction.
+    if (database.isOpen && database.isTransaction) database.exec('rollback')
     throw error
   } finally {
     transaction.isOpen = false

@@ -13,8 +13,12 @@ projectionStoreConformance<PoolClient>({
   create: () =>
     openDatabase((pool) => ({
       store: () => postgresStore(pool),
-      createTable: async (db, table) => void (await db.query(`create table ${table} (id serial, text text)`)),
-      insert: async (db, table, text) => void (await db.query(`insert into ${table} (text) values ($1)`, [text])),
+      createTable: async (db, table) => {
+        await db.query(`create table ${table} (id serial, text text)`)
+      },
+      insert: async (db, table, text) => {
+        await db.query(`insert into ${table} (text) values ($1)`, [text])
+      },
     })),
 })
 
@@ -26,8 +30,12 @@ projectionStoreConformance<Transaction<Tables>>({
       const kysely = new Kysely<Tables>({ dialect: new PostgresDialect({ pool }), plugins: [new CamelCasePlugin()] })
       return {
         store: () => kyselyStore(kysely),
-        createTable: async (db, table) => void (await sql`create table ${sql.table(table)} (id serial, text text)`.execute(db)),
-        insert: async (db, table, text) => void (await db.insertInto(table).values({ text }).execute()),
+        createTable: async (db, table) => {
+          await sql`create table ${sql.table(table)} (id serial, text text)`.execute(db)
+        },
+        insert: async (db, table, text) => {
+          await db.insertInto(table).values({ text }).execute()
+        },
       }
     }),
 })
@@ -51,7 +59,9 @@ test.each(['commit', 'rollback'])('a handler that ends the transaction with %s i
   await using database = await testDatabase()
   const pool = new Pool({ connectionString: database.connectionString })
   const lease = await postgresStore(pool).acquire({ name: 'seats', version: 1, leaseMs: 60_000, create: () => undefined })
-  const saving = lease?.save({ position: 1n, checkpoint: '1@log' }, false, async (db) => void (await db.query(`begin; ${end}`)))
+  const saving = lease?.save({ position: 1n, checkpoint: '1@log' }, false, async (db) => {
+    await db.query(`begin; ${end}`)
+  })
   await expect(saving).rejects.toThrow('must not begin, commit or roll back')
   await pool.end()
 })

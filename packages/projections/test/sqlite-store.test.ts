@@ -36,10 +36,9 @@ projectionStoreConformance<DatabaseSync>({
   },
 })
 
-test('a failed transaction is rolled back in Node before 22.16, which has no isTransaction', async () => {
+test('a failed transaction is rolled back', async () => {
   using database = new DatabaseSync(':memory:')
-  const older = { exec: database.exec.bind(database), prepare: database.prepare.bind(database) } as DatabaseSync
-  const acquiring = sqliteStore(older).acquire({
+  const acquiring = sqliteStore(database).acquire({
     name: 'seats',
     version: 1,
     leaseMs: 1_000,
@@ -53,7 +52,13 @@ test('a transaction that waits for another one fails, instead of blocking all pr
   using database = new DatabaseSync(':memory:')
   const store = sqliteStore(database)
   const inner = { name: 'rooms', version: 1, leaseMs: 1_000, create: async () => {} }
-  const outer = store.acquire({ ...inner, name: 'seats', create: async () => void (await store.acquire(inner)) })
+  const outer = store.acquire({
+    ...inner,
+    name: 'seats',
+    create: async () => {
+      await store.acquire(inner)
+    },
+  })
   await expect(outer).rejects.toThrow(/a handler on SQLite cannot call/)
   expect(await store.acquire(inner)).toBeDefined()
 })

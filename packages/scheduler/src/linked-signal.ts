@@ -2,7 +2,7 @@ import { whenAborted } from './when-aborted.ts'
 
 /**
  * A signal that is aborted as soon as one of its sources is aborted. Use it instead of `AbortSignal.any` if a source
- * lives long: in Node 22, each call of that function leaks memory until the source is garbage collected.
+ * lives long: in Node 26.0, each call of that function leaks memory until the source is garbage collected.
  *
  * The sources keep a reference to this object until it is aborted or disposed of.
  */

@@ -2,7 +2,8 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { changedText, switchesIn, type Change } from '@synod/simulator/mutants'
-import { API } from 'typescript/unstable/async'
+import { API } from 'typescript/async'
+import { createFileSystemLayer } from 'typescript/fs'
 
 interface Module {
   readonly file: string
@@ -20,10 +21,10 @@ export async function typeErrorsOf(modules: readonly Module[]): Promise<string[]
   const texts = new Map(modules.map((module) => [module.file, withAllReplacements(module)]))
   const compilerOptions = { rootDir: root, paths: { [pathToFileURL(decorators).href]: [decorators] } }
   const configText = JSON.stringify({ extends: '@synod/tsconfig/test.json', files: [...texts.keys()], include: [], compilerOptions })
-  const readFile = (file: string): string | undefined => (file === config ? configText : texts.get(file))
-  const api = new API({ cwd: root, fs: { readFile, fileExists: (file) => readFile(file) !== undefined || undefined } })
+  const fileSystem = createFileSystemLayer([[config, configText], ...texts])
+  const api = new API({ cwd: root })
   try {
-    const { program } = (await api.updateSnapshot({ openProjects: [config] })).getProject(config)!
+    const { program } = (await api.createSnapshot({ openProjects: [config], fileSystem })).getConfiguredProject(config)!
     const errors: string[] = []
     for (const [file, text] of texts)
       for (const { pos, code, text: message } of await program.getSemanticDiagnostics(file)) {

@@ -19,8 +19,7 @@ export class LatestConnections {
    * state for every sender that it sees.
    */
   isFresh(from: NodeId, instance: number, connection: number): boolean {
-    let instances = this.#peers.get(from)
-    if (instances === undefined) this.#peers.set(from, (instances = new Map()))
+    const instances = this.#peers.getOrInsertComputed(from, () => new Map())
     const latest = instances.get(instance)
     if (latest !== undefined && connection < latest) return false
     if (latest === undefined && instances.size >= instancesMax) {

@@ -205,7 +205,10 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   #onMessage(received: Bytes): void {
     if (this.isClosed) return
     const decrypted = this.#sessions.decrypt(received)
-    if (decrypted === undefined) return void this.counts.messagesUnproven++
+    if (decrypted === undefined) {
+      this.counts.messagesUnproven++
+      return
+    }
     const message = this.#decode(decrypted.message)
     if (message === undefined) return
     const { session } = decrypted

@@ -101,7 +101,10 @@ describe("the server's limit on messages", { timeout: 60_000 }, () => {
       const upstream = connect(server.port, '127.0.0.1').on('error', () => {})
       client.on('error', () => {}).on('close', () => upstream.destroy())
       client.pipe(upstream).pipe(client)
-      client.on('data', (bytes) => bytes.includes('SUB ') && client.write(`INFO ${JSON.stringify({ max_payload: limit })}\r\n`))
+      client.on(
+        'data',
+        (bytes) => bytes.includes('SUB ') && client.write(`INFO ${JSON.stringify({ version: '2.10.0', max_payload: limit })}\r\n`),
+      )
     })
     onTestFinished(() => void proxy.close())
     await once(proxy.listen(0, '127.0.0.1'), 'listening')

@@ -73,7 +73,11 @@ describe('a stranger that publishes on the subject of a node', () => {
   test('a flood of greetings from strangers gets at most sixteen answers between two ticks', async () => {
     let answers = 0
     const inbox = `${subject}-answers`
-    const listening = stranger.subscribe(inbox, { callback: () => void answers++ })
+    const listening = stranger.subscribe(inbox, {
+      callback: () => {
+        answers++
+      },
+    })
     const ticks = performance.now()
     for (let number = 0; number < 5000; number++) stranger.publish(subject, encodeHello({ ...head, from: 'n7' }, inbox))
     await counted(n2, { messagesFromStrangers: 5000 })

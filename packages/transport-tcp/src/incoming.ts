@@ -160,8 +160,7 @@ export class Incoming {
 
   /** Adds a connection from a node. If the node has too many, the oldest one is closed. */
   #admit(admitted: Map<NodeId, Set<IncomingConnection>>, from: NodeId, connection: IncomingConnection): void {
-    let connections = admitted.get(from)
-    if (connections === undefined) admitted.set(from, (connections = new Set()))
+    const connections = admitted.getOrInsertComputed(from, () => new Set())
     if (connections.size >= linksPerPeerMax) {
       const [oldest] = connections
       this.#parts.counters.linksSuperseded++

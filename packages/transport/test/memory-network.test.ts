@@ -1,5 +1,5 @@
 import { Faults, memoryNetwork, type LinkFaults } from '@synod/transport/memory'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { StepScheduler } from './step-scheduler.ts'
 
@@ -137,7 +137,7 @@ describe('faults', () => {
     expect(run(true)).toEqual(run(false))
   })
 
-  test('never invent or change a frame, at any rates', () => {
+  test('never invent or change a frame, at any rates', async () => {
     const rate = fc.double({ min: 0, max: 1, noNaN: true })
     const time = fc.integer({ min: 0, max: 50 })
     const faults = fc.record({
@@ -149,7 +149,7 @@ describe('faults', () => {
       stragglerMsMax: time,
       cut: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(faults, fc.nat(), (each, seed) => {
         const { heard, scheduler } = chatter(each, seed)
         expect(scheduler.waiting).toBe(0)

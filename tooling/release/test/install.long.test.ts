@@ -5,7 +5,6 @@
 import { once } from 'node:events'
 import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { get, type IncomingMessage } from 'node:http'
-import { stripTypeScriptTypes } from 'node:module'
 import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -64,10 +63,8 @@ test("the README's first code example runs with the installed client, in Node, B
   await user.run('npm', 'install', '@synod/client')
   const code = firstCode.replaceAll('127.0.0.1:2113', `127.0.0.1:${port}`).replaceAll(/127\.0\.0\.1:2114\b/g, `127.0.0.1:${port + 1}`)
   writeFileSync(join(user.folder, 'first.mts'), code)
-  // Only Node 22.18 and newer can run TypeScript files.
-  writeFileSync(join(user.folder, 'first.mjs'), stripTypeScriptTypes(code))
   for (const command of [
-    ['node', 'first.mjs'],
+    ['node', 'first.mts'],
     ['bun', 'first.mts'],
     ['deno', 'run', '--allow-all', 'first.mts'],
   ] as const) {
@@ -82,8 +79,7 @@ test('the types of the installed client are complete', { timeout: 60_000 }, asyn
   const compiler = join(clone, 'node_modules', 'typescript', 'bin', 'tsc')
   for (const modules of [['nodenext'], ['esnext', '--moduleResolution', 'bundler']]) {
     const strict = ['--strict', '--noEmit', '--target', 'es2022', '--module', ...modules]
-    // Use the Node that runs this test, because the repository's compiler needs a newer version than the user has.
-    const { stdout } = await user.run(process.execPath, compiler, ...strict, 'first.mts').catch((error: { stdout: string }) => error)
+    const { stdout } = await user.run('node', compiler, ...strict, 'first.mts').catch((error: { stdout: string }) => error)
     expect(stdout).toBe('')
   }
 })
@@ -156,7 +152,7 @@ test('all packages can be installed together, in a service that has old versions
   await user.run('npm', 'install', ...published)
 })
 
-// On Node 22, native code gets a null pointer for some empty arrays. Newer versions do not have this problem.
+// Before Node 26, native code could get a null pointer for an empty array, and SQLite then stored NULL.
 test('on the oldest Node, the stores read back empty byte arrays', { timeout: 120_000 }, async () => {
   await using database = await testDatabase()
   const code = `

@@ -23,7 +23,7 @@ describe.each(published.map(({ folder, manifest }) => ({ folder, manifest })))('
       description: expect.stringMatching(/^[A-Z].{20,}/),
       keywords: expect.arrayContaining(['synod', 'event-store']),
       license: 'Apache-2.0',
-      engines: { node: expect.stringMatching(/^(>=|\^)22/) },
+      engines: { node: '>=26' },
       publishConfig: { access: 'public' },
     })
     expect(manifest.repository).toEqual(repository && { ...repository, directory: folder })

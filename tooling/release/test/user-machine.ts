@@ -20,9 +20,9 @@ const stopMillisecondsMax = 60_000
 
 /** The oldest Node that the server supports, and the other runtimes in which the client is tried. */
 const runtimes = {
-  node: { package: `node-${platform()}-${arch()}`, version: '22.21.0' },
-  bun: { package: `@oven/bun-${platform()}-${arch() === 'arm64' ? 'aarch64' : arch()}`, version: '1.4.2' },
-  deno: { package: `@deno/${platform()}-${arch()}${platform() === 'linux' ? '-glibc' : ''}`, version: '2.9.6' },
+  node: { package: `node-${platform()}-${arch()}`, version: '26.0.0' },
+  bun: { package: `@oven/bun-${platform()}-${arch() === 'arm64' ? 'aarch64' : arch()}`, version: '1.5.0' },
+  deno: { package: `@deno/${platform()}-${arch()}${platform() === 'linux' ? '-glibc' : ''}`, version: '2.9.10' },
 } as const
 
 export interface RunningCluster {

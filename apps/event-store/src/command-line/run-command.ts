@@ -116,9 +116,8 @@ export async function runLocalCommand(work: () => number | void | Promise<number
   } catch (thrown) {
     let error = asError(thrown)
     // If the cleanup of a `using` declaration has failed too, both errors are wrapped in a `SuppressedError`, which
-    // does not say what went wrong. So report the first error. Node 22 has no `SuppressedError` class, so check for the
-    // `suppressed` field instead.
-    while ('suppressed' in error) error = asError(error.suppressed)
+    // does not say what went wrong. So report the first error.
+    while (error instanceof SuppressedError) error = asError(error.suppressed)
     reportError(error instanceof CommandError ? error : new CommandError('failure', exitCodes.failure, error.message), isJson)
     return exitCodes.failure
   }

@@ -92,7 +92,6 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
 
 /** Returns whether the node has been in the state `learning` for long enough to count as a node without a vote. */
 function hasLearnedTooLong(since: Map<AwaitedNode, number>, node: AwaitedNode): boolean {
-  const begun = since.get(node) ?? performance.now()
-  since.set(node, begun)
+  const begun = since.getOrInsertComputed(node, () => performance.now())
   return performance.now() - begun > learningMilliseconds
 }

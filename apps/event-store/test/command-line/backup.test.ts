@@ -140,13 +140,14 @@ test.for([
 })
 
 test.for([
-  { how: 'writes too little', write: () => Promise.resolve({ bytesWritten: 0, buffer: '' }) },
-  { how: 'refuses to write', write: () => Promise.reject(Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' })) },
-  { how: 'exceeds a quota', write: () => Promise.reject(Object.assign(new Error('EDQUOT'), { code: 'EDQUOT' })) },
-])('if a full temporary folder $how, the error blames that folder and not the archive', async ({ write }) => {
+  { how: 'writes only a part', code: 'ENOSPC', bytesWritten: 1 },
+  { how: 'refuses to write', code: 'ENOSPC' },
+  { how: 'exceeds a quota', code: 'EDQUOT' },
+])('if a full temporary folder $how, the error blames that folder and not the archive', async ({ code, bytesWritten }) => {
   const archive = await archiveOf(Buffer.from('intact'))
   await using anyFile = await open(import.meta.filename)
-  using _ = vi.spyOn(Object.getPrototypeOf(anyFile) as FileHandle, 'write').mockImplementation(write)
+  using write = vi.spyOn(Object.getPrototypeOf(anyFile) as FileHandle, 'write').mockRejectedValue(Object.assign(new Error(code), { code }))
+  if (bytesWritten !== undefined) write.mockResolvedValueOnce({ bytesWritten, buffer: '' })
   await expect(backupsIn('a.tar', archive)).rejects.toThrow(/no room.*TMPDIR/)
 })
 

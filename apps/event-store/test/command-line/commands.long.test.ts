@@ -402,7 +402,9 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
 
   test('an event of nearly the largest possible size can be read and appended again', async ({ onTestFinished }) => {
     expect(await synod(['limits', 'set', 'eventBytesMax=8388608'])).toMatchObject({ code: 0 })
-    onTestFinished(async () => void (await synod(['limits', 'reset'])))
+    onTestFinished(async () => {
+      await synod(['limits', 'reset'])
+    })
     expect(await synod(['append', 'film', 'T', '-', '--content-type', 'video/mp4'], 'x'.repeat(8_380_000))).toMatchObject({ code: 0 })
     const { out } = await synod(['read', 'film', '--json'])
     expect(await synod(['append'], out.replace('"film"', '"remake"'))).toMatchObject({ code: 0, err: '' })

@@ -283,21 +283,21 @@ test(
 
 test('a Node.js that is older than "engines" allows gets a message instead of a stack trace', async () => {
   const { engines } = JSON.parse(readFileSync(join(main, '../../package.json'), 'utf8')) as { engines: { node: string } }
-  const oldest = engines.node.match(/\d+\.\d+/g)!
+  const oldest = Number(engines.node.replace('>=', ''))
   const runWith = (version: string) => {
     const preload = `Object.defineProperty(process.versions, 'node', { value: '${version}' })`
     const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import="data:text/javascript,${encodeURIComponent(preload)}"`
     return new SynodProcess(['--version'], { NODE_OPTIONS }).ended
   }
-  // These versions ignore `shouldUpgradeCallback`, so a node would accept client connections from any web page.
-  const refused = ['22.20.0', '23.11.0', '24.8.0']
-  expect(await Promise.all([...refused, ...oldest.map((version) => `${version}.0`)].map(runWith))).toMatchObject([
+  const refused = ['24.8.0', `${oldest - 1}.9.0`]
+  const accepted = [`${oldest}.0.0`, `${oldest + 1}.0.0`]
+  expect(await Promise.all([...refused, ...accepted].map(runWith))).toMatchObject([
     ...refused.map((version) => ({
       code: 78,
       out: '',
-      err: `error: Synod needs Node.js ${oldest.join('+ or ')}+, but this is ${version}: upgrade Node.js\n`,
+      err: `error: Synod needs Node.js ${oldest} or newer, but this is ${version}: upgrade Node.js\n`,
     })),
-    ...oldest.map(() => ({ code: 0, err: '' })),
+    ...accepted.map(() => ({ code: 0, err: '' })),
   ])
 })
 

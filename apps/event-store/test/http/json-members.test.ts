@@ -1,5 +1,5 @@
 /** Payloads are stored without ever being parsed, so the scanner must accept exactly what `JSON.parse` accepts. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeText } from '@synod/codec'
 import { JsonParts, jsonProblem, outlineOf } from '../../src/node/http/json/json-members.ts'
@@ -28,19 +28,19 @@ function parses(bytes: Buffer): boolean {
 
 const agrees = (bytes: Buffer): boolean => (jsonProblem(bytes, 256) === undefined) === parses(bytes)
 
-test('agrees with JSON.parse on valid and mutated texts', () => {
+test('agrees with JSON.parse on valid and mutated texts', async () => {
   const property = fc.property(texts, fc.nat(), fc.nat(2), pieces, (text, place, removed, piece) => {
     const bytes = Buffer.from(text)
     const at = place % (bytes.length + 1)
     const start = bytes.subarray(0, at)
     return [bytes, start, Buffer.concat([start, Buffer.from(piece), bytes.subarray(at + removed)])].every(agrees)
   })
-  expect(() => fc.assert(property, { numRuns })).not.toThrow()
+  await fc.assert(property, { numRuns })
 })
 
-test('agrees with JSON.parse on sequences of tokens', () => {
+test('agrees with JSON.parse on sequences of tokens', async () => {
   const property = fc.property(fc.array(pieces, { maxLength: 6 }), (tokens) => agrees(Buffer.from(tokens.join(''))))
-  expect(() => fc.assert(property, { numRuns })).not.toThrow()
+  await fc.assert(property, { numRuns })
 })
 
 test('agrees with JSON.parse on any byte in any place', () => {
@@ -56,7 +56,7 @@ test('short texts do not count towards the limit on objects and arrays', () => {
   expect(jsonProblem(Buffer.from('[]'.padEnd(257)), 256, parts)).toMatch(/objects and arrays/)
 })
 
-test('an outline keeps and counts everything but the skipped objects and arrays', () => {
+test('an outline keeps and counts everything but the skipped objects and arrays', async () => {
   const property = fc.property(texts, (given) => {
     const counts = { keys: 0, entries: 0 }
     const text = JSON.stringify(JSON.parse(given), (key, part: unknown) => {
@@ -68,5 +68,5 @@ test('an outline keeps and counts everything but the skipped objects and arrays'
     const outline = outlineOf(Buffer.from(given), ['data'], Infinity)
     expect({ ...outline, text: JSON.stringify(JSON.parse(outline.text)) }).toEqual({ text, ...counts })
   })
-  fc.assert(property, { numRuns })
+  await fc.assert(property, { numRuns })
 })

@@ -249,7 +249,9 @@ export async function serve(
   const server = await openHttpServer({ ...options, metrics })
   const operating = await openOperatingServer({ ...options, metrics })
   place.operatingUrl = `http://127.0.0.1:${operating.port}`
-  const close = async (): Promise<void> => void (await Promise.all([server.close(), operating.close()]))
+  const close = async (): Promise<void> => {
+    await Promise.all([server.close(), operating.close()])
+  }
   const { port } = server
   return Object.assign(served, {
     ...place,

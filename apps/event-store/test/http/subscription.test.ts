@@ -186,7 +186,7 @@ describe('a subscription', () => {
     expect((await fetch(`${own.url}/events/subscription`)).status).toBe(200)
   })
 
-  // Node.js 22 never closes a response that is queued behind another, so Synod has to close it.
+  // Node.js 26.0 never closes a response that is queued behind another, so Synod has to close it.
   test('does not count towards the limit if its client disconnects while it waits behind another answer', async () => {
     await using own = await serve()
     own.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {

@@ -76,7 +76,9 @@ test('a node installed from a snapshot has the events, retries, conditions, rete
     let pages = 0
     const installing = installSoloNode(database, ask, {
       signal: controller.signal,
-      onProgress: () => void (++pages === pagesMax && controller.abort(new Error('cut short'))),
+      onProgress: () => {
+        if (++pages === pagesMax) controller.abort(new Error('cut short'))
+      },
     })
     if (pagesMax === Infinity) await installing
     else await expect(installing).rejects.toThrow('cut short')

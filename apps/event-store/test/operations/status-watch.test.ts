@@ -29,7 +29,9 @@ class WatchedNode {
     id: 'n1',
     status: () => this.status,
     log: this.log,
-    onLeaderChange: () => void this.leaderChanges++,
+    onLeaderChange: () => {
+      this.leaderChanges++
+    },
     now: () => this.now,
   })
 

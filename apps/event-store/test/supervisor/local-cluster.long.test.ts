@@ -59,7 +59,9 @@ test('`start --consensus` asks again until a serving node says which protocol it
 test('`start` stops the databases and fails when its last node has ended for good', { timeout: 120_000 }, async ({ onTestFinished }) => {
   await using cluster = await startCluster({ nodes: 1, arguments: ['--no-restart'] })
   const postgres = Number.parseInt(readFileSync(join(cluster.data, 'n1', 'postgres', 'postmaster.pid'), 'utf8'))
-  onTestFinished(() => void (isAlive(postgres) && process.kill(postgres, 'SIGQUIT')))
+  onTestFinished(() => {
+    if (isAlive(postgres)) process.kill(postgres, 'SIGQUIT')
+  })
   await cluster.kill('n1')
   await expect.poll(() => isAlive(cluster.pid)).toBe(false)
   expect(isAlive(postgres)).toBe(false)

@@ -1,7 +1,7 @@
 /** Damages the files of a journal in the same ways as a failing disk, a file system repair or a bad copy. */
 import { copyFileSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { recordAt } from '../journal-record.ts'
 import { decodeHeader, headerBytes, saltOf } from '../segment-file.ts'
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import type { LogStore, StoredSlot, StoreOperation } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
@@ -61,7 +61,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
  */
 export async function storeFollowsModel(create: () => Promise<LogStoreDisk>, runs: number): Promise<void> {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 25 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 1, maxLength: 25 }), async (steps) => {
       const disk = await create()
       try {
         await follow(disk, steps)

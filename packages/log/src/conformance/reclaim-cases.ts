@@ -1,7 +1,7 @@
 /** Cases for reclaiming pieces. They are part of the suite in log-store-conformance.ts. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Bytes } from '@synod/codec'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { KeptSlot, LogStore, Piece } from '../log-store.ts'
 import type { Index } from '../slot.ts'
@@ -253,7 +253,7 @@ export function reclaimCases(suite: LogStoreConformance, fixture: StoreFixture):
     it('keeps the same parts as a model after random reclaims and reopenings', async () => {
       const step = fc.record({ piece: fc.nat(8), ratio: fc.constantFrom(0, 1, 2, 3), cut: fc.nat(90), reopens: fc.boolean() })
       await fc.assert(
-        fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 12 }), async (steps) => {
+        fc.property(fc.array(step, { minLength: 1, maxLength: 12 }), async (steps) => {
           const filledDisk = await filled()
           let { store } = filledDisk
           /**

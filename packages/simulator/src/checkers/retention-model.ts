@@ -199,12 +199,14 @@ export class RetentionModel {
   }
 
   #stream(name: string): StreamState {
-    let kept = this.#streams.get(name)
-    if (kept === undefined) {
-      kept = { metadata: {}, isDeleted: false, isTombstoned: false, changes: [], events: [], hidden: 0 }
-      this.#streams.set(name, kept)
-    }
-    return kept
+    return this.#streams.getOrInsertComputed(name, () => ({
+      metadata: {},
+      isDeleted: false,
+      isTombstoned: false,
+      changes: [],
+      events: [],
+      hidden: 0,
+    }))
   }
 }
 

@@ -22,8 +22,7 @@ export function checkStaysHidden(operations: readonly HistoryOperation[], witnes
     if (operation.kind === 'append' || operation.page === undefined || operation.session === undefined) continue
     for (const [stream, observation] of observationsOf(operation, witness)) {
       const key = `${stream} at ${operation.session}`
-      let ofKey = observations.get(key)
-      if (ofKey === undefined) observations.set(key, (ofKey = []))
+      const ofKey = observations.getOrInsertComputed(key, () => [])
       ofKey.push(observation)
     }
   }

@@ -131,8 +131,7 @@ export class Witness {
     for (let at = from; at < end; at++) {
       const event = this.events[at]
       if (event === undefined) continue
-      let appendIndexes = this.#byStream.get(event.stream)
-      if (appendIndexes === undefined) this.#byStream.set(event.stream, (appendIndexes = []))
+      const appendIndexes = this.#byStream.getOrInsertComputed(event.stream, () => [])
       if (event.revision !== appendIndexes.length)
         violations.push({
           kind: 'misplaced',

@@ -80,11 +80,6 @@ export class LogReplay {
   }
 
   #node(name: NodeId): NodeLog {
-    let node = this.#nodes.get(name)
-    if (node === undefined) {
-      node = { learnedThrough: 0, learned: new Set(), last: undefined, high: 0 }
-      this.#nodes.set(name, node)
-    }
-    return node
+    return this.#nodes.getOrInsertComputed(name, () => ({ learnedThrough: 0, learned: new Set(), last: undefined, high: 0 }))
   }
 }

@@ -99,8 +99,7 @@ class Replay {
     for (const index of [...values.keys()].toSorted((left, right) => left - right)) {
       const ballots = [...suffixes.filter((start) => start.index <= index), ...(singles.get(index) ?? [])].map(({ ballot }) => ballot)
       const size = `${ballots.length} ${values.get(index)!.size}`
-      const model = models.get(size) ?? modelOf(quorums, ballots.length, values.get(index)!.size)
-      models.set(size, model)
+      const model = models.getOrInsertComputed(size, () => modelOf(quorums, ballots.length, values.get(index)!.size))
       this.#slots.set(index, new SlotReplay(index, model, ballots.toSorted(compareBallots), values.get(index)!))
     }
     this.#log = new LogReplay((index) => this.#slots.get(index))

@@ -77,11 +77,9 @@ const shownBytes = 16
 const values = new WeakMap<Bytes, string>()
 
 /** Returns the entry in hexadecimal. A long entry is represented by its first bytes and its hash. */
-export function valueOf(entry: Bytes): string {
+function valueOf(entry: Bytes): string {
   if (entry.length <= wholeBytesMax) return bytesToHex(entry)
-  let value = values.get(entry)
-  if (value === undefined) values.set(entry, (value = `${bytesToHex(entry.subarray(0, shownBytes))}…${hash('sha1', entry)}`))
-  return value
+  return values.getOrInsertComputed(entry, () => `${bytesToHex(entry.subarray(0, shownBytes))}…${hash('sha1', entry)}`)
 }
 
 /** Returns the specification events for a write. They count as happening when the write becomes durable. */

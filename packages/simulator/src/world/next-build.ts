@@ -18,11 +18,7 @@ export function toVersion1(command: Envelope): Envelope {
 export function upgradedMachine(machine: StateMachine<Verdict>): StateMachine<Verdict> {
   // Convert each command only once, because the state machine recognises prefetched commands by object identity.
   const known = new WeakMap<Envelope, Envelope>()
-  const read = (command: Envelope): Envelope => {
-    const present = known.get(command) ?? toVersion1(command)
-    known.set(command, present)
-    return present
-  }
+  const read = (command: Envelope): Envelope => known.getOrInsertComputed(command, toVersion1)
   return {
     ...machine,
     commandVersion: nextCommandVersion,

@@ -25,8 +25,7 @@ export async function retain(name: string, client: ChaosClient, history: History
   }
   for (let count = 1; await pace.next(); count++) {
     const number = random.integer(1, streams)
-    const cart = carts.get(number) ?? { stream: `cart-${count}`, kept: [], maxCount: Infinity }
-    carts.set(number, cart)
+    const cart = carts.getOrInsertComputed(number, () => ({ stream: `cart-${count}`, kept: [], maxCount: Infinity }))
     const { stream } = cart
     const identity = `${name}.${count}`
     const call = performance.now()

@@ -103,12 +103,11 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
 
 async function unpack(path: string, cwd: string): Promise<void> {
   const noRoom = `there is no room to unpack the archive in ${tmpdir()}: free some space, or set TMPDIR to another folder`
-  const sizes = new Map<string, number>()
   await extract({
-    input: openInput(path).chunks,
+    input: checkEndIfUncompressed(openInput(path).chunks),
     // `file` is left out, so that tar does not recognise Brotli by the file name. Brotli's decompressor ignores
     // anything after the first archive, so `checkEnd` would not see it.
-    codecs: [...zlibCodecs(), uncompressed].map(withEndChecked),
+    codecs: zlibCodecs().map(withEndChecked),
     // By default, tar refuses a compression ratio above 1000 to 1. Large, similar events can reach that.
     maxDecompressionRatio: Infinity,
     cwd,
@@ -117,27 +116,27 @@ async function unpack(path: string, cwd: string): Promise<void> {
     noMtime: true,
     // GNU tar stores a file that is listed twice as a link to itself. Unpacking that link would delete the file.
     filter: (name, { type, linkpath = '' }) => type !== 'Link' || join(cwd, name) !== join(cwd, linkpath),
-    // A link may replace an earlier file of the same name.
-    onEntry: ({ type, path: name, size }) => (type === 'File' ? sizes.set(join(cwd, name), size) : sizes.delete(join(cwd, name))),
   }).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'TAR_ENTRY_UNSUPPORTED')
       throw new InputError('the archive has a sparse or special file, which Synod cannot unpack: unpack it with tar, and use the folder')
     throw error.code === 'ENOSPC' || error.code === 'EDQUOT' ? new InputError(noRoom) : error
   })
-  // Check the sizes, because tar does not notice if a full disk cuts a file short. The backup would then look damaged.
-  for (const [file, size] of sizes) if ((await stat(file)).size < size) throw new InputError(noRoom)
 }
 
 const blockBytes = 512
 /** An archive ends with two blocks of zeros. By default, tar then pads it to a multiple of 20 blocks. */
 const endBytesMax = (2 + 19) * blockBytes
 
-/** A codec that changes nothing. It lets `withEndChecked` check uncompressed archives too. */
-const uncompressed: Codec = {
-  name: 'uncompressed',
-  headLength: blockBytes,
-  detect: (head) => head.length >= blockBytes && new Header(head).cksumValid,
-  decompress: () => new TransformStream(),
+/** Passes the input on. A compressed archive is not checked here, because its codec does that (`withEndChecked`). */
+async function* checkEndIfUncompressed(chunks: AsyncIterable<Bytes>): AsyncIterable<Bytes> {
+  await using rest = chunks[Symbol.asyncIterator]() as AsyncGenerator<Bytes>
+  let head = Buffer.alloc(0)
+  for (let next; head.length < blockBytes && (next = await rest.next()).done !== true;) head = Buffer.concat([head, next.value])
+  const all = (async function* () {
+    yield head
+    yield* rest
+  })()
+  yield* head.length >= blockBytes && new Header(head).cksumValid ? checkEnd(all) : all
 }
 
 function withEndChecked(codec: Codec): Codec {

@@ -29,8 +29,8 @@ export function limitPipelinedRequests(server: Server): (socket: Socket) => read
     const responses = new Set<ServerResponse>()
     unanswered.set(socket, responses)
     socket.once('close', () => {
-      // Close the queued responses explicitly. Node.js 22 never closes a response that is queued behind another, so its
-      // resources would not be released.
+      // Close the queued responses explicitly. Node.js 26.0 never closes a response that is queued behind another, so
+      // its resources would not be released.
       for (const response of responses) if (response.socket === null && !response.destroyed) response.destroy().emit('close')
     })
     return responses

@@ -154,9 +154,7 @@ export class NodeMetrics {
   }
 
   #observer(key: string, make: () => { observe(value: number): void }): { observe(value: number): void } {
-    let observer = this.#observers.get(key)
-    if (observer === undefined) this.#observers.set(key, (observer = make()))
-    return observer
+    return this.#observers.getOrInsertComputed(key, make)
   }
 
   #register({ name, help, type, labels, read }: SampledMetric): void {

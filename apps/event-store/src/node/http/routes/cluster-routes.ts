@@ -17,9 +17,7 @@ export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): v
   // every member, and a few clients could use up this node's open files and the other nodes' connections.
   const ask = (member: Member): Promise<NodeAnswer | undefined> => {
     const key = `${member.id} ${member.url}`
-    const answer = asking.get(key) ?? node.ask(member).finally(() => asking.delete(key))
-    asking.set(key, answer)
-    return answer
+    return asking.getOrInsertComputed(key, () => node.ask(member).finally(() => asking.delete(key)))
   }
   app.get(
     '/node',
