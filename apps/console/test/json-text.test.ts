@@ -10,7 +10,7 @@ const shown = (text: string): string =>
 
 test('JSON is indented as JSON.stringify does it', async () => {
   await fc.assert(
-    fc.property(fc.json(), (text) => {
+    fc.property(fc.json({ depthSize: 'medium' }), (text) => {
       expect(shown(text)).toBe(JSON.stringify(JSON.parse(text), undefined, 2))
     }),
   )

@@ -8,8 +8,8 @@ import module from 'node:module'
 import { exitCodes } from './exit-codes.ts'
 import { exitCodeOfSignal, stopSignals } from './stop-signals.ts'
 
-// npm does not enforce `engines` in package.json. Some older versions would start, but silently ignore the option
-// `shouldUpgradeCallback`, with which a node keeps web pages from opening client connections (http-listener.ts).
+// npm does not enforce `engines` in package.json. Node.js 24.8, for example, would start, but silently ignore the
+// option `shouldUpgradeCallback`, with which a node keeps web pages from opening client connections (http-listener.ts).
 if (Number.parseInt(process.versions.node, 10) < 26) {
   process.stderr.write(`error: Synod needs Node.js 26 or newer, but this is ${process.versions.node}: upgrade Node.js\n`)
   process.exit(exitCodes.nodeRefused)

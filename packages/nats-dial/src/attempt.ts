@@ -13,10 +13,10 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { subscribe } from 'node:diagnostics_channel'
 import { Socket } from 'node:net'
-import { connect, type NatsConnection } from '@nats-io/transport-node'
+import { connect, errors, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node'
 
 export interface DialOptions {
-  /** How often the server is probed, in milliseconds. After two unanswered probes, the connection counts as stale. */
+  /** How often the server is probed, in milliseconds. After two unanswered probes, the server counts as silent. */
   readonly pingMs: number
   /** The time limit for connecting to one server, in milliseconds. */
   readonly dialMsMax: number
@@ -26,9 +26,14 @@ export interface DialOptions {
   readonly token?: string
   /** Whether to refuse a server that does not offer TLS. By default, the server decides. */
   readonly requireTls?: boolean
-  /** Whether to try the servers, and the addresses of each host, in random order. Default: false. */
+  /** Whether to try the addresses of each host in random order. Default: false. */
   readonly shuffle?: boolean
 }
+
+/** A server counts as silent if it has not answered this many probes. */
+export const unansweredProbesMax = 2
+/** How long `close` waits for a server that has stopped reading. */
+const closeMs = 100
 
 const attempts = new AsyncLocalStorage<Attempt>()
 let listening = false
@@ -41,7 +46,7 @@ export class Attempt {
   #over = false
   #abandoned = false
 
-  /** Tries the servers in the given order, unless `shuffle` is set. */
+  /** Tries the servers in the given order. */
   constructor(servers: readonly string[], name: string, options: DialOptions) {
     listen()
     this.connection = attempts.run(this, () => this.#connect(servers, name, options))
@@ -72,24 +77,26 @@ export class Attempt {
 
   async #connect(servers: readonly string[], name: string, options: DialOptions): Promise<NatsConnection> {
     const { user, password, token, requireTls, shuffle = false, dialMsMax, pingMs } = options
+    // The option `closeTimeout` is not documented, so a test checks that it works.
+    const settings: ConnectionOptions & { readonly closeTimeout: number } = {
+      name,
+      reconnect: false,
+      noRandomize: !shuffle,
+      ignoreClusterUpdates: true,
+      noEcho: true,
+      noAsyncTraces: true,
+      timeout: dialMsMax,
+      closeTimeout: closeMs,
+      pingInterval: pingMs,
+      // Allow one more probe, so that `PersistentConnection` gives up first. nats.js would not reset the socket.
+      maxPingOut: unansweredProbesMax + 1,
+      ...(user !== undefined && { user }),
+      ...(password !== undefined && { pass: password }),
+      ...(token !== undefined && { token }),
+      ...(requireTls === true && { authenticator: () => this.#refusePlainText() }),
+    }
     try {
-      this.#opened = await connect({
-        servers: [...servers],
-        name,
-        reconnect: false,
-        noRandomize: !shuffle,
-        ignoreClusterUpdates: true,
-        noEcho: true,
-        noAsyncTraces: true,
-        timeout: dialMsMax,
-        pingInterval: pingMs,
-        maxPingOut: 2,
-        ...(user !== undefined && { user }),
-        ...(password !== undefined && { pass: password }),
-        ...(token !== undefined && { token }),
-        ...(requireTls === true && { authenticator: () => this.#refusePlainText() }),
-      })
-      return this.#opened
+      return (this.#opened = await this.#connectToAny(servers, settings))
     } catch (error) {
       this.abandon()
       throw error
@@ -98,15 +105,35 @@ export class Attempt {
     }
   }
 
+  /** Dials one server at a time. Given the whole list, nats.js would report only the last error. */
+  async #connectToAny(servers: readonly string[], settings: ConnectionOptions): Promise<NatsConnection> {
+    let failure: unknown
+    for (const server of servers) {
+      try {
+        return await connect({ ...settings, servers: [server] })
+      } catch (error) {
+        // A server's reason for refusing the client is more useful than the news that another server is down.
+        if (failure === undefined || isUnreachable(failure)) failure = error
+        if (this.#abandoned) break
+      }
+    }
+    throw failure
+  }
+
   /**
    * Throws unless the connection uses TLS. nats.js calls this just before it sends the credentials. Until then, nats.js
-   * writes only the TLS handshake, so an unused socket means that there is no TLS. The nats.js option `tls` is not
-   * enough: nats.js still sends plain text if the server greets with `"tls_available": 1`.
+   * writes only the TLS handshake, so an unused socket means that there is no TLS. The nats.js option `tls` would
+   * also refuse such a server, but its error does not say what to do.
    */
   #refusePlainText(): void {
     if ([...this.#sockets].at(-1)?.bytesWritten) return
     throw new Error('the NATS server does not offer TLS, which this node requires: turn TLS on in the server')
   }
+}
+
+function isUnreachable(error: unknown): boolean {
+  const cause = error instanceof errors.ConnectionError ? error.cause : error
+  return error instanceof errors.TimeoutError || (cause instanceof Error && 'syscall' in cause)
 }
 
 function end(socket: Socket): void {

@@ -4,13 +4,13 @@
  *   pausing ──▶ connecting ──▶ open
  *      ▲────────────┴─ lost, silent, refused ─┘
  *
- * Each attempt begins with the next server in the list. nats.js skips a server that is down or refuses the client. But
- * it would keep choosing a server that accepts the client and then turns out to be unusable. The same is true of the
- * addresses of one host. So if the list has only one host, retries shuffle its addresses.
+ * Each attempt begins with the next server in the list. Otherwise, it would keep choosing a server that accepts the
+ * client and then turns out to be unusable. For the same reason, retries shuffle the addresses of a host if it is the
+ * only one in the list.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NatsConnection } from '@nats-io/transport-node'
-import { Attempt, type DialOptions } from './attempt.ts'
+import { Attempt, unansweredProbesMax, type DialOptions } from './attempt.ts'
 
 export interface PersistentConnectionOptions {
   /** The client's name, which the server shows. */
@@ -65,7 +65,7 @@ export class PersistentConnection {
     this.#closing.abort()
     if (this.#current === undefined) this.#attempt?.abandon()
     // nats.js writes published messages at the end of the current event loop turn. The `close` method of nats.js waits
-    // only for that write, and then closes the socket.
+    // briefly for that write, and then closes the socket.
     else await this.#current.close()
     await this.#running
   }
@@ -109,7 +109,7 @@ export class PersistentConnection {
 
   async #watch(connection: NatsConnection, attempt: Attempt): Promise<void> {
     for await (const status of connection.status()) {
-      if (status.type === 'staleConnection') {
+      if (status.type === 'staleConnection' || (status.type === 'ping' && status.pendingPings > unansweredProbesMax)) {
         this.#options.onSilent()
         attempt.abandon()
       } else if (status.type === 'error') this.#options.onServerError?.(status.error, connection)

@@ -1,9 +1,11 @@
 import dns from 'node:dns'
 import { once } from 'node:events'
 import { createServer, Socket, type AddressInfo, type Server } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { NatsConnection } from '@nats-io/transport-node'
 import { Attempt, PersistentConnection } from '@synod/nats-dial'
 import { parseNatsUrl } from '@synod/nats-dial/nats-url'
-import { startNats } from '@synod/local-servers'
+import { freePort, startNats } from '@synod/local-servers'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 const options = { pingMs: 100, dialMsMax: 200 }
@@ -101,21 +103,62 @@ test('an attempt returns an open connection if only the first address of a host 
   await vi.waitFor(() => expect(sockets.size).toBe(0), 10_000)
 })
 
-test('a persistent connection reaches the second address of a host if the first one keeps refusing clients', async () => {
+test('a persistent connection reaches the second address of a host if the first one is unusable', async () => {
   await using nats = await startNats()
-  let refusals = 0
-  const full = createServer((socket) => {
-    refusals++
-    socket.on('error', () => undefined).write('INFO {"version":"2.10.0","proto":1}\r\n')
-    socket.once('data', () => socket.end("-ERR 'maximum connections exceeded'\r\n"))
+  const unusable = createServer((socket) => {
+    socket.on('error', () => undefined).write('INFO {"version":"2.10.0","proto":1,"max_payload":1}\r\n')
+    socket.once('data', () => socket.write('PONG\r\n'))
   })
-  await once(full.listen(nats.port, '127.0.0.2'), 'listening')
-  onTestFinished(() => void full.close())
+  await once(unusable.listen(nats.port, '127.0.0.2'), 'listening')
+  onTestFinished(() => void unusable.close())
   using _ = resolveTo('127.0.0.2', '127.0.0.1')
-  const handlers = { onOpen: () => true, onClosed: () => {}, onFailed: () => {}, onSilent: () => {} }
+  const onOpen = vi.fn<(opened: NatsConnection) => boolean>(({ info }) => info?.max_payload !== 1)
+  const handlers = { onOpen, onClosed: () => {}, onFailed: () => {}, onSilent: () => {} }
   const connection = new PersistentConnection({ name: 'test', dial: patient, servers: [`localhost:${nats.port}`], ...handlers })
   onTestFinished(() => connection.close())
   await vi.waitFor(() => expect(connection.current).toBeDefined(), 15_000)
-  expect(refusals).toBeGreaterThan(0)
-  await connection.current!.flush()
+  expect(onOpen).toHaveNthReturnedWith(1, false)
+})
+
+test('an attempt reports why a server refused the client, even if a later server is down', async () => {
+  silent.on('connection', (socket) => {
+    socket.write('INFO {"version":"2.10.0","proto":1}\r\n')
+    socket.once('data', () => socket.end("-ERR 'Authorization Violation'\r\n"))
+  })
+  const down = `127.0.0.1:${await freePort()}`
+  await expect(new Attempt([down, address(), down.replace('127.0.0.1', 'localhost')], 'test', patient).connection).rejects.toThrow(
+    'Authorization',
+  )
+})
+
+/** Connects to a server that then stops reading, and publishes more than the kernel's buffers can hold. */
+async function congested(pingMs: number) {
+  silent.on('connection', (socket) => {
+    socket.write('INFO {"version":"2.10.0","proto":1,"max_payload":1048576}\r\n')
+    socket.once('data', () => socket.pause().write('PONG\r\n'))
+  })
+  const onSilent = vi.fn<() => void>()
+  const handlers = { onOpen: () => true, onClosed: () => {}, onFailed: () => {}, onSilent }
+  const connection = new PersistentConnection({ name: 'test', dial: { ...patient, pingMs }, servers: [address()], ...handlers })
+  await connection.attempted
+  onTestFinished(async () => {
+    await connection.close()
+    for (const each of sockets) each.destroy()
+  })
+  for (let count = 0; count < 32; count++) connection.current!.publish('a', new Uint8Array(1_000_000))
+  return { connection, onSilent }
+}
+
+test('the connection to a silent server is reset, so that the kernel does not deliver old messages later', async () => {
+  using reset = vi.spyOn(Socket.prototype, 'resetAndDestroy')
+  const { onSilent } = await congested(100)
+  await vi.waitFor(() => expect(onSilent).toHaveBeenCalled(), 10_000)
+  expect(reset).toHaveBeenCalled()
+})
+
+test('closing does not wait for a server that has stopped reading', async () => {
+  const { connection } = await congested(60_000)
+  // By default, nats.js would wait for two seconds.
+  const closing = connection.close().then(() => 'closed')
+  expect(await Promise.race([closing, sleep(1900, 'still open', { ref: false })])).toBe('closed')
 })

@@ -145,7 +145,7 @@ export class ServerConnection {
       onMessage(message.data)
     } catch (thrown) {
       // An error in a listener is a broken invariant, and must end the process. If it were thrown here, nats.js would
-      // only print it and stop reading.
+      // only print it.
       queueMicrotask(() => {
         throw thrown
       })

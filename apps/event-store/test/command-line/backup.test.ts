@@ -183,7 +183,7 @@ test('an archive may list a file twice, which GNU tar stores as a link from the 
   expect(await backupsIn('a.tar', archive)).toBe(1)
 })
 
-test('a link that replaces a longer file is not mistaken for a full disk', async () => {
+test('an archive in which a link replaces a file is accepted', async () => {
   const archive = await archiveWith(
     { type: 'File', path: 'short' },
     { type: 'File', path: 'long', size: 512 },

@@ -127,7 +127,7 @@ const blockBytes = 512
 /** An archive ends with two blocks of zeros. By default, tar then pads it to a multiple of 20 blocks. */
 const endBytesMax = (2 + 19) * blockBytes
 
-/** Passes the input on. A compressed archive is not checked here, because its codec does that (`withEndChecked`). */
+/** Applies `checkEnd` to an uncompressed archive. A compressed one is checked by its codec (`withEndChecked`). */
 async function* checkEndIfUncompressed(chunks: AsyncIterable<Bytes>): AsyncIterable<Bytes> {
   await using rest = chunks[Symbol.asyncIterator]() as AsyncGenerator<Bytes>
   let head = Buffer.alloc(0)
