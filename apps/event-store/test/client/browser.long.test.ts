@@ -10,7 +10,7 @@ import { startCluster, type LocalCluster } from '../fixtures/local-cluster.ts'
 import { Browser, type PageFile } from './chromium-page.ts'
 
 const clone = join(import.meta.dirname, '..', '..', '..', '..')
-const telemetry = '/page/packages/client/node_modules/@opentelemetry/api/build/esm'
+const telemetry = '/page/packages/client/node_modules/@opentelemetry/api/dist'
 const packages = ['client', 'client-protocol', 'event-record', 'codec']
 
 let cluster: LocalCluster
@@ -28,15 +28,14 @@ afterAll(async () => {
 function serve(path: string): PageFile | undefined {
   if (path === '/page') {
     const sources = Object.fromEntries(packages.map((name) => [`@synod/${name}`, `/page/packages/${name}/src/index.ts`]))
-    const imports = { ...sources, '@opentelemetry/api': `${telemetry}/index` }
+    const imports = { ...sources, '@opentelemetry/api': `${telemetry}/index.mjs` }
     const script = '/page/apps/event-store/test/client/browser-page.ts'
     const text = `<!doctype html><script type="importmap">${JSON.stringify({ imports })}</script><script type="module" src="${script}"></script>`
     return { type: 'text/html; charset=utf-8', text }
   }
   const type = 'text/javascript; charset=utf-8'
   const file = join(clone, path.slice('/page/'.length))
-  // The modules of @opentelemetry/api import each other without a file extension.
-  if (path.startsWith(telemetry)) return { type, text: readFileSync(`${file}.js`, 'utf8') }
+  if (path.startsWith(telemetry)) return { type, text: readFileSync(file, 'utf8') }
   return path.startsWith('/page/') && path.endsWith('.ts') ? { type, text: stripTypeScriptTypes(readFileSync(file, 'utf8')) } : undefined
 }
 
