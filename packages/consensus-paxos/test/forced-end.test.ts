@@ -322,8 +322,11 @@ test.each([
   expect(cluster.node('n1').log.status().state).toBe('serving')
 })
 
-test('a voter does not take its snapshot from a branch that was forced to continue without it', async () => {
-  await splitWithLaggingVoter(['n1', 'n2'])
+test.each([
+  ['has abandoned it', ['n1', 'n2']],
+  ['has missed its latest vote', []],
+])('a voter does not take its snapshot from a forced branch that %s', async (_, without) => {
+  await splitWithLaggingVoter(without)
   cluster.faults.isolate('n1')
   await cluster.scheduler.run(60_000)
   cluster.faults.heal()

@@ -124,6 +124,7 @@ test('if the majority is stopped, the forced node continues, and the others join
   await cluster.until(() => status('n1').state === 'serving', 10_000)
   await cluster.start('n2')
   await cluster.until(() => /synod members add n2/.test(status('n2').why ?? ''), 10_000)
+  expect(status('n2').why).toMatch(/acknowledged events.*synod compare.*empty database/)
   expect(status('n1').state).toBe('serving')
   for (const id of majority) {
     if (id === 'n2') await cluster.wipe(id)
@@ -318,7 +319,7 @@ test('if neither branch has a quorum, only the one that was left behind is told 
   await cluster.crash('n2')
   await cluster.start('n3')
   await cluster.scheduler.run(10_000)
-  expect(status('n3').split).toContain('give it an empty database')
+  expect(status('n3').split).toContain('give n3 an empty database')
   expect(status('n1').split).toContain('Keep the store of n1')
   expect(status('n1').split).toMatch(/stop n3\. .* only members of the current epoch/)
   for (const id of ['n2', 'n4', 'n5']) await cluster.start(id)

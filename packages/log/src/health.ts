@@ -20,7 +20,7 @@ function splitText(self: NodeId, { members, isOurs, isChosen }: Split, isAvailab
     return `an epoch that continues here was ended by force at ${others}, which has events of its own: the log is split, and one branch has to be discarded. To keep what was acknowledged here, ${advice}`
   if (isChosen)
     return `${self} has no quorum, and ${others} did not follow when an epoch was ended by force: the log is split. Keep the store of ${self}, and stop ${others}. Then start the missing members, or end this epoch by force too. Start only members of the current epoch, because the abandoned nodes could regain their old quorum`
-  return `an epoch was ended by force at ${others} without ${self}, which still has its entries but serves no requests: give it an empty database and journal folder, start it, and add it to the cluster again (synod members add ${self})`
+  return `an epoch was ended by force at ${others} without ${self}, so ${self} serves no requests. It may have the only copy of some acknowledged events: look for them with synod compare, and save those that you need. Then give ${self} an empty database and journal folder, start it, and add it to the cluster again (synod members add ${self})`
 }
 
 /** The reason that an unavailable node gives if it does not know of a more specific one. */

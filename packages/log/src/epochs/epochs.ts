@@ -7,7 +7,7 @@
  * that takes part in an epoch has every slot of the earlier epochs, and a restarted node never reopens an epoch that it
  * knows has ended.
  */
-import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
+import type { Bytes, NodeId } from '@synod/codec'
 import { logIdentity, hasVote, type Configuration } from '../members/configuration.ts'
 import { decodeEntry, encodeEntry, isSeal } from '../entries/entry-codec.ts'
 import type { Entry } from '../entries/entry.ts'
@@ -25,7 +25,7 @@ import type { Epoch, Slot } from '../slot.ts'
 import type { SurvivingLog } from '../forced-end/surviving-log.ts'
 import type { SurvivorRules } from '../forced-end/survivors.ts'
 import type { TakenVotes } from '../forced-end/taken-votes.ts'
-import { digestVotes, storedHeaders } from '../forced-end/voter-state.ts'
+import { coversVotes, storedHeaders } from '../forced-end/voter-state.ts'
 import type { NodeParts } from '../log-parts.ts'
 
 interface EpochsOptions extends NodeParts {
@@ -292,14 +292,10 @@ export class Epochs {
   }
 
   /** Whether all of this node's votes were taken into account when the epoch was ended by force (taken-votes.ts). */
-  async #coversOwnVotes({ record, survivors }: RunningEpoch, { from, digests }: TakenVotes): Promise<boolean> {
+  async #coversOwnVotes({ record: { configuration }, survivors }: RunningEpoch, taken: TakenVotes): Promise<boolean> {
     const { self, store } = this.#options
-    const { epoch, voters } = record.configuration
-    const digest = digests.get(self)
-    if (digest === undefined || survivors === undefined) return false
-    const members = voters.map(({ node }) => node)
-    // @fault voter-follows-though-it-has-voted-since
-    return bytesEqual(digestVotes(await storedHeaders(store, epoch, from), survivors, members), digest)
+    if (survivors === undefined || !taken.digests.has(self)) return false
+    return coversVotes(taken, self, await storedHeaders(store, configuration.epoch, taken.from), survivors, configuration)
   }
 
   /**

@@ -3,11 +3,13 @@
  * force.
  */
 import { hash } from 'node:crypto'
-import { bool, bytes, list, record, u53, type Bytes, type NodeId, hex } from '@synod/codec'
+import { bool, bytes, bytesEqual, list, record, u53, type Bytes, type NodeId, hex } from '@synod/codec'
 import type { OpenedStore } from '../log-store.ts'
+import type { Configuration } from '../members/configuration.ts'
 import { sha256Shape } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import type { StoredHeader, SurvivorRules } from './survivors.ts'
+import type { TakenVotes } from './taken-votes.ts'
 
 export interface VoterState {
   readonly incarnation: string
@@ -45,4 +47,23 @@ export function digestVotes(stored: readonly StoredHeader[], rules: SurvivorRule
     return text === undefined ? [] : [`${index} ${text}`]
   })
   return hash('sha256', votes.join('\n'), 'buffer')
+}
+
+/**
+ * Whether a forced end took all of this voter's votes into account. `stored` must include the voter's slots from
+ * `taken.from` onwards, and `configuration` is that of the ended epoch.
+ */
+export function coversVotes(
+  taken: TakenVotes,
+  voter: NodeId,
+  stored: readonly StoredHeader[],
+  rules: SurvivorRules,
+  configuration: Configuration,
+): boolean {
+  const digest = taken.digests.get(voter)
+  if (digest === undefined) return false
+  const undecided = stored.filter(({ index }) => index >= taken.from)
+  const voters = configuration.voters.map(({ node }) => node)
+  // @fault voter-follows-though-it-has-voted-since
+  return bytesEqual(digestVotes(undecided, rules, voters), digest)
 }

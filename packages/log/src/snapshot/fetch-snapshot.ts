@@ -3,6 +3,7 @@ import { logIdentity, hasVote, type Genesis } from '../members/configuration.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
 import type { Recovered } from '../log-store.ts'
+import { checkForcedBranch } from './forced-branch.ts'
 import { installSnapshot, isInstalling } from './install-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
@@ -16,7 +17,7 @@ const pageMs = 5_000
  * the log are opened. Resolves with the new content of the store.
  */
 export async function fetchSnapshot<O>(
-  { store, machine, scheduler, signal, onInstall }: CompleteOptions<O>,
+  { store, machine, scheduler, signal, loadLoglet, onInstall }: CompleteOptions<O>,
   genesis: Genesis,
   recovered: Recovered,
   { network, exchange }: LogPeers,
@@ -27,7 +28,7 @@ export async function fetchSnapshot<O>(
   let turn = 0
   return installSnapshot({
     logIdentity: bytesToHex(logIdentity(genesis.configuration)),
-    self: genesis,
+    checkBranch: (chain) => checkForcedBranch(chain, genesis, recovered, loadLoglet),
     store,
     recovered,
     machine: machine.snapshots,

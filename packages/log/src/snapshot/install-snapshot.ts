@@ -9,8 +9,8 @@ import { bytesEqual, bytesToHex, hasAt, unlessMalformed, type Bytes } from '@syn
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import { noopEntry } from '../entries/entry-codec.ts'
 import { LogState } from '../entries/log-state.ts'
+import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type StoredSlot, type StoreOperation } from '../log-store.ts'
-import type { Voter } from '../members/configuration.ts'
 import { LogError } from '../ordered-log.ts'
 import {
   chainKey,
@@ -76,8 +76,8 @@ export interface InstallSnapshotOptions {
    * optional.
    */
   readonly isOptional?: boolean
-  /** This node and its current incarnation. A snapshot is refused if a forced end has left out this voter. */
-  readonly self?: Pick<Voter, 'node' | 'incarnation'>
+  /** Called with the chain of epochs of each snapshot on offer. Rejects with a SnapshotError to refuse the snapshot. */
+  readonly checkBranch?: (chain: EpochChain) => Promise<void>
   /** While this returns true, an installation begins only with a snapshot that goes beyond the store's slots. */
   readonly wantsNewer?: () => boolean
   /** Called if a request got no answer, or the answer was not used. The next request should go to another peer. */
@@ -174,6 +174,7 @@ class Installation {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
+    await this.#options.checkBranch?.(chainOf(manifest))
     if (!this.hasBegun && this.#options.wantsNewer?.() === true && manifest.slot <= this.#stored(manifest).slot) {
       this.#options.onRefused?.()
       return false
@@ -211,16 +212,6 @@ class Installation {
       throw new SnapshotError(
         'wrong_cluster',
         'a peer sent a snapshot of another branch of the log, which began when an epoch was ended by force: run synod status there',
-      )
-    const { self, recovered } = this.#options
-    // A node whose restore is unfinished has not voted in any epoch yet.
-    const ownEpoch = own?.current.configuration.epoch ?? (recovered.genesis?.isRestored === true ? Infinity : 1)
-    // Stay out of a branch that has left out this node. That branch may have been forced by mistake, and this node's
-    // own branch may still need its vote.
-    if (self !== undefined && /* @fault abandoned-voter-installs-a-forced-end */ given.hasAbandoned(self, ownEpoch))
-      throw new SnapshotError(
-        'wrong_cluster',
-        `a peer sent a snapshot of a branch that was forced to continue without this node: run synod status on the peers. To keep that branch, empty this node's store, and run synod members add ${self.node}. Otherwise start the other members, and start this node again`,
       )
     for (const [epoch, { reclaimedThrough = 0 }] of this.#epochs) {
       // If the snapshot does not list this epoch, this node will need every slot of the epoch at its next start.
