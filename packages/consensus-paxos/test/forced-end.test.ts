@@ -333,3 +333,31 @@ test.each([
   await cluster.scheduler.run(60_000)
   expect(cluster.node('n2').list).toEqual(numbers(120))
 })
+
+test('a lagging survivor does not take its snapshot from an abandoned node', async () => {
+  cluster = await LogCluster.openFive({ pieceBytes: 200 })
+  const abandoned = ['n1', 'n2', 'n3']
+  await cluster.proposeNumbers('n3', 1, 5)
+  await cluster.converge()
+  // A restart releases the snapshot that n1 took for the new members, so that n1 can reclaim slots.
+  await cluster.crash('n1')
+  await cluster.wait(cluster.start('n1'))
+  await cluster.scheduler.run(5000)
+  const loseAndContinue = async (lost: string, at: string, from: number, through: number): Promise<void> => {
+    await cluster.crash(lost)
+    await cluster.proposeNumbers(at, from, through)
+    await cluster.converge()
+    await cluster.scheduler.run(3000)
+    expect(await cluster.reclaim(at, Infinity)).toBeGreaterThan(20)
+  }
+  await loseAndContinue('n5', 'n4', 6, 40)
+  await loseAndContinue('n4', 'n1', 101, 120)
+  for (const id of abandoned) await cluster.crash(id)
+  for (const id of ['n4', 'n5']) await cluster.wait(cluster.start(id))
+  await cluster.until(() => isUnavailable('n4'))
+  await beginForcedEpoch('n4', abandoned)
+  await cluster.wait(cluster.start('n1'))
+  await cluster.scheduler.run(60_000)
+  expect(cluster.node('n5').list).toEqual(numbers(40))
+  expect(cluster.node('n4').log.status().state).toBe('serving')
+})

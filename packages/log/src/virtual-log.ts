@@ -24,7 +24,7 @@ import type { LogPeers } from './peers/log-peers.ts'
 import { logSpace } from './store/log-space.ts'
 import type { LogState } from './entries/log-state.ts'
 import { StoreError } from './log-store.ts'
-import { installAtNextStart } from './store/log-values.ts'
+import { installAtNextStart } from './snapshot/snapshot-need.ts'
 import {
   LogError,
   type AppliedEntry,
@@ -37,6 +37,7 @@ import {
 } from './ordered-log.ts'
 import { raiseFormats } from './epochs/raise-formats.ts'
 import { watchMissingSlots } from './snapshot/missing-slots.ts'
+import { IrreparableError } from './repair/repairer.ts'
 import type { RepairingLogStore } from './repair/repairing-log-store.ts'
 import { Scrub } from './repair/scrub.ts'
 import { answerKept } from './repair/slot-source.ts'
@@ -182,7 +183,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       throw error
     }
     this.#startJobs()
-    this.#applying = this.#apply().catch((error: unknown) => this.#fail(error))
+    this.#applying = this.#apply().catch((error: unknown) => this.#onApplyError(error))
   }
 
   propose(command: Envelope, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Outcome<O>> {
@@ -307,7 +308,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   /** Starts the background jobs that need an open epoch. */
   #startJobs(): void {
     const parts = this.#parts
-    const { self, state, onFailure } = parts
+    const { self, state } = parts
     const { keptSlotsMin } = this.#options
     if (keptSlotsMin !== undefined)
       this.#jobStoppers.push(reclaimOldSlots({ ...parts, space: this.space, applied: () => state.slot, keptSlotsMin }))
@@ -319,7 +320,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
         ...parts,
         peers: () => this.#sources(),
         progress: () => ({ applied: this.#epochs.fetchedThrough ?? state.slot, decided: this.status().decided }),
-        onMissing: () => void this.#needSnapshot(`all peers have reclaimed the entries that ${self} needs next`).then(onFailure, onFailure),
+        onMissing: (slot) => void this.#restartFromSnapshot(`all peers have reclaimed the entries that ${self} needs next`, slot),
       }),
     )
   }
@@ -379,19 +380,31 @@ export class VirtualLog<O> implements OrderedLog<O> {
       return this.#histories.onSetBack(`the read side has applied the end of an epoch that the log still continues`)
     if (replayed !== 'matching') {
       const why = `the state of ${this.#options.self} at slot ${flushed} was built from another log`
-      if (isFollowed) throw await this.#needSnapshot(why)
+      if (isFollowed) return this.#restartFromSnapshot(why, 0)
       throw new LogError('invalid_configuration', `${why}: restore the read side that belongs to this store, or replace the node`)
     }
     this.#readableThrough = Infinity
     await this.#applier.run()
   }
 
-  /** Makes the next start install a snapshot. Resolves with the error that must stop the log. */
-  async #needSnapshot(why: string): Promise<LogError> {
+  async #onApplyError(error: unknown): Promise<void> {
+    // A snapshot lets this node skip the slots that it has yet to apply. It does not replace earlier ones.
+    if (!(error instanceof IrreparableError) || error.slot <= this.#state.slot) return this.#fail(error)
+    await this.#restartFromSnapshot(
+      `slot ${error.slot} of ${this.#options.self} is damaged (${error.message}), and no peer has it any more`,
+      error.slot,
+    )
+  }
+
+  /** Stops the log, and makes the next start install a snapshot that includes `slot`. Never rejects. */
+  async #restartFromSnapshot(why: string, slot: Slot): Promise<void> {
     const { store, machine } = this.#options
-    if (machine.snapshots === undefined) return new LogError('invalid_configuration', `${why}: replace the node`)
-    await installAtNextStart(store)
-    return new LogError('restart', `${why}: it will restart from a snapshot`)
+    if (machine.snapshots === undefined) return this.#fail(new LogError('invalid_configuration', `${why}: replace the node`))
+    const next = this.#epochs.provenNext
+    await installAtNextStart(store, { slot, ...(next !== undefined && { next }) }).then(
+      () => this.#fail(new LogError('restart', `${why}: it will restart from a snapshot`)),
+      (error: unknown) => this.#fail(error),
+    )
   }
 
   #onEpoch(): void {

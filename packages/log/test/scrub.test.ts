@@ -25,7 +25,7 @@ async function scrub(isLost: (index: number) => boolean, how: 'unanswered' | 'ir
       skipped.delete(index)
       if (isLost(index)) {
         searches.push(scheduler.now())
-        if (how === 'irreparable') throw new IrreparableError('damaged', 'every peer has reclaimed the slot')
+        if (how === 'irreparable') throw new IrreparableError(1, new StoreError('damaged', 'every peer has reclaimed the slot'))
         await pause(scheduler, 30_000)
         throw new StoreError('damaged', 'no peer has sent the slot')
       }

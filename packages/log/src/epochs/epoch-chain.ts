@@ -131,6 +131,11 @@ export class EpochChain {
     return slot >= base + (this.of(configuration.epoch + 1)?.taken?.from ?? Infinity)
   }
 
+  /** Whether a log that has the chain `other`, and ends at `slot`, may belong to another branch than this chain. */
+  rulesOut(other: EpochChain, slot: Slot): boolean {
+    return !this.isOnSameBranchAs(other) || this.discards(other, slot)
+  }
+
   /** If this slot is one that a forced end has added, returns the slot of the forced end's seal. */
   forcedSealAfter(slot: Slot): Slot | undefined {
     const before = this.asOf(slot)

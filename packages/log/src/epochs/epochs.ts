@@ -110,6 +110,12 @@ export class Epochs {
     return this.#fetchedThrough
   }
 
+  /** The epoch after the current one, if a peer has proved that it has begun. */
+  get provenNext(): EpochRecord | undefined {
+    const next = this.#provenEnd?.seal.next
+    return next !== undefined && this.#chain.leadsTo(next.configuration) ? next : undefined
+  }
+
   get running(): RunningEpoch {
     if (this.#running === undefined) throw new Error('no epoch is open yet')
     return this.#running
@@ -396,12 +402,11 @@ export class Epochs {
           `${self} has applied slots that were discarded when epoch ${epoch} was ended by force: empty its store, and add it again (synod members add ${self})`,
         ),
       )
-    const next = this.#provenEnd?.seal.next
     const loglet = new FollowedLoglet({
       epoch,
       epochHash: record.hash,
       base: record.base,
-      next: next?.configuration.epoch === epoch + 1 ? next : undefined,
+      next: this.provenNext,
       store: this.#options.store,
       onDiscarded,
       exchange,

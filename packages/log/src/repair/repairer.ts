@@ -25,7 +25,14 @@ interface RepairerOptions {
  * Thrown if a slot is damaged and can never be repaired, because every peer has reclaimed it or knows that it is void
  * (it comes after its epoch's seal).
  */
-export class IrreparableError extends StoreError {}
+export class IrreparableError extends StoreError {
+  readonly slot: Slot
+
+  constructor(slot: Slot, why: StoreError) {
+    super(why.code, why.message)
+    this.slot = slot
+  }
+}
 
 export class Repairer {
   readonly #options: RepairerOptions
@@ -112,7 +119,7 @@ export class Repairer {
     // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
     if (fetched === 'reclaimed' && piece !== undefined && this.#isReclaimable(epoch, piece)) return this.#replacePiece(epoch, piece, why)
     this.#reportLost(slotPart(epoch, index), why)
-    throw fetched === undefined ? why : new IrreparableError(why.code, why.message)
+    throw fetched === undefined ? why : new IrreparableError((chain().of(epoch)?.base ?? 0) + index, why)
   }
 
   /**

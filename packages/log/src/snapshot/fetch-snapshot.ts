@@ -1,4 +1,5 @@
 import { bytesToHex, type Bytes } from '@synod/codec'
+import { EpochChain } from '../epochs/epoch-chain.ts'
 import { logIdentity, hasVote, type Genesis } from '../members/configuration.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
@@ -6,6 +7,8 @@ import type { Recovered } from '../log-store.ts'
 import { checkForcedBranch } from './forced-branch.ts'
 import { installSnapshot, isInstalling } from './install-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
+import { meetsNeed } from './snapshot-need.ts'
+import { savedChain } from '../store/log-values.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 
 /** How long to wait for a page to start arriving. The peer may first have to read several megabytes. */
@@ -25,6 +28,7 @@ export async function fetchSnapshot<O>(
   const isNeeded = isInstalling(recovered)
   const isNew = recovered.epochs.length === 0 && !hasVote(genesis.configuration, genesis)
   if (machine.snapshots === undefined || !(isNeeded || isNew)) return recovered
+  const own = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
   let turn = 0
   return installSnapshot({
     logIdentity: bytesToHex(logIdentity(genesis.configuration)),
@@ -44,9 +48,10 @@ export async function fetchSnapshot<O>(
       const askForPage = (): Promise<Bytes> => exchange.ask(peer, 'snapshot', request, pageMs)
       return askForPage().catch((error: Error) => (signal?.aborted === true ? Promise.reject(error) : askForPage()))
     },
-    // A peer may be as far behind as this node, and two such nodes would keep installing each other's snapshots. So try
-    // every peer once for a newer snapshot. After that, accept any snapshot, because the node cannot start without one.
-    wantsNewer: () => isNeeded && turn < network.peers.length,
+    // A peer may be as far behind as this node, and two such nodes would keep installing each other's snapshots. A peer
+    // may also have been abandoned by a forced end. So try every peer once for a snapshot that meets the need. After
+    // that, accept any snapshot, because the node cannot start without one.
+    skips: (manifest) => isNeeded && turn < network.peers.length && !meetsNeed(manifest, recovered, own),
     onRefused: () => turn++,
     isOptional: !isNeeded,
     ...(signal !== undefined && { signal }),

@@ -78,8 +78,8 @@ export interface InstallSnapshotOptions {
   readonly isOptional?: boolean
   /** Called with the chain of epochs of each snapshot on offer. Rejects with a SnapshotError to refuse the snapshot. */
   readonly checkBranch?: (chain: EpochChain) => Promise<void>
-  /** While this returns true, an installation begins only with a snapshot that goes beyond the store's slots. */
-  readonly wantsNewer?: () => boolean
+  /** Returns true to skip a snapshot in the hope of a better one. It is not called once the installation has begun. */
+  readonly skips?: (manifest: Manifest) => boolean
   /** Called if a request got no answer, or the answer was not used. The next request should go to another peer. */
   readonly onRefused?: () => void
   readonly signal?: AbortSignal
@@ -168,14 +168,14 @@ class Installation {
 
   /**
    * Makes one attempt to install the peer's latest snapshot. Returns false if the peer has no snapshot yet, or if
-   * its snapshot is skipped because of `wantsNewer`. Rejects with a SnapshotError if another attempt may succeed.
+   * its snapshot is skipped (`skips`). Rejects with a SnapshotError if another attempt may succeed.
    */
   async install(peer: PeerSnapshot): Promise<boolean> {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
     await this.#options.checkBranch?.(chainOf(manifest))
-    if (!this.hasBegun && this.#options.wantsNewer?.() === true && manifest.slot <= this.#stored(manifest).slot) {
+    if (!this.hasBegun && this.#options.skips?.(manifest) === true) {
       this.#options.onRefused?.()
       return false
     }
@@ -206,9 +206,7 @@ class Installation {
         'wrong_cluster',
         `a peer sent a snapshot of another cluster's log (its identity is ${logIdentity}, not ${this.#options.logIdentity}): correct the addresses`,
       )
-    const own = savedChain(this.recovered())
-    const given = chainOf(manifest)
-    if (own !== undefined && (!own.isOnSameBranchAs(given) || own.discards(given, slot)))
+    if (savedChain(this.recovered())?.rulesOut(chainOf(manifest), slot) === true)
       throw new SnapshotError(
         'wrong_cluster',
         'a peer sent a snapshot of another branch of the log, which began when an epoch was ended by force: run synod status there',

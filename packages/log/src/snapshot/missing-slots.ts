@@ -13,7 +13,8 @@ interface MissingSlotsOptions {
   readonly chain: () => EpochChain
   /** The last slot that is applied here, and the last one that is known to be decided. */
   readonly progress: () => { readonly applied: Slot; readonly decided: Slot }
-  readonly onMissing: () => void
+  /** Called with the slot that this node needs next. */
+  readonly onMissing: (slot: Slot) => void
 }
 
 const checkMs = 3_000
@@ -69,7 +70,7 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
       !isAvailable &&
       progress().applied === applied
     )
-      onMissing()
+      onMissing(applied + 1)
     return isAvailable ? Math.min(Math.max(checkMs, (scheduler.now() - askedAt) * pauseFactor), pauseMsMax) : checkMs
   })
 }

@@ -14,6 +14,8 @@ export const stateKey = 'log'
 export const installingKey = 'installing'
 /** The value of `installingKey` from the moment when a snapshot is needed until its installation begins. */
 export const snapshotNeeded: Bytes = Uint8Array.of(0)
+/** What the node needed when it last asked for a snapshot (snapshot-need.ts). */
+export const snapshotNeedKey = 'snapshot_need'
 /** After a restore, this key has the value that `installingKey` had during that restore (restore-backup.ts). */
 export const installedKey = 'installed'
 /** During an installation, this key has a chain of epochs that covers the slots in the store (stored-slots.ts). */
@@ -34,9 +36,4 @@ export function savedChain(recovered: Recovered, key = chainKey): EpochChain | u
 /** Saves a value, and resolves when it is durable. A store cannot delete values, so an empty value means "not set". */
 export function writeLogValue(store: Pick<LogStore, 'write'>, key: string, value: Bytes): Promise<void> {
   return store.write([{ op: 'meta', epoch: 0, key, value }])
-}
-
-/** Makes the node install a snapshot, or continue an installation, the next time it starts. */
-export function installAtNextStart(store: Pick<LogStore, 'write'>): Promise<void> {
-  return writeLogValue(store, installingKey, snapshotNeeded)
 }
