@@ -1,6 +1,7 @@
 /** Stores projections in a SQLite database, using `node:sqlite`. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { DatabaseSync } from 'node:sqlite'
+import { messageOf } from '@synod/client/internal'
 import type { ProjectionStore } from './projection-store.ts'
 import { SqlProjectionStore, type SqlClient } from './sql-projection-store.ts'
 
@@ -52,10 +53,19 @@ async function inTransaction<R>(database: DatabaseSync, run: (db: DatabaseSync) 
     database.exec('commit')
     return result
   } catch (error) {
-    // After some errors, such as a full disk, SQLite has already rolled back the transaction.
-    if (database.isOpen && database.isTransaction) database.exec('rollback')
+    rollBack(database, error)
     throw error
   } finally {
     transaction.isOpen = false
+  }
+}
+
+/** Ends a transaction that has failed with `cause`. If that fails too, the error names both problems. */
+function rollBack(database: DatabaseSync, cause: unknown): void {
+  try {
+    // After some errors, such as a full disk, SQLite has already rolled back the transaction.
+    if (database.isOpen && database.isTransaction) database.exec('rollback')
+  } catch (error) {
+    throw new AggregateError([cause, error], `${messageOf(cause)}. The rollback has failed too: ${messageOf(error)}`, { cause: error })
   }
 }

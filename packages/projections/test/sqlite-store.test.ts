@@ -84,3 +84,14 @@ test('the store works on a connection that returns rows as arrays', async () => 
   await store.acquire({ name: 'seats', version: 1, leaseMs: 1_000, create: () => undefined })
   expect(await store.versions('seats')).toEqual([{ version: 1, position: 0n, isLive: true }])
 })
+
+test('a failed rollback does not hide the error of the transaction', async () => {
+  using database = new DatabaseSync(':memory:')
+  const create = (): never => {
+    vi.spyOn(database, 'exec').mockThrow(new Error('disk I/O error'))
+    throw new Error('a bug in the projection')
+  }
+  await expect(sqliteStore(database).acquire({ name: 'seats', version: 1, leaseMs: 1_000, create })).rejects.toThrow(
+    /a bug in the projection.*disk I\/O error/,
+  )
+})
