@@ -76,8 +76,14 @@ function takeLock(file: string, beforeTakeover: (held: string) => void): FolderL
 export async function lockSharedFolder(file: string, signal?: AbortSignal): Promise<Pick<FolderLock, 'release'>> {
   const descriptor = tryKernelLock(dirname(file))
   if (descriptor === undefined) {
-    refuseRunningOwner(file, parseOwner(readOwner(file) ?? ''))
-    throw inUseElsewhere(file)
+    const owner = parseOwner(readOwner(file) ?? '')
+    refuseRunningOwner(file, owner)
+    if (isElsewhere(owner)) throw inUseElsewhere(file)
+    // The holder of the kernel lock has not written its lock file yet.
+    throw new ServerError(
+      'data_folder_in_use',
+      `another process is starting to use the data folder (${file}): stop it first, or use another folder`,
+    )
   }
   const lock = await takeUntouchedLock(file, signal).catch((error: unknown) => {
     closeSync(descriptor)

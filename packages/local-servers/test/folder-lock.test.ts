@@ -161,6 +161,7 @@ it.runIf(process.platform === 'linux')('a shared folder is not taken from a susp
   await expect(lockSharedFolder(file)).rejects.toMatchObject({ code: 'data_folder_in_use' })
   expect(readFileSync(file, 'utf8')).toBe(inOtherContainer)
   rmSync(file)
+  await expect(lockSharedFolder(file)).rejects.toThrow('another process is starting')
   owner.release()
   ;(await lockSharedFolder(file)).release()
 })
