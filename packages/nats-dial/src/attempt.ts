@@ -131,7 +131,8 @@ export class Attempt {
   }
 }
 
-function isUnreachable(error: unknown): boolean {
+/** Whether an attempt has failed with this error because no server has answered. */
+export function isUnreachable(error: unknown): boolean {
   const cause = error instanceof errors.ConnectionError ? error.cause : error
   return error instanceof errors.TimeoutError || (cause instanceof Error && 'syscall' in cause)
 }

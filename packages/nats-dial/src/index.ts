@@ -1,2 +1,2 @@
-export { Attempt, type DialOptions } from './attempt.ts'
+export { Attempt, isUnreachable, type DialOptions } from './attempt.ts'
 export { PersistentConnection } from './persistent-connection.ts'

@@ -3,7 +3,7 @@
  * are not queued and then sent when they are out of date.
  */
 import { messageOf, type Bytes, type NodeId } from '@synod/codec'
-import { PersistentConnection } from '@synod/nats-dial'
+import { isUnreachable, PersistentConnection } from '@synod/nats-dial'
 import type { WarningThrottle } from '@synod/transport'
 import { errors, type Msg, type NatsConnection } from '@nats-io/transport-node'
 import type { Address } from './address.ts'
@@ -156,14 +156,15 @@ export class ServerConnection {
     const { counters, throttle, self, address } = this.#parts
     counters.dialsFailed++
     const servers = address.servers.join(', ')
-    const reason = messageOf(error)
+    const failure = `${self} cannot connect to NATS at ${servers} (${messageOf(error)}), and keeps trying`
     this.#refusal = undefined
     if (error instanceof errors.AuthorizationError)
       this.#onRefusal(
         'credentials',
         `NATS at ${servers} refuses the credentials of ${self}: correct user, password or token in transport.options`,
       )
-    else throttle.warn('dial', `${self} cannot connect to NATS at ${servers} (${reason}), and keeps trying`)
+    else if (isUnreachable(error)) throttle.warn('dial', failure)
+    else this.#onRefusal('dial', failure)
   }
 
   #onRefusal(kind: string, why: string): void {

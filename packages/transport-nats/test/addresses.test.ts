@@ -191,6 +191,15 @@ describe('a server that requires credentials', () => {
     await expect.poll(() => stranger.refusals?.()).toEqual(new Map())
   })
 
+  test('reports a server that lacks the required TLS, but not one that is down', async () => {
+    await using plain = await startNats()
+    nodes = new Nodes(addressesAt(plain.port, 'n1', 'n2'))
+    const n1 = await nodes.open('n1', { options: { requireTls: true } })
+    await expect.poll(() => n1.refusals?.().get('n2')).toMatch(/does not offer TLS/)
+    await plain.stop()
+    await expect.poll(() => n1.refusals?.()).toEqual(new Map())
+  })
+
   test('reports a subject that a node may not read or write', async () => {
     const credentials = { user: 'u', password: 'p', subjects: ['synod.ok.>'] }
     await using asking = await startNats({ name: 'asking', credentials })
