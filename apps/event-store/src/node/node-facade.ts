@@ -160,11 +160,7 @@ export class NodeFacade implements NodeView {
   }
 
   async reconfigure(change: Change, signal: AbortSignal): Promise<ClusterConfiguration> {
-    if (change.kind === 'add' && this.#config.http.tls === true && /^http:/i.test(change.url))
-      throw new LogError(
-        'refused',
-        `${this.id} uses HTTPS, but tokens would be sent to ${change.url} unencrypted: turn on http.tls for ${change.node}, and begin its URL with https://`,
-      )
+    if (change.kind === 'add') await this.#checkUrl(change)
     if (change.kind === 'force' && this.#node !== undefined) {
       const { log } = this.#node
       return this.#toClusterConfiguration(await log.reconfigure(await completeChange(change, log.configuration()), { signal }))
@@ -211,6 +207,19 @@ export class NodeFacade implements NodeView {
 
   answerSnapshot(request: Bytes, options?: { readonly acceptsStale?: boolean }): Promise<Bytes | undefined> {
     return this.#node?.log.answerSnapshot(request, options) ?? Promise.resolve(undefined)
+  }
+
+  /** Rejects with a LogError `refused` if clients should not be sent to the URL of this new member. */
+  async #checkUrl({ node, url }: Extract<Change, { kind: 'add' }>): Promise<void> {
+    if (this.#config.http.tls === true && /^http:/i.test(url))
+      throw new LogError(
+        'refused',
+        `${this.id} uses HTTPS, but tokens would be sent to ${url} unencrypted: turn on http.tls for ${node}, and begin its URL with https://`,
+      )
+    // A node may take over the URL of a member that is gone, so refuse only if that member still answers there.
+    const owner = this.members.find((member) => member.url === url && member.id !== node)
+    if (owner !== undefined && (await this.ask(owner)) !== undefined)
+      throw new LogError('refused', `${url} is the URL of ${owner.id}: give the URL at which ${node} answers`)
   }
 
   /** Returns the node once it is serving. Waits briefly if it is catching up or looking for a leader. */
