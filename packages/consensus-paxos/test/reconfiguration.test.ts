@@ -655,6 +655,21 @@ describe('changing the members', () => {
     expect(cluster.node('n1').log.status().epoch).toBe(4)
   })
 
+  test('with external durability, a node gets its vote back only if it can run the protocol', async () => {
+    cluster = await LogCluster.open()
+    await change('n1', { kind: 'switch', protocol: 'external', protocolOptions: 'multi', acceptDurability: 'external' })
+    await cluster.converge()
+    await cluster.crash('n3')
+    cluster.disks('n3').log.setBack(cluster.disks('n3').log.copy(), 'a copy was restored')
+    cluster.withoutPackages.add('n3')
+    await cluster.wait(cluster.start('n3'))
+    await cluster.scheduler.run(20_000)
+    expect(cluster.node('n1').log.status().epoch).toBe(2)
+    expect(cluster.warnings).toEqual(['n3 cannot get its vote back: n3 says: no package external'])
+    cluster.withoutPackages.clear()
+    await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
+  })
+
   test('a removal does not wait for a member that is down if the others are a quorum', async () => {
     cluster = await LogCluster.openFive()
     await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))

@@ -8,12 +8,15 @@ import { main, ThreeMachines } from './three-machines.ts'
 const toJetstream = ['switch', '--consensus', '@synod/consensus-jetstream', '--options']
 const forSlowLinks = '{"replicas":1,"answerMsMax":20000,"offerMsMax":60000}'
 
+function setNatsUrl(machines: ThreeMachines, id: string, url: string): void {
+  machines.install(id, '--import', `data:text/javascript,process.env.NATS_URL=${JSON.stringify(url)}`, main)
+}
+
 /** Starts a cluster in which each node has its own `NATS_URL`. */
 async function startCluster(natsUrlOf: (id: string) => string): Promise<ThreeMachines> {
   const machines = await ThreeMachines.prepare()
   machines.drawIds()
-  for (const id of machines.ids)
-    machines.install(id, '--import', `data:text/javascript,process.env.NATS_URL=${JSON.stringify(natsUrlOf(id))}`, main)
+  for (const id of machines.ids) setNatsUrl(machines, id, natsUrlOf(id))
   await Promise.all(machines.ids.map((id) => machines.init(id)))
   for (const id of machines.ids) machines.start(id)
   await machines.ready(...machines.ids)
@@ -76,19 +79,31 @@ test('a member can be added if the link to NATS is slow', { timeout: 180_000 }, 
   expect(await machines.run('n1', 'members', 'add', 'n3', ...addresses, '--wait', '55')).toMatchObject({ code: 0 })
 })
 
-test('with external durability, a lone node cannot remove a member, but can replace one', { timeout: 120_000 }, async () => {
-  await using nats = await startNats({ jetstream: true })
-  await using machines = await startCluster(() => nats.url)
-  await machines.run('n1', ...toJetstream, '{"replicas":1,"durability":"external"}', '--accept-durability', 'external')
-  await machines.ready(...machines.ids)
-  await Promise.all([machines.stop('n2'), machines.stop('n3')])
-  const { printed } = await machines.run('n1', 'members', 'remove', 'n2', '--wait', '8')
-  expect(printed).toContain('without n2, the cluster would have no quorum')
-  expect(printed).toContain('restart n1, and run synod members force n1 --without n2 n3')
-  expect(await machines.run('n1', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
+test(
+  'with external durability, a lone node cannot remove a member, but can replace one that uses its stream',
+  { timeout: 180_000 },
+  async () => {
+    await using nats = await startNats({ jetstream: true })
+    await using machines = await startCluster(() => nats.url)
+    await machines.run('n1', ...toJetstream, '{"replicas":1,"durability":"external"}', '--accept-durability', 'external')
+    await machines.ready(...machines.ids)
+    await Promise.all([machines.stop('n2'), machines.stop('n3')])
+    const { printed } = await machines.run('n1', 'members', 'remove', 'n2', '--wait', '8')
+    expect(printed).toContain('without n2, the cluster would have no quorum')
+    expect(printed).toContain('restart n1, and run synod members force n1 --without n2 n3')
+    expect(await machines.run('n1', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
 
-  await machines.loseDatabase('n3')
-  machines.start('n3')
-  expect(await machines.run('n1', 'members', 'replace', 'n3', '--wait', '60')).toMatchObject({ code: 0 })
-  expect(await machines.run('n3', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
-})
+    await using other = await startNats({ jetstream: true })
+    await machines.loseDatabase('n3')
+    setNatsUrl(machines, 'n3', other.url)
+    machines.start('n3')
+    expect((await machines.run('n1', 'members', 'replace', 'n3', '--wait', '40')).printed).toMatch(/n3 says: .* the same NATS cluster/)
+    expect(await machines.run('n1', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
+
+    await machines.stop('n3')
+    setNatsUrl(machines, 'n3', nats.url)
+    machines.start('n3')
+    expect(await machines.run('n1', 'members', 'replace', 'n3', '--wait', '60')).toMatchObject({ code: 0 })
+    expect(await machines.run('n3', 'append', 's', 'E', '{}')).toMatchObject({ code: 0 })
+  },
+)

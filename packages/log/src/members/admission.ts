@@ -69,7 +69,7 @@ async function waitForLearner(
 ): Promise<Joined> {
   const { epochs, scheduler } = options
   const { node } = change
-  let isProtocolChecked = isMember
+  let check = protocolCheckOf(isMember, epochs.running.hasExternalDurability === true)
   for (let problem = `${node} has not answered yet`; ; await pause(scheduler, pauseMs)) {
     if (isCancelled()) throw new LogError('unavailable', problem)
     if (epochs.split?.members.includes(node) === true) {
@@ -77,8 +77,8 @@ async function waitForLearner(
       continue
     }
     try {
-      const learner = await askToJoin(options, change, isProtocolChecked)
-      isProtocolChecked = true
+      const learner = await askToJoin(options, change, check)
+      check = undefined
       const why = await whyNotReady(options, node, learner)
       if (why === undefined) return learner
       problem = why
@@ -93,23 +93,29 @@ async function waitForLearner(
   }
 }
 
+/** The request with which a node confirms that it can run the protocol (protocol-check.ts), if it has to. */
+type ProtocolCheck = 'prepare' | 'verify' | undefined
+
+function protocolCheckOf(isMember: boolean, hasExternalDurability: boolean): ProtocolCheck {
+  // A new member that cannot run the protocol would make the quorum larger without ever voting.
+  if (!isMember) return 'prepare'
+  // Normally, the majority that decides a replacement can also begin the next epoch. With external durability, a
+  // minority can decide it, so the next epoch may need the replaced node.
+  return hasExternalDurability ? 'verify' : undefined
+}
+
 /**
  * Asks the node to join, once. Rejects with a LogError `refused` if the node cannot run the protocol, or does not know
  * the formats.
  */
-async function askToJoin(
-  { epochs, exchange, addressBook }: AdmissionOptions,
-  change: Admission,
-  isProtocolChecked: boolean,
-): Promise<Joined> {
+async function askToJoin({ epochs, exchange, addressBook }: AdmissionOptions, change: Admission, check: ProtocolCheck): Promise<Joined> {
   const { node } = change
   const [answer] = await Promise.all([
     exchange.ask(node, 'join', encode(configurationShape, epochs.chain.first.configuration), answerMs).then((joined) => {
       if (change.kind === 'add') addressBook.confirm(node, change.address)
       return joined
     }),
-    // Check that a new member can run the protocol. Otherwise, it would make the quorum larger without ever voting.
-    !isProtocolChecked && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
+    check && exchange.ask(node, check, encode(configurationShape, epochs.running.record.configuration), answerMs),
   ])
   const learner = readAnswer(joinedShape, answer)
   const { formats = firstFormats } = epochs.running.record.configuration

@@ -16,21 +16,29 @@ const checkMsMax = 40_000
 const keptMs = 10_000
 
 /**
- * Answers `prepare` requests. A request is refused if the node cannot load the package, or cannot use an external
- * service that the protocol needs. If the configuration lists a different incarnation of this node, no answer is sent:
- * the node has lost its vote, and must not count towards the majority that confirms a switch. A node with an empty
- * store has no `incarnation`.
+ * Answers `prepare` and `verify` requests. A request is refused if the node cannot load the package, or cannot use an
+ * external service that the protocol needs.
+ *
+ * `prepare` gets no answer if the configuration lists a different incarnation of this node: the node has lost its vote,
+ * and must not count towards the majority that confirms a switch. Such a node does answer `verify`, which it is asked
+ * before it gets its vote back. A node with an empty store has no `incarnation`.
  */
 export function answerPrepare(exchange: LogExchange, options: CheckOptions, incarnation?: string): void {
   const { self, scheduler } = options
   let last: { readonly question: Bytes; readonly answer: Promise<Bytes | undefined>; keptUntil: number } | undefined
-  exchange.answer('prepare', (_, question) => {
-    const configuration = decode(configurationShape, question)
-    if (configuration.voters.some((voter) => voter.node === self && voter.incarnation !== incarnation)) return undefined
+  const verify = (question: Bytes): Promise<Bytes | undefined> => {
     const begunAt = scheduler.now()
     if (last !== undefined && begunAt < last.keptUntil && bytesEqual(question, last.question)) return last.answer
-    const check = (last = { question, answer: atMost(scheduler, checkMsMax, checkProtocol(options, configuration)), keptUntil: Infinity })
-    return check.answer.finally(() => (check.keptUntil = scheduler.now() - begunAt < answerMs ? 0 : scheduler.now() + keptMs))
+    const answer = atMost(scheduler, checkMsMax, checkProtocol(options, decode(configurationShape, question)))
+    const check = (last = { question, answer, keptUntil: Infinity })
+    return answer.finally(() => (check.keptUntil = scheduler.now() - begunAt < answerMs ? 0 : scheduler.now() + keptMs))
+  }
+  exchange.answer('verify', (_, question) => verify(question))
+  exchange.answer('prepare', (_, question) => {
+    const hasLostVote = decode(configurationShape, question).voters.some(
+      (voter) => voter.node === self && voter.incarnation !== incarnation,
+    )
+    return hasLostVote ? undefined : verify(question)
   })
 }
 

@@ -2,6 +2,7 @@ import type { NodeId } from '@synod/codec'
 import { within } from '@synod/scheduler'
 import { repeat } from '../waiting.ts'
 import type { LogParts } from '../log-parts.ts'
+import { LogError } from '../ordered-log.ts'
 
 const askPauseMs = 1000
 /**
@@ -18,7 +19,8 @@ const replaceMs = 5000
  *
  * Returns a function that stops this node from asking to get its own vote back.
  */
-export function restoreVotes({ self, incarnation, setBack, epochs, exchange, scheduler, refusal, reconfigure }: LogParts): () => void {
+export function restoreVotes(parts: LogParts): () => void {
+  const { self, incarnation, setBack, epochs, exchange, scheduler, refusal, reconfigure, warn } = parts
   /** The nodes whose votes this node is currently restoring. */
   const returning = new Set<NodeId>()
   exchange.answer('vote', async (from) => {
@@ -26,13 +28,22 @@ export function restoreVotes({ self, incarnation, setBack, epochs, exchange, sch
     returning.add(from)
     try {
       await within(scheduler, replaceMs, (signal) => reconfigure({ kind: 'replace', node: from }, signal))
-      return new Uint8Array(0)
+    } catch (error) {
+      // Only a refusal is worth reporting. After any other error, the node just asks again.
+      if (error instanceof LogError && error.code === 'refused') throw error
     } finally {
       returning.delete(from)
     }
+    return new Uint8Array(0)
   })
   if (setBack === undefined) return () => {}
   let turn = 0
+  let reported: string | undefined
+  const report = (error: unknown): void => {
+    if (!(error instanceof LogError) || error.code !== 'refused' || error.message === reported) return
+    reported = error.message
+    warn?.(`${self} cannot get its vote back: ${reported}`)
+  }
   // Keep asking until this node has its vote back. Ask the members in turn, because any one of them may be down or not
   // serving.
   return repeat(scheduler, askPauseMs, async () => {
@@ -41,7 +52,7 @@ export function restoreVotes({ self, incarnation, setBack, epochs, exchange, sch
     if (own?.incarnation === incarnation) return undefined
     const others = voters.filter(({ node }) => node !== self)
     const peer = others[turn++ % others.length]
-    if (own !== undefined && peer !== undefined) await exchange.ask(peer.node, 'vote', new Uint8Array(0), replaceMs).catch(() => undefined)
+    if (own !== undefined && peer !== undefined) await exchange.ask(peer.node, 'vote', new Uint8Array(0), replaceMs).catch(report)
     return askPauseMs
   })
 }

@@ -45,6 +45,7 @@ const topics = {
   found: 12,
   machine: 13,
   quorum: 14,
+  verify: 15,
 } as const
 export type Topic = keyof typeof topics
 
