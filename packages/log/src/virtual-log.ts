@@ -11,7 +11,7 @@ import { asError, bytesToHex, hexToBytes, type Bytes, type NodeId } from '@synod
 import { Applier } from './entries/applier.ts'
 import { RecentHashes } from './history/chain-hash.ts'
 import type { Change } from './members/change.ts'
-import { hasVote, logIdentity, type Configuration, type Genesis } from './members/configuration.ts'
+import { logIdentity, type Configuration, type Genesis } from './members/configuration.ts'
 import { answerEntries } from './epochs/decided-entries.ts'
 import { principalBytesMax } from './entries/entry-codec.ts'
 import type { Envelope } from './entries/entry.ts'
@@ -49,6 +49,7 @@ import { Reconfiguration } from './members/reconfiguration.ts'
 import type { Slot } from './slot.ts'
 import type { MachineSnapshots } from './snapshot/machine-snapshots.ts'
 import { mayBeginSnapshot } from './snapshot/snapshot-messages.ts'
+import { sendsSnapshotsTo } from './snapshot/snapshot-recipients.ts'
 import { SnapshotSource } from './snapshot/snapshot-source.ts'
 import type { StateMachine } from './state-machine.ts'
 import { answerQuorum } from './members/absent-journal.ts'
@@ -346,23 +347,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { store, chain, scheduler, warn } = this.#parts
     const source = new SnapshotSource({ logIdentity: this.identity, store, machine, chain, scheduler, ...(warn && { warn }) })
     this.#options.store.onReplacing = () => source.onReplacingPiece()
-    this.#parts.exchange.answer('snapshot', (from, request) => (this.#sendsSnapshotsTo(from) ? source.answer(request) : undefined))
+    this.#parts.exchange.answer('snapshot', (from, request) => (sendsSnapshotsTo(from, this.#parts) ? source.answer(request) : undefined))
     return source
-  }
-
-  #sendsSnapshotsTo(node: NodeId): boolean {
-    const { running, split } = this.#epochs
-    // If this node takes no part in the epoch, and only learns from its peers, it may be far behind.
-    if (running.isFollowed) return false
-    // A node that needs a snapshot cannot always tell the branches of a split log apart, so the sender has to check.
-    if (split === undefined) return true
-    if (split.isOurs) return false
-    if (split.isChosen || this.#refusal() === undefined) return true
-    // This branch is not serving. The operator may have abandoned it, or it may only be waiting for the node that is
-    // asking. So answer only the voters of this branch. That includes the voters that the forced end has kept, because
-    // they stay in this branch if they have voted since.
-    const asker = this.#parts.network.latestStart(node)
-    return asker !== undefined && hasVote(running.record.configuration, { node, incarnation: bytesToHex(asker.incarnation) })
   }
 
   /** Brings the log up to the machine's flushed slot, and then applies entries until the log is closed. */
