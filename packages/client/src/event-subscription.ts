@@ -7,7 +7,8 @@
  * A stored event may be upcast to several events, which are its parts. For every part except the last, the checkpoint
  * contains the position before the stored event and the number of parts delivered so far. For example, `16@5ca1…+1`
  * means position 16 of the log `5ca1…`, plus one part of the next event. A reader that resumes there gets only the
- * remaining parts. Such a checkpoint has no fingerprint, unless it comes from a notice (a message other than an event).
+ * remaining parts. The checkpoint of a part has no fingerprint. A notice (a message other than an event) can also have
+ * a checkpoint that counts parts, and that checkpoint does have a fingerprint.
  *
  * The node may send events only while it has credit, which is measured in bytes. The client grants new credit as the
  * reader takes events. So a slow reader buffers at most `subscriptionBytesMax` plus one frame, and does not hold up

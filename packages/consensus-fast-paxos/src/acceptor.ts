@@ -35,7 +35,7 @@ export class Acceptor {
     this.#outbox.answer(from, { kind: 'promise', ballot, index, accepted: held.accepted, entry: held.entry })
   }
 
-  /** Specified: FastPaxos.tla, Accept. */
+  /** Implements `Accept` in FastPaxos.tla. */
   onAccept(from: NodeId, { ballot, index, entry }: MessageOf<'accept'>): void {
     if (this.#window.answerDecided(from, index)) return
     const held = this.#window.get(index) ?? emptySlot

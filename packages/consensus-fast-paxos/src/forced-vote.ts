@@ -20,7 +20,7 @@ export interface Vote {
  * undefined if any value may be proposed ("Fast Paxos", section 2.2). Suppose that the highest reported round is the
  * fast round. In that case, a value may have been chosen if the nodes that voted for it, plus the nodes that have not
  * reported, form a fast quorum. The sizes of the quorums ensure that this is true of at most one value.
- * Specified: FastPaxos.tla, Forced.
+ * Implements `Forced` in FastPaxos.tla.
  */
 export function forcedVote(quorums: FastQuorums, reports: ReadonlyMap<NodeId, Vote>): Vote | undefined {
   return possibleVotes(quorums, reports)[0]

@@ -41,7 +41,7 @@ export class Acceptor {
     })
   }
 
-  /** Phase 1 for one slot. Specified: Paxos.tla, Promise. */
+  /** Phase 1 for one slot. Implements `Promise` in Paxos.tla. */
   onPrepareSlot(from: NodeId, { ballot, index }: MessageOf<'prepare'>): void {
     const window = this.#window
     // @fault promise-hides-what-is-decided-basic
@@ -58,7 +58,7 @@ export class Acceptor {
     this.#outbox.answer(from, { kind: 'promise', ballot, index, decidedThrough: window.decidedThrough, slots })
   }
 
-  /** Phase 2 under a leader's ballot. Specified: Learning.tla, Accept. */
+  /** Phase 2 under a leader's ballot. Implements `Accept` in Learning.tla. */
   onAcceptSuffix(from: NodeId, { ballot, commit, slots }: MessageOf<'accept'>): void {
     const window = this.#window
     // @fault accept-ballot-multi
@@ -79,7 +79,7 @@ export class Acceptor {
     if (indexes.some((index) => index > commit)) this.#outbox.answer(from, { kind: 'accepted', ballot, indexes })
   }
 
-  /** Phase 2 for individual slots. Specified: Paxos.tla, Accept. */
+  /** Phase 2 for individual slots. Implements `Accept` in Paxos.tla. */
   onAcceptSlot(from: NodeId, { ballot, slots }: MessageOf<'accept'>): void {
     const operations: StoreOperation[] = []
     const indexes: Index[] = []

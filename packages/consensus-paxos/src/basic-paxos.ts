@@ -227,7 +227,7 @@ export class BasicPaxos implements Mode {
     outbox.send(options.members, { kind: 'prepare', ballot, scope: 'slot', index })
   }
 
-  /** Specified: Paxos.tla, Propose. */
+  /** Implements `Propose` in Paxos.tla. */
   #onPromise(from: NodeId, { ballot, index, decidedThrough, slots }: MessageOf<'promise'>): void {
     if (from !== this.#core.options.self) this.#core.learner.catchUpTo(decidedThrough, from)
     const round = this.#state.rounds.get(index)
@@ -330,7 +330,7 @@ export class BasicPaxos implements Mode {
   /**
    * Starts rounds for the slots whose decisions this node needs but does not have. It waits briefly first, because most
    * decisions arrive without a repair.
-   * Specified: LogRepair.tla, Repair.
+   * Implements `Repair` in LogRepair.tla.
    */
   #repair(): void {
     const { clock, learner, random, settings, window } = this.#core

@@ -10,7 +10,7 @@ test.each(rows.map(([, module = '', action = '', file = '', name = '']) => ({ mo
   '$module defines $action, and the comment on $name in $file refers to it',
   ({ module, action, file, name }) => {
     expect(read(`packages/consensus-paxos/spec/${module}`)).toMatch(new RegExp(`^${action}(\\(.*\\))? ==`, 'm'))
-    const [, after = ''] = read(file).split(`Specified: ${module}, ${action}.`)
+    const [, after = ''] = read(file).split(`Implements \`${action}\` in ${module}.`)
     // Look at the first declaration after the comment.
     expect(after.replace(/^[^/]*\*\/\s*/, '').slice(0, 100)).toContain(`${name}(`)
   },
@@ -18,6 +18,8 @@ test.each(rows.map(([, module = '', action = '', file = '', name = '']) => ({ mo
 
 test('each comment that names an action is in the table', () => {
   const files = globSync('packages/*/src/**/*.ts', { cwd: root })
-  const named = files.flatMap((file) => [...read(file).matchAll(/Specified: (\w+\.tla), (\w+)\./g)].map(([, ...rule]) => rule.join(' ')))
+  const named = files.flatMap((file) =>
+    [...read(file).matchAll(/Implements `(\w+)` in (\w+\.tla)\./g)].map(([, action, module]) => `${module} ${action}`),
+  )
   expect(named.toSorted()).toEqual(rows.map(([, module, action]) => `${module} ${action}`).toSorted())
 })

@@ -158,7 +158,7 @@ export class Learner {
     }
   }
 
-  /** Specified: Learning.tla, Hear. */
+  /** Implements `Hear` in Learning.tla. */
   #learnOne(index: Index, entry: Bytes, mustHold: boolean, chosenAt: Ballot | undefined): void {
     const window = this.#window
     if (index <= window.decidedThrough) return

@@ -41,7 +41,7 @@ export function survivingVotes(choose: (votes: SlotVotes, survivors: Survivors) 
 /**
  * Returns a node that learned the decision or, if there is none, the node that voted under the highest ballot. If an
  * entry was chosen under a lower ballot, the returned node also has that entry, because every later ballot has to
- * propose it again. Specified: ForcedEnd.tla, Force.
+ * propose it again. Implements `Force` in ForcedEnd.tla.
  */
 export function highestVote(votes: SlotVotes): NodeId {
   const [highest] = [...votes].toSorted(

@@ -282,7 +282,7 @@ export class EventReader {
     return backward ? upper.concat(lower.reverse()) : lower.concat(upper)
   }
 
-  /** Removes hidden events. If `asOf` is given, events that were hidden by changes after that version are kept. */
+  /** Removes hidden events. If `asOf` (a `Visibility.version`) is given, keeps those that were hidden after it. */
   async #visible(found: LocatedEvent[], asOf?: number): Promise<LocatedEvent[]> {
     const { visibility } = this.#index
     if (visibility.hidesNothing || found.length === 0) return found

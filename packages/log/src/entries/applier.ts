@@ -156,7 +156,7 @@ export class Applier<O> {
       for (const { slot, entry: bytes } of batch) yield { slot, entry: decodeEntry(bytes), bytes }
   }
 
-  /** Specified: LogRepair.tla, Apply. */
+  /** Implements `Apply` in LogRepair.tla. */
   #applySlot({ slot, bytes, entry }: AppliedEntry): void {
     const isNew = this.#judge(slot, entry)
     const outputs =

@@ -35,7 +35,7 @@ export class ExecutedEntries {
   /**
    * Returns whether the entry has to be executed, and adds it to the table. Once an entry from a later boot has been
    * executed, entries from earlier boots of the same node are skipped. This is safe: the processes that proposed them
-   * have ended, so their callers already treat the outcome as unknown. Specified: LogRepair.tla, IsNew.
+   * have ended, so their callers already treat the outcome as unknown. Implements `IsNew` in LogRepair.tla.
    */
   add({ node, boot, number }: EntryId): boolean {
     let row = this.#rows.get(node)

@@ -79,7 +79,7 @@ export class Reads {
 
   /**
    * Whether the epoch ended at or before this slot. If so, the next epoch may have acknowledged entries before the
-   * barrier was requested, and a read that only waits for this slot would miss them. Specified: Epochs.tla, IsVoid.
+   * barrier was requested, and a read that only waits for this slot would miss them. Implements `IsVoid` in Epochs.tla.
    */
   #isVoid({ epoch, slot }: BarrierResult): boolean {
     const end = this.#parts.epochs.chain.endOf(epoch)

@@ -246,7 +246,7 @@ export class Epochs {
     await this.#running?.loglet.close()
   }
 
-  /** Returns the seal if this entry ends the current epoch. Specified: Epochs.tla, End. */
+  /** Returns the seal if this entry ends the current epoch. Implements `End` in Epochs.tla. */
   #endingSeal(entry: Bytes): Seal | undefined {
     if (!isSeal(entry)) return undefined
     const decoded = decodeEntry(entry)
@@ -265,7 +265,7 @@ export class Epochs {
     return undefined
   }
 
-  /** Specified: Epochs.tla, Apply. */
+  /** Implements `Apply` in Epochs.tla. */
   async #seal(slot: Slot, { next, taken }: Seal, slots: readonly StoreOperation[] = []): Promise<void> {
     const { base, configuration } = this.#chain.current
     const { epoch } = configuration
@@ -326,7 +326,7 @@ export class Epochs {
 
   /**
    * Returns the loglet's factory, or the reason why this node only learns from its peers.
-   * Specified: Epochs.tla, TakesPart.
+   * Implements `TakesPart` in Epochs.tla.
    */
   async #load({ epoch, protocol, protocolOptions, voters }: Configuration): Promise<LogletFactory | string> {
     const { self, incarnation, setBack, diverged, loadLoglet } = this.#options

@@ -90,7 +90,7 @@ export class SlowPeerError extends LogError {}
 
 /** How long to wait for a peer that neither answers nor sends a notice, in milliseconds. */
 export const answerMs = 1000
-/** The size of the parts of a large answer. A link has to carry one part within the timeout of a question. */
+/** A large answer is sent in parts of this size. A link must be fast enough to transfer one part before a timeout. */
 export const partBytesMax = 32 * 1024
 /**
  * A question times out after this long even if parts keep arriving, because those parts may belong to other answers.
