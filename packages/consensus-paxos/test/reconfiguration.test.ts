@@ -670,6 +670,16 @@ describe('changing the members', () => {
     await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
   })
 
+  test('a node warns once for each member that refuses to give its vote back', async () => {
+    cluster = await LogCluster.open()
+    await cluster.crash('n3')
+    cluster.disks('n3').log.setBack(cluster.disks('n3').log.copy(), 'a copy was restored')
+    for (const id of ['n1', 'n2']) cluster.withoutPackages.add(id)
+    await cluster.wait(cluster.start('n3'))
+    await cluster.scheduler.run(20_000)
+    expect(cluster.warnings).toHaveLength(2)
+  })
+
   test('a removal does not wait for a member that is down if the others are a quorum', async () => {
     cluster = await LogCluster.openFive()
     await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))

@@ -217,9 +217,9 @@ export class NodeFacade implements NodeView {
         `${this.id} uses HTTPS, but tokens would be sent to ${url} unencrypted: turn on http.tls for ${node}, and begin its URL with https://`,
       )
     // A node may take over the URL of a member that is gone, so refuse only if that member still answers there.
-    const owner = this.members.find((member) => member.url === url && member.id !== node)
-    if (owner !== undefined && (await this.ask(owner)) !== undefined)
-      throw new LogError('refused', `${url} is the URL of ${owner.id}: give the URL at which ${node} answers`)
+    for (const owner of this.members.filter((member) => member.url === url && member.id !== node))
+      if ((await this.ask(owner)) !== undefined)
+        throw new LogError('refused', `${url} is the URL of ${owner.id}: give the URL at which ${node} answers`)
   }
 
   /** Returns the node once it is serving. Waits briefly if it is catching up or looking for a leader. */

@@ -38,11 +38,12 @@ export function restoreVotes(parts: LogParts): () => void {
   })
   if (setBack === undefined) return () => {}
   let turn = 0
-  let reported: string | undefined
-  const report = (error: unknown): void => {
-    if (!(error instanceof LogError) || error.code !== 'refused' || error.message === reported) return
-    reported = error.message
-    warn?.(`${self} cannot get its vote back: ${reported}`)
+  /** The last refusal of each peer. */
+  const refusals = new Map<NodeId, string>()
+  const report = (peer: NodeId, error: unknown): void => {
+    if (!(error instanceof LogError) || error.code !== 'refused') return
+    if (!refusals.values().some((message) => message === error.message)) warn?.(`${self} cannot get its vote back: ${error.message}`)
+    refusals.set(peer, error.message)
   }
   // Keep asking until this node has its vote back. Ask the members in turn, because any one of them may be down or not
   // serving.
@@ -52,7 +53,8 @@ export function restoreVotes(parts: LogParts): () => void {
     if (own?.incarnation === incarnation) return undefined
     const others = voters.filter(({ node }) => node !== self)
     const peer = others[turn++ % others.length]
-    if (own !== undefined && peer !== undefined) await exchange.ask(peer.node, 'vote', new Uint8Array(0), replaceMs).catch(report)
+    if (own !== undefined && peer !== undefined)
+      await exchange.ask(peer.node, 'vote', new Uint8Array(0), replaceMs).catch((error: unknown) => report(peer.node, error))
     return askPauseMs
   })
 }
