@@ -327,6 +327,7 @@ test.each([
   ['has missed its latest vote', []],
 ])('a voter does not take its snapshot from a forced branch that %s', async (_, without) => {
   await splitWithLaggingVoter(without)
+  await cluster.until(() => cluster.node('n2').log.status().state === 'stopped')
   cluster.faults.isolate('n1')
   await cluster.scheduler.run(60_000)
   cluster.faults.heal()
@@ -334,7 +335,8 @@ test.each([
   expect(cluster.node('n2').list).toEqual(numbers(120))
 })
 
-test('a lagging survivor does not take its snapshot from an abandoned node', async () => {
+/** Forces n4 to continue with n5, which needs a snapshot. Then starts the abandoned n1, which has other events. */
+async function forceWithLaggingSurvivor(): Promise<void> {
   cluster = await LogCluster.openFive({ pieceBytes: 200 })
   const abandoned = ['n1', 'n2', 'n3']
   await cluster.proposeNumbers('n3', 1, 5)
@@ -357,7 +359,34 @@ test('a lagging survivor does not take its snapshot from an abandoned node', asy
   await cluster.until(() => isUnavailable('n4'))
   await beginForcedEpoch('n4', abandoned)
   await cluster.wait(cluster.start('n1'))
+}
+
+test.each([
+  ['before the installation begins', 'snapshots_taken', 1],
+  ['during the installation', 'snapshot_pages_sent', 2],
+])('a lagging survivor takes no snapshot from an abandoned node while its peer is briefly cut off %s', async (_, counter, count) => {
+  await forceWithLaggingSurvivor()
+  await cluster.until(() => (cluster.node('n4').log.counters()[counter] ?? 0) >= count)
+  cluster.faults.set({ from: 'n4', to: 'n5' }, { cut: true })
+  await cluster.scheduler.run(15_000)
+  cluster.faults.heal()
   await cluster.scheduler.run(60_000)
   expect(cluster.node('n5').list).toEqual(numbers(40))
   expect(cluster.node('n4').log.status().state).toBe('serving')
+})
+
+test('a lagging survivor returns to the old branch in the end, if the forced branch is gone', async () => {
+  await forceWithLaggingSurvivor()
+  await cluster.until(() => cluster.node('n5').log.status().state === 'stopped')
+  await cluster.crash('n4')
+  await cluster.wait(cluster.start('n2'))
+  await cluster.until(() => cluster.node('n5').log.status().state === 'serving', 120_000)
+  expect(await cluster.propose('n5', 'on')).toMatchObject({ kind: 'answered', output: 61 })
+})
+
+test('a voter does not restart for a snapshot if only the other branch has reclaimed its next slot', async () => {
+  await splitWithLaggingVoter([])
+  await cluster.crash('n1')
+  await cluster.scheduler.run(30_000)
+  expect(cluster.node('n2').log.status()).toMatchObject({ state: 'unavailable', split: expect.stringContaining('only copy') as string })
 })

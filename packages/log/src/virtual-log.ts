@@ -319,7 +319,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
       raiseFormats(parts),
       watchMissingSlots({
         ...parts,
-        peers: () => this.#sources(),
+        // Ignore the other branch of a split log. This node would refuse its snapshots, and then could not start again.
+        peers: () => this.#sources().filter((peer) => this.#epochs.split?.members.includes(peer) !== true),
         progress: () => ({ applied: this.#epochs.fetchedThrough ?? state.slot, decided: this.status().decided }),
         onMissing: (slot) => void this.#restartFromSnapshot(`all peers have reclaimed the entries that ${self} needs next`, slot),
       }),

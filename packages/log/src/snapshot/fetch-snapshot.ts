@@ -7,12 +7,17 @@ import type { Recovered } from '../log-store.ts'
 import { checkForcedBranch } from './forced-branch.ts'
 import { installSnapshot, isInstalling } from './install-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
-import { meetsNeed } from './snapshot-need.ts'
+import { shortfallOf } from './snapshot-need.ts'
 import { savedChain } from '../store/log-values.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 
 /** How long to wait for a page to start arriving. The peer may first have to read several megabytes. */
 const pageMs = 5_000
+/**
+ * How long a survivor of a forced end skips the snapshots of abandoned nodes. After that, it assumes that the forced
+ * branch was discarded, and that the old branch needs its vote.
+ */
+const ownBranchMs = 60_000
 
 /**
  * Installs a snapshot in three cases. (1) The store is empty, and the node has no vote. (2) The node's previous run
@@ -29,6 +34,7 @@ export async function fetchSnapshot<O>(
   const isNew = recovered.epochs.length === 0 && !hasVote(genesis.configuration, genesis)
   if (machine.snapshots === undefined || !(isNeeded || isNew)) return recovered
   const own = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
+  const startedAt = scheduler.now()
   let turn = 0
   return installSnapshot({
     logIdentity: bytesToHex(logIdentity(genesis.configuration)),
@@ -48,10 +54,15 @@ export async function fetchSnapshot<O>(
       const askForPage = (): Promise<Bytes> => exchange.ask(peer, 'snapshot', request, pageMs)
       return askForPage().catch((error: Error) => (signal?.aborted === true ? Promise.reject(error) : askForPage()))
     },
-    // A peer may be as far behind as this node, and two such nodes would keep installing each other's snapshots. A peer
-    // may also have been abandoned by a forced end. So try every peer once for a snapshot that meets the need. After
-    // that, accept any snapshot, because the node cannot start without one.
-    skips: (manifest) => isNeeded && turn < network.peers.length && !meetsNeed(manifest, recovered, own),
+    // Hold out for a snapshot that meets the need. In the end, accept any snapshot, because the node cannot start
+    // without one.
+    skips: (manifest) => {
+      const shortfall = shortfallOf(manifest, recovered, own)
+      // A peer may be as far behind as this node, and two such nodes would keep installing each other's snapshots. So
+      // try every peer once.
+      if (shortfall === 'tooOld') return turn < network.peers.length
+      return shortfall === 'otherBranch' && scheduler.now() - startedAt < ownBranchMs
+    },
     onRefused: () => turn++,
     isOptional: !isNeeded,
     ...(signal !== undefined && { signal }),

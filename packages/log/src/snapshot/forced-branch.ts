@@ -19,12 +19,11 @@ type LoadLoglet = VirtualLogOptions<unknown>['loadLoglet']
 export async function checkForcedBranch(offered: EpochChain, self: Genesis, recovered: Recovered, loadLoglet: LoadLoglet): Promise<void> {
   // A node whose restore is unfinished has not voted in any epoch yet.
   const ownEpoch = savedChain(recovered)?.current.configuration.epoch ?? (self.isRestored === true ? Infinity : 1)
-  if (/* @fault abandoned-voter-installs-a-forced-end */ offered.hasAbandoned(self, ownEpoch))
-    throw refusal('without this node', `add ${self.node}`)
+  if (/* @fault abandoned-voter-installs-a-forced-end */ offered.hasAbandoned(self, ownEpoch)) throw refusal('without this node')
   if (
     /* @fault voter-installs-a-forced-end-though-it-has-voted-since */ await hasVotedSince(offered, ownEpoch, self, recovered, loadLoglet)
   )
-    throw refusal("without this node's latest votes", `replace ${self.node}`)
+    throw refusal("without this node's latest votes")
 }
 
 /** Whether `offered` ends this epoch by force, and the store has votes that the forced end did not take into account. */
@@ -47,9 +46,9 @@ async function hasVotedSince(
   return factory !== undefined && !coversVotes(taken, self.node, window, factory.survivors, configuration)
 }
 
-function refusal(without: string, command: string): SnapshotError {
+function refusal(without: string): SnapshotError {
   return new SnapshotError(
     'wrong_cluster',
-    `a peer sent a snapshot of a branch that was forced to continue ${without}: run synod status on the peers. To keep that branch, empty this node's store, and run synod members ${command}. Otherwise start the other members, and start this node again`,
+    `a peer sent a snapshot of a branch that was forced to continue ${without}: start the other members of this node's own branch, and start this node again. Keep its store, because it may have the only copy of some acknowledged events. If you want the forced branch instead, see "A node refuses the forced branch" in docs/snapshots.md`,
   )
 }

@@ -78,7 +78,7 @@ export interface InstallSnapshotOptions {
   readonly isOptional?: boolean
   /** Called with the chain of epochs of each snapshot on offer. Rejects with a SnapshotError to refuse the snapshot. */
   readonly checkBranch?: (chain: EpochChain) => Promise<void>
-  /** Returns true to skip a snapshot in the hope of a better one. It is not called once the installation has begun. */
+  /** Returns true to skip a snapshot in the hope of a better one. */
   readonly skips?: (manifest: Manifest) => boolean
   /** Called if a request got no answer, or the answer was not used. The next request should go to another peer. */
   readonly onRefused?: () => void
@@ -175,7 +175,7 @@ class Installation {
     if (manifest === undefined) return false
     this.#check(manifest)
     await this.#options.checkBranch?.(chainOf(manifest))
-    if (!this.hasBegun && this.#options.skips?.(manifest) === true) {
+    if (this.#options.skips?.(manifest) === true) {
       this.#options.onRefused?.()
       return false
     }

@@ -26,11 +26,15 @@ export function installAtNextStart(store: Pick<LogStore, 'write'>, need: Snapsho
   ])
 }
 
-/** Whether this snapshot provides what the node noted before it restarted. `own` is the node's chain of epochs. */
-export function meetsNeed(manifest: Manifest, recovered: Recovered, own: EpochChain): boolean {
+/**
+ * Returns how a snapshot falls short of what the node noted before it restarted, or undefined if it meets the need.
+ * `own` is the node's chain of epochs.
+ */
+export function shortfallOf(manifest: Manifest, recovered: Recovered, own: EpochChain): 'otherBranch' | 'tooOld' | undefined {
   const saved = logValue(recovered, snapshotNeedKey)
-  if (saved === undefined) return true
+  if (saved === undefined) return undefined
   const { slot, next } = decode(needShape, saved)
-  const known = next !== undefined && own.leadsTo(next.configuration) ? own.sealed(next.base, next.configuration, next.taken) : own
-  return manifest.slot >= slot && !known.rulesOut(chainOf(manifest), manifest.slot)
+  const known = next !== undefined && own.leadsTo(next.configuration) ? own.sealed(next.base, next.configuration, next.taken) : undefined
+  if (known?.rulesOut(chainOf(manifest), manifest.slot) === true) return 'otherBranch'
+  return manifest.slot < slot ? 'tooOld' : undefined
 }
