@@ -375,6 +375,20 @@ test.each([
   expect(cluster.node('n4').log.status().state).toBe('serving')
 })
 
+test('a lagging survivor stays in its branch if a request fails after a minute of slow installation', async () => {
+  await forceWithLaggingSurvivor()
+  await cluster.until(() => (cluster.node('n4').log.counters()['snapshot_pages_sent'] ?? 0) > 0)
+  cluster.writeMs.set('n5', 25_000)
+  await cluster.scheduler.run(52_000)
+  cluster.writeMs.delete('n5')
+  await cluster.scheduler.run(9000)
+  cluster.faults.set({ from: 'n4', to: 'n5' }, { cut: true })
+  await cluster.scheduler.run(30_000)
+  cluster.faults.heal()
+  await cluster.scheduler.run(120_000)
+  expect(cluster.node('n5').list).toEqual(numbers(40))
+})
+
 test('a lagging survivor returns to the old branch in the end, if the forced branch is gone', async () => {
   await forceWithLaggingSurvivor()
   await cluster.until(() => cluster.node('n5').log.status().state === 'stopped')

@@ -14,8 +14,8 @@ import type { CompleteOptions } from '../virtual-log-options.ts'
 /** How long to wait for a page to start arriving. The peer may first have to read several megabytes. */
 const pageMs = 5_000
 /**
- * How long a survivor of a forced end skips the snapshots of abandoned nodes. After that, it assumes that the forced
- * branch was discarded, and that the old branch needs its vote.
+ * A survivor of a forced end skips the snapshots of abandoned nodes until it has made no progress for this long. It then
+ * assumes that the forced branch was discarded, and that the old branch needs its vote.
  */
 const ownBranchMs = 60_000
 
@@ -34,7 +34,8 @@ export async function fetchSnapshot<O>(
   const isNew = recovered.epochs.length === 0 && !hasVote(genesis.configuration, genesis)
   if (machine.snapshots === undefined || !(isNeeded || isNew)) return recovered
   const own = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
-  const startedAt = scheduler.now()
+  let ownBranchUntil = scheduler.now() + ownBranchMs
+  const insistsOnOwnBranch = (): boolean => scheduler.now() < ownBranchUntil
   let turn = 0
   return installSnapshot({
     logIdentity: bytesToHex(logIdentity(genesis.configuration)),
@@ -61,9 +62,12 @@ export async function fetchSnapshot<O>(
       // A peer may be as far behind as this node, and two such nodes would keep installing each other's snapshots. So
       // try every peer once.
       if (shortfall === 'tooOld') return turn < network.peers.length
-      return shortfall === 'otherBranch' && scheduler.now() - startedAt < ownBranchMs
+      return shortfall === 'otherBranch' && insistsOnOwnBranch()
     },
     onRefused: () => turn++,
+    onWorking: () => {
+      if (insistsOnOwnBranch()) ownBranchUntil = scheduler.now() + ownBranchMs
+    },
     isOptional: !isNeeded,
     ...(signal !== undefined && { signal }),
     ...(onInstall !== undefined && { onProgress: onInstall }),

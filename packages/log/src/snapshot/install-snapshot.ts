@@ -82,6 +82,8 @@ export interface InstallSnapshotOptions {
   readonly skips?: (manifest: Manifest) => boolean
   /** Called if a request got no answer, or the answer was not used. The next request should go to another peer. */
   readonly onRefused?: () => void
+  /** Called when a page has been installed, and when the peer answers that it is still taking its snapshot. */
+  readonly onWorking?: () => void
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: InstallProgress) => void
 }
@@ -172,7 +174,10 @@ class Installation {
    */
   async install(peer: PeerSnapshot): Promise<boolean> {
     const manifest = await peer.latest()
-    if (manifest === undefined) return false
+    if (manifest === undefined) {
+      this.#options.onWorking?.()
+      return false
+    }
     this.#check(manifest)
     await this.#options.checkBranch?.(chainOf(manifest))
     if (this.#options.skips?.(manifest) === true) {
@@ -330,6 +335,7 @@ class Installation {
   }
 
   #report({ slot, logPages, machinePages }: Manifest, pagesInstalled: number): void {
+    this.#options.onWorking?.()
     this.#options.onProgress?.({ slot, pages: logPages.length + machinePages.length, pagesInstalled })
   }
 
