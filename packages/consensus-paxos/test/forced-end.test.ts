@@ -335,6 +335,25 @@ test.each([
   expect(cluster.node('n2').list).toEqual(numbers(120))
 })
 
+test('a voter does not take its snapshot from a branch that has abandoned it in an epoch that it has missed', async () => {
+  cluster = await LogCluster.open({ pieceBytes: 200, keptSlotsMin: 20 })
+  await cluster.crash('n2')
+  await cluster.proposeNumbers('n1', 1, 120)
+  await cluster.change('n1', to('basic'))
+  await cluster.scheduler.run(15_000)
+  for (const id of ['n1', 'n3']) await cluster.crash(id)
+  await cluster.wait(cluster.start('n3'))
+  await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
+  await cluster.proposeNumbers('n3', 901, 905)
+  await cluster.wait(cluster.start('n2'))
+  await cluster.until(() => cluster.node('n2').log.status().state === 'stopped')
+  await cluster.scheduler.run(30_000)
+  await cluster.wait(cluster.start('n1'))
+  await cluster.scheduler.run(60_000)
+  expect(cluster.node('n2').list).toEqual(numbers(120))
+  expect(cluster.node('n1').log.status().state).toBe('serving')
+})
+
 /** Forces n4 to continue with n5, which needs a snapshot. Then starts the abandoned n1, which has other events. */
 async function forceWithLaggingSurvivor(): Promise<void> {
   cluster = await LogCluster.openFive({ pieceBytes: 200 })
