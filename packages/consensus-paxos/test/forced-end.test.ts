@@ -322,17 +322,23 @@ test.each([
   expect(cluster.node('n1').log.status().state).toBe('serving')
 })
 
-test.each([
-  ['has abandoned it', ['n1', 'n2']],
-  ['has missed its latest vote', []],
-])('a voter does not take its snapshot from a forced branch that %s', async (_, without) => {
+/** Lets the lagging n2 ask for a snapshot while it can only reach the forced branch. Returns its list afterwards. */
+async function askOnlyForcedBranch(without: readonly string[]): Promise<readonly string[]> {
   await splitWithLaggingVoter(without)
   await cluster.until(() => cluster.node('n2').log.status().state === 'stopped')
   cluster.faults.isolate('n1')
   await cluster.scheduler.run(60_000)
   cluster.faults.heal()
   await cluster.scheduler.run(60_000)
-  expect(cluster.node('n2').list).toEqual(numbers(120))
+  return cluster.node('n2').list
+}
+
+test('a voter does not take its snapshot from a forced branch that has abandoned it', async () => {
+  expect(await askOnlyForcedBranch(['n1', 'n2'])).toEqual(numbers(120))
+})
+
+test('a voter does not take its snapshot from a forced branch that has missed its latest vote', async () => {
+  expect(await askOnlyForcedBranch([])).toEqual(numbers(120))
 })
 
 test('a voter does not take its snapshot from a branch that has abandoned it in an epoch that it has missed', async () => {
