@@ -1,14 +1,14 @@
 import { PlaceholderLog } from './placeholder-log.ts'
 import { recoverState } from './entries/applier.ts'
 import { hasVote, logIdentity } from './members/configuration.ts'
-import { EpochChain } from './epochs/epoch-chain.ts'
+import type { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
 import { beginIncarnation, nextIncarnation, currentIncarnation, trustedIncarnation } from './members/incarnation.ts'
 import { openLogPeers } from './peers/log-peers.ts'
 import { StoreError, type OpenedStore, type Recovered } from './log-store.ts'
 import { installAtNextStart } from './snapshot/snapshot-need.ts'
-import { savedChain } from './store/log-values.ts'
+import { ownChain, savedChain } from './store/log-values.ts'
 import { machinePeers } from './peers/machine-peers.ts'
 import { LogError, type OrderedLog } from './ordered-log.ts'
 import { waitWithoutJournal } from './members/absent-journal.ts'
@@ -59,7 +59,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   // all have left the cluster by now. So also connect to the members that are recorded in this node's store.
   peers.addressBook.setMembers(voters)
   const recovered = await fetchSnapshot(options, genesis, found, peers)
-  const chain = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
+  const chain = ownChain(recovered, genesis)
   const store: RepairingLogStore = new RepairingLogStore({
     store: options.store,
     recovered,

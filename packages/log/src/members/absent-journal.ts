@@ -4,13 +4,12 @@
  * node writes nothing until the other nodes have a quorum without it, because that quorum has every acknowledged entry.
  */
 import { within } from '@synod/scheduler'
-import { EpochChain } from '../epochs/epoch-chain.ts'
 import { storedEpoch } from '../epochs/recover-epoch.ts'
 import type { LogParts } from '../log-parts.ts'
 import { StoreError, type Recovered } from '../log-store.ts'
 import { openLogPeers } from '../peers/log-peers.ts'
 import { PlaceholderLog } from '../placeholder-log.ts'
-import { savedChain } from '../store/log-values.ts'
+import { ownChain } from '../store/log-values.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 import { logIdentity, type Genesis } from './configuration.ts'
 import { currentIncarnation, lastIncarnation } from './incarnation.ts'
@@ -23,7 +22,7 @@ const readMsMax = 4000
  */
 export function waitWithoutJournal<O>(options: CompleteOptions<O>, genesis: Genesis, found: Recovered): PlaceholderLog<O> {
   const { self, store, nonce } = options
-  const { base, configuration } = (savedChain(found) ?? EpochChain.begin(genesis.configuration)).current
+  const { base, configuration } = ownChain(found, genesis).current
   const { epoch, voters } = configuration
   const problem = `${self} may lack acknowledged events, because ${found.setBack}. Start ${self} with its journal again: check "journal" in its config, and that the disk is mounted`
   if (voters.filter(({ node }) => node !== self).length * 2 <= voters.length)

@@ -1,5 +1,4 @@
 import { bytesToHex, type Bytes } from '@synod/codec'
-import { EpochChain } from '../epochs/epoch-chain.ts'
 import { logIdentity, hasVote, type Genesis } from '../members/configuration.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
@@ -8,7 +7,7 @@ import { checkForcedBranch } from './forced-branch.ts'
 import { installSnapshot, isInstalling } from './install-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 import { shortfallOf } from './snapshot-need.ts'
-import { savedChain } from '../store/log-values.ts'
+import { ownChain } from '../store/log-values.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 
 /** How long to wait for a page to start arriving. The peer may first have to read several megabytes. */
@@ -33,7 +32,7 @@ export async function fetchSnapshot<O>(
   const isNeeded = isInstalling(recovered)
   const isNew = recovered.epochs.length === 0 && !hasVote(genesis.configuration, genesis)
   if (machine.snapshots === undefined || !(isNeeded || isNew)) return recovered
-  const own = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
+  const own = ownChain(recovered, genesis)
   let ownBranchUntil = scheduler.now() + ownBranchMs
   const insistsOnOwnBranch = (): boolean => scheduler.now() < ownBranchUntil
   let turn = 0

@@ -5,6 +5,7 @@
 import type { Bytes } from '@synod/codec'
 import { EpochChain } from '../epochs/epoch-chain.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
+import type { Genesis } from '../members/configuration.ts'
 
 /** The chain of epochs (epoch-chain.ts). */
 export const chainKey = 'chain'
@@ -14,7 +15,7 @@ export const stateKey = 'log'
 export const installingKey = 'installing'
 /** The value of `installingKey` from the moment when a snapshot is needed until its installation begins. */
 export const snapshotNeeded: Bytes = Uint8Array.of(0)
-/** What the node needed when it last asked for a snapshot (snapshot-need.ts). */
+/** This key records what the node needed when it last asked for a snapshot (snapshot-need.ts). */
 export const snapshotNeedKey = 'snapshot_need'
 /** After a restore, this key has the value that `installingKey` had during that restore (restore-backup.ts). */
 export const installedKey = 'installed'
@@ -31,6 +32,11 @@ export function logValue({ epochs }: Recovered, key: string): Bytes | undefined 
 export function savedChain(recovered: Recovered, key = chainKey): EpochChain | undefined {
   const saved = logValue(recovered, key)
   return saved && EpochChain.decode(saved)
+}
+
+/** Returns the store's chain of epochs. A store that has not saved a chain is still in its first epoch. */
+export function ownChain(recovered: Recovered, genesis: Genesis): EpochChain {
+  return savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
 }
 
 /** Saves a value, and resolves when it is durable. A store cannot delete values, so an empty value means "not set". */
