@@ -72,6 +72,8 @@ interface Broadcast {
   readonly without: Set<NodeId>
   /** The time at which a peer last requested a part. */
   activeAt: number
+  /** The last time at which the entry had yet to reach a majority, or the leader. */
+  neededAt: number
   readonly finished: PromiseWithResolvers<void>
 }
 
@@ -113,12 +115,10 @@ const probeMs = 250
 const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000
-/**
- * `broadcast` stops waiting if no peer has requested a part for this long. Once a majority has the entry, the shorter
- * `idleAfterMajorityMs` applies instead.
- */
+/** `broadcast` stops waiting if no peer has requested a part for this long. */
 const idleMs = 1000
-const idleAfterMajorityMs = 200
+/** Once a majority and the leader have the entry, `broadcast` waits at most this long for the other peers. */
+const graceMs = 200
 /** The maximum total size of the entries kept for peers. The same limit applies to the entries being received. */
 const keptBytesMax = 64 * 1024 * 1024
 const waitingMax = 256
@@ -192,8 +192,8 @@ export class EntryExchange {
   }
 
   /**
-   * Sends the entry to all peers. Resolves when every peer has it, or when no peer has requested a part of it for a
-   * while (see `idleMs`). So some peers may still lack the entry.
+   * Sends the entry to all peers. Resolves when every peer has it, or earlier if a peer is slow or down (see `graceMs`
+   * and `idleMs`). So some peers may still lack the entry.
    */
   broadcast(entry: Bytes): Promise<void> {
     const without = new Set(this.#network.peers)
@@ -203,7 +203,8 @@ export class EntryExchange {
     const running = this.#broadcasts.get(key)
     if (running !== undefined) return running.finished.promise
     const finished = Promise.withResolvers<void>()
-    this.#broadcasts.set(key, { without, activeAt: this.#scheduler.now(), finished })
+    const now = this.#scheduler.now()
+    this.#broadcasts.set(key, { without, activeAt: now, neededAt: now, finished })
     const take = new ByteWriter(hashBytes + 4).raw(name.hash).u32(name.length).finish()
     for (const peer of without) this.#network.send(peer, takeChannel, take)
     return finished.promise
@@ -222,11 +223,13 @@ export class EntryExchange {
     for (const [at, name] of names.entries()) if (entries[at] === undefined) this.#want(from, name)
   }
 
-  onTick(): void {
+  onTick(leader: NodeId | undefined): void {
     const now = this.#scheduler.now()
-    for (const [key, { activeAt, without }] of this.#broadcasts) {
-      const majorityHasIt = without.size < (this.#network.peers.length + 1) / 2
-      if (now - activeAt > (majorityHasIt ? idleAfterMajorityMs : idleMs)) this.#endBroadcast(key)
+    for (const [key, broadcast] of this.#broadcasts) {
+      const { without } = broadcast
+      const majorityLacksIt = without.size >= (this.#network.peers.length + 1) / 2
+      if (majorityLacksIt || (leader !== undefined && without.has(leader))) broadcast.neededAt = now
+      if (now - broadcast.neededAt > graceMs || now - broadcast.activeAt > idleMs) this.#endBroadcast(key)
     }
     let quietest: Wanted | undefined
     for (const [key, wanted] of this.#wanted) {

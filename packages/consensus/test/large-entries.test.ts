@@ -27,6 +27,8 @@ class Rig {
   readonly beatsLateMs: number[] = []
   readonly entries: Bytes[] = []
   readonly peers = new Map<string, PeerNetwork>()
+  /** The leader that the core of n1 reports. */
+  leader: string | undefined
 
   open(self: string, times = 1): Loglet {
     const configuration: Configuration = {
@@ -52,7 +54,8 @@ class Rig {
       step: (input) => {
         if (input.kind === 'message') this.#onMessage(input.message)
         if (self !== 'n1') return []
-        if (input.kind === 'tick') return [send({ kind: 'beat', at: Math.round(input.now) })]
+        const role = { kind: 'role', role: 'follower', available: true, ...(this.leader !== undefined && { leader: this.leader }) } as const
+        if (input.kind === 'tick') return [role, send({ kind: 'beat', at: Math.round(input.now) })]
         return input.kind === 'offer' ? Array.from({ length: times }, () => send({ kind: 'entry', entry: input.entry })) : []
       },
       fork: () => core,
@@ -109,6 +112,33 @@ describe('a large entry', () => {
     expect(rig.beatsLateMs.length).toBeGreaterThan(40)
     expect(Math.max(...rig.beatsLateMs)).toBeLessThan(800)
     expect(n1.counters()['entryPartsSent']).toBe((4 * length) / (128 * 1024))
+  })
+
+  it('does not wait for a slow peer once a majority has it', async () => {
+    const rig = new Rig()
+    const [n1] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]
+    // n3 needs 8 s for the entry, and requests a part every 130 ms.
+    rig.network.faults.set({ to: 'n3' }, { bytesPerSecond: 1_000_000 })
+    void n1.offer(large)
+    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 1_000)).toBe(true)
+  })
+
+  it('waits for a slow leader, so that the offer does not time out during the transfer', async () => {
+    const rig = new Rig()
+    rig.leader = 'n3'
+    const [n1, , n3] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]
+    rig.network.faults.set({ to: 'n3' }, { bytesPerSecond: 1_000_000 })
+    void n1.offer(large)
+    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 10_000)).toBe(true)
+    expect(n3.counters()['entriesFetchedApart']).toBe(1)
+  })
+
+  it('does not wait for a leader that is down', async () => {
+    const rig = new Rig()
+    rig.leader = 'n3'
+    const [n1] = [rig.open('n1'), rig.open('n2')]
+    void n1.offer(large)
+    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 1_500)).toBe(true)
   })
 
   it('crosses a link only once, even if a single part takes seconds', async () => {
