@@ -5,6 +5,7 @@ import type { LogPeers } from '../peers/log-peers.ts'
 import type { Recovered } from '../log-store.ts'
 import { checkForcedBranch } from './forced-branch.ts'
 import { installSnapshot, isInstalling } from './install-snapshot.ts'
+import { chainOf } from './manifest.ts'
 import { SnapshotError } from './snapshot-error.ts'
 import { shortfallOf } from './snapshot-need.ts'
 import { ownChain } from '../store/log-values.ts'
@@ -38,7 +39,6 @@ export async function fetchSnapshot<O>(
   let turn = 0
   return installSnapshot({
     logIdentity: bytesToHex(logIdentity(genesis.configuration)),
-    checkBranch: (chain) => checkForcedBranch(chain, genesis, recovered, loadLoglet),
     store,
     recovered,
     machine: machine.snapshots,
@@ -54,14 +54,15 @@ export async function fetchSnapshot<O>(
       const askForPage = (): Promise<Bytes> => exchange.ask(peer, 'snapshot', request, pageMs)
       return askForPage().catch((error: Error) => (signal?.aborted === true ? Promise.reject(error) : askForPage()))
     },
-    // Hold out for a snapshot that meets the need. In the end, accept any snapshot, because the node cannot start
-    // without one.
-    skips: (manifest) => {
+    accepts: async (manifest) => {
+      await checkForcedBranch(chainOf(manifest), genesis, recovered, loadLoglet)
+      // Hold out for a snapshot that meets the need. In the end, accept any snapshot, because the node cannot start
+      // without one.
       const shortfall = shortfallOf(manifest, recovered, own)
       // A peer may be as far behind as this node, and two such nodes would keep installing each other's snapshots. So
       // try every peer once.
-      if (shortfall === 'tooOld') return turn < network.peers.length
-      return shortfall === 'otherBranch' && insistsOnOwnBranch()
+      if (shortfall === 'tooOld') return turn >= network.peers.length
+      return shortfall !== 'otherBranch' || !insistsOnOwnBranch()
     },
     onRefused: () => turn++,
     onWorking: () => {

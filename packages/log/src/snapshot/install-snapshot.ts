@@ -5,28 +5,16 @@
  * has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation. This
  * node's promises and votes are left unchanged, and so is every slot after the snapshot.
  */
-import { bytesEqual, bytesToHex, hasAt, unlessMalformed, type Bytes } from '@synod/codec'
+import { bytesEqual, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
-import { noopEntry } from '../entries/entry-codec.ts'
-import { LogState } from '../entries/log-state.ts'
-import type { EpochChain } from '../epochs/epoch-chain.ts'
-import { isDamage, type LogStore, type Recovered, type RecoveredEpoch, type StoredSlot, type StoreOperation } from '../log-store.ts'
-import { LogError } from '../ordered-log.ts'
-import {
-  chainKey,
-  installedKey,
-  installingChainKey,
-  installingKey,
-  logValue,
-  savedChain,
-  snapshotNeeded,
-  stateKey,
-} from '../store/log-values.ts'
-import type { Epoch, Index, Slot } from '../slot.ts'
+import type { LogStore, Recovered, RecoveredEpoch, StoreOperation } from '../log-store.ts'
+import { chainKey, installedKey, installingChainKey, installingKey, logValue, savedChain, snapshotNeeded } from '../store/log-values.ts'
+import type { Epoch, Slot } from '../slot.ts'
 import { requireContinuation, storedSlots, type LogPrefix } from './stored-slots.ts'
-import { decodeLogPage, type LogPage } from './log-page.ts'
+import { EntryComparison } from './entry-comparison.ts'
+import type { LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'
-import { chainOf, type LogPageDigest, type Manifest } from './manifest.ts'
+import { chainOf, type Manifest } from './manifest.ts'
 import { NoAnswerError, withPrefetch, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
@@ -76,10 +64,11 @@ export interface InstallSnapshotOptions {
    * optional.
    */
   readonly isOptional?: boolean
-  /** Called with the chain of epochs of each snapshot on offer. Rejects with a SnapshotError to refuse the snapshot. */
-  readonly checkBranch?: (chain: EpochChain) => Promise<void>
-  /** Returns true to skip a snapshot in the hope of a better one. */
-  readonly skips?: (manifest: Manifest) => boolean
+  /**
+   * Called for each snapshot on offer. Resolves with false to skip the snapshot in the hope of a better one. Rejects
+   * with a SnapshotError to refuse it. Unlike a skip, a refusal counts as a failure.
+   */
+  readonly accepts?: (manifest: Manifest) => Promise<boolean>
   /** Called if a request got no answer, or the answer was not used. The next request should go to another peer. */
   readonly onRefused?: () => void
   /** Called when a page has been installed, and when the peer answers that it is still taking its snapshot. */
@@ -142,16 +131,13 @@ class Installation {
   readonly #epochs: Map<Epoch, RecoveredEpoch>
   /** Whether the store has been marked as installing. From then on, the node cannot run without a snapshot. */
   hasBegun: boolean
-  /**
-   * The pages in which no difference was found. Each is identified by its hash and the last index that was compared. A
-   * later attempt does not fetch these pages again.
-   */
-  readonly #compared = new Set<string>()
+  readonly #comparison: EntryComparison
   #logPages = 0
   #machinePagesHigh = 0
 
   constructor(options: InstallSnapshotOptions) {
     this.#options = options
+    this.#comparison = new EntryComparison(options)
     this.#epochs = new Map(options.recovered.epochs.map((known) => [known.epoch, known]))
     this.hasBegun = !bytesEqual(logValue(options.recovered, installingKey) ?? snapshotNeeded, snapshotNeeded)
   }
@@ -161,7 +147,7 @@ class Installation {
    * installed. If machine pages came from several snapshots, only the snapshot that got furthest counts.
    */
   get furthest(): number {
-    return this.#compared.size + this.#logPages + this.#machinePagesHigh
+    return this.#comparison.pagesCompared + this.#logPages + this.#machinePagesHigh
   }
 
   recovered(): Recovered {
@@ -170,7 +156,7 @@ class Installation {
 
   /**
    * Makes one attempt to install the peer's latest snapshot. Returns false if the peer has no snapshot yet, or if
-   * its snapshot is skipped (`skips`). Rejects with a SnapshotError if another attempt may succeed.
+   * its snapshot is skipped (`accepts`). Rejects with a SnapshotError if another attempt may succeed.
    */
   async install(peer: PeerSnapshot): Promise<boolean> {
     const manifest = await peer.latest()
@@ -179,13 +165,12 @@ class Installation {
       return false
     }
     this.#check(manifest)
-    await this.#options.checkBranch?.(chainOf(manifest))
-    if (this.#options.skips?.(manifest) === true) {
+    if ((await this.#options.accepts?.(manifest)) === false) {
       this.#options.onRefused?.()
       return false
     }
     // Compare the entries first. If they differ, the node can stop at once instead of trying other peers.
-    if (!this.hasBegun) await this.#compareLog(peer, manifest)
+    if (!this.hasBegun) await this.#comparison.requireSameEntries(peer, manifest)
     const chain = this.#chainFor(manifest)
     const values = new Map([[installingChainKey, chain]])
     // @fault half-a-snapshot-served
@@ -245,52 +230,13 @@ class Installation {
     return (stored.chain.current.configuration.epoch > given.current.configuration.epoch ? stored.chain : given).encode()
   }
 
-  /**
-   * Throws a LogError if this node's decided entries differ from those in the snapshot. Without this check, the
-   * installation would keep the wrong entries but overwrite the log's hash, and the difference could no longer be
-   * detected.
-   *
-   * The comparison goes backward from the newest page. It stops at the first matching entry that is at or before the
-   * slot of the log's saved state. It assumes that two histories that share such an entry also share all earlier ones.
-   */
-  async #compareLog(peer: PeerSnapshot, manifest: Manifest): Promise<void> {
-    const { slot, logPages } = manifest
-    const { store, recovered, signal } = this.#options
-    const saved = logValue(recovered, stateKey)
-    const savedSlot = Math.min(slot, saved === undefined ? 0 : LogState.decode(saved).slot)
-    const chain = chainOf(manifest)
-    // In the snapshot, the last epoch has no seal up to `slot`. If this node has sealed that epoch at or before `slot`,
-    // the logs differ, even if the peer has kept nothing of the seal's slot.
-    const sealSlot = savedChain(this.recovered())?.endOf(chain.current.configuration.epoch)
-    if (sealSlot !== undefined && sealSlot <= slot) throw differenceAt(sealSlot)
-    for (const [pageNumber, digest] of [...logPages.entries()].toReversed()) {
-      const { base = 0 } = chain.of(digest.epoch) ?? {}
-      const { decidedThrough, reclaimedThrough = 0 } = this.#epoch(digest.epoch)
-      const [from, to] = [Math.max(digest.from, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
-      const compared = `${bytesToHex(digest.sha256)} ${to}`
-      if (from > to || this.#compared.has(compared)) continue
-      signal?.throwIfAborted()
-      const { firstMatch, firstDifference } = await comparePage(
-        store,
-        decoded(await peer.page('log', pageNumber, digest), digest),
-        from,
-        to,
-      )
-      if (firstDifference !== undefined) throw differenceAt(base + firstDifference)
-      if (firstMatch !== undefined && base + firstMatch <= savedSlot) return
-      this.#compared.add(compared)
-    }
-  }
-
   async #installLog(peer: PeerSnapshot, manifest: Manifest): Promise<void> {
     const wanted = manifest.logPages.flatMap((digest, pageNumber) =>
       digest.to > this.#epoch(digest.epoch).decidedThrough ? [{ digest, pageNumber }] : [],
     )
-    for await (const [{ digest, pageNumber }, bytes] of withPrefetch(wanted, ({ pageNumber, digest }) =>
-      peer.page('log', pageNumber, digest),
-    )) {
+    for await (const [{ pageNumber }, page] of withPrefetch(wanted, ({ pageNumber, digest }) => peer.logPage(pageNumber, digest))) {
       this.#options.signal?.throwIfAborted()
-      await this.#installLogPage(decoded(bytes, digest))
+      await this.#installLogPage(page)
       this.#logPages++
       this.#report(manifest, pageNumber + 1)
     }
@@ -346,60 +292,4 @@ class Installation {
     const copies = Array.from(values, ([key, value]) => [key, Uint8Array.from(value)] as const)
     this.#epochs.set(0, { ...known, meta: new Map([...known.meta, ...copies]) })
   }
-}
-
-function differenceAt(slot: Slot): LogError {
-  return new LogError(
-    'invalid_configuration',
-    `this node needs a snapshot, but its entry in slot ${slot} differs from its peer's: empty its store, and replace the node`,
-  )
-}
-
-/**
- * Compares the stored slots from `from` to `to` with a page. A slot is skipped if the peer has kept nothing of it.
- * Two no-ops do not count as a match, because any two histories can have a no-op in the same slot. A damaged slot is
- * skipped too.
- */
-async function comparePage(
-  store: LogStore,
-  page: LogPage,
-  from: Index,
-  to: Index,
-): Promise<{ readonly firstMatch?: Index | undefined; readonly firstDifference?: Index }> {
-  const given =
-    page.kind === 'whole' ? page.slots.map(({ index, entry }) => ({ index, parts: [{ offset: 0, bytes: entry }] })) : page.entries
-  if (given.length === 0) return {}
-  const partsAt = new Map(given.map(({ index, parts }) => [index, parts]))
-  let firstMatch: Index | undefined
-  for await (const batch of undamagedSlots(store, page.epoch, from, to))
-    for (const { index, entry } of batch)
-      for (const { offset, bytes } of partsAt.get(index) ?? []) {
-        if (!hasAt(entry, offset, bytes)) return { firstDifference: index }
-        if (!bytesEqual(entry, noopEntry)) firstMatch ??= index
-      }
-  return { firstMatch }
-}
-
-/** Reads the slots from `from` to `to`, and leaves out the damaged ones. A slot may be yielded more than once. */
-async function* undamagedSlots(store: LogStore, epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
-  try {
-    yield* store.read(epoch, from, to)
-  } catch (error) {
-    if (!isDamage(error)) throw error
-    if (from === to) return
-    // The error does not say which slot is damaged, so read each half separately.
-    const middle = Math.floor((from + to) / 2)
-    yield* undamagedSlots(store, epoch, from, middle)
-    yield* undamagedSlots(store, epoch, middle + 1, to)
-  }
-}
-
-/** Decodes a page. Its hash has already been verified, so an invalid page is the sender's fault. */
-function decoded(bytes: Bytes, { epoch, from, to }: LogPageDigest): LogPage {
-  const page = unlessMalformed(() => decodeLogPage(bytes))
-  if (page?.epoch === epoch && page.from === from && page.to === to) return page
-  throw new SnapshotError(
-    'damaged',
-    `a peer sent a page that does not match its manifest: it should contain slots ${from} to ${to} of epoch ${epoch}`,
-  )
 }

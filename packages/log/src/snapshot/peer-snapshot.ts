@@ -1,6 +1,7 @@
 /** Fetches a snapshot from peers, and checks everything that they send. */
-import { MalformedError, type Bytes } from '@synod/codec'
-import { decodeManifest, hasHash, nameOf, type Manifest, type PageDigest } from './manifest.ts'
+import { MalformedError, unlessMalformed, type Bytes } from '@synod/codec'
+import { decodeLogPage, type LogPage } from './log-page.ts'
+import { decodeManifest, hasHash, nameOf, type LogPageDigest, type Manifest, type PageDigest } from './manifest.ts'
 import {
   decodeReply,
   encodeRequest,
@@ -64,6 +65,19 @@ export class PeerSnapshot {
     return bytes
   }
 
+  /** Fetches and decodes one page of the log. Rejects like `page`. */
+  async logPage(pageNumber: number, digest: LogPageDigest): Promise<LogPage> {
+    const { epoch, from, to } = digest
+    const bytes = await this.page('log', pageNumber, digest)
+    const page = unlessMalformed(() => decodeLogPage(bytes))
+    if (page?.epoch === epoch && page.from === from && page.to === to) return page
+    // The hash was correct, so the page was already invalid when the peer sent it.
+    throw new SnapshotError(
+      'damaged',
+      `a peer sent a page that does not match its manifest: it should contain slots ${from} to ${to} of epoch ${epoch}`,
+    )
+  }
+
   /** Tells the peer that its snapshot is no longer needed. Never rejects, because the snapshot expires in any case. */
   async done(): Promise<void> {
     if (this.#manifest !== undefined) await this.#request({ kind: 'done', name: this.name }).catch(() => {})
@@ -90,17 +104,17 @@ export class PeerSnapshot {
 export class NoAnswerError extends SnapshotError {}
 
 /** Fetches the items in order. The next one is fetched while the caller works on the current one. */
-export async function* withPrefetch<T>(items: readonly T[], fetch: (item: T) => Promise<Bytes>): AsyncIterable<readonly [T, Bytes]> {
-  const begin = (item: T | undefined): Promise<Bytes> | undefined => {
+export async function* withPrefetch<T, R>(items: readonly T[], fetch: (item: T) => Promise<R>): AsyncIterable<readonly [T, R]> {
+  const begin = (item: T | undefined): Promise<R> | undefined => {
     const fetching = item === undefined ? undefined : fetch(item)
     fetching?.catch(() => {}) // the error is thrown when it is the item's turn
     return fetching
   }
   let next = begin(items[0])
   for (const [at, item] of items.entries()) {
-    const bytes = await next!
+    const fetched = await next!
     next = begin(items[at + 1])
-    yield [item, bytes]
+    yield [item, fetched]
   }
 }
 
