@@ -1,7 +1,7 @@
 /**
- * Sends large entries (over 1 MiB) separately from the messages that refer to them. A message contains only the hash of
- * such an entry. A receiver that does not have the entry requests it in parts, a few at a time, and handles the message
- * when the entry is complete. This has three advantages:
+ * Sends large entries separately from the messages that refer to them (inline-policy.ts says which ones). A message
+ * contains only the hash of such an entry. A receiver that does not have the entry requests it in parts, a few at a
+ * time, and handles the message when the entry is complete. This has three advantages:
  *
  * - A heartbeat queues behind at most a few parts, never behind a whole entry.
  * - An entry crosses a link only once, no matter how often the protocol sends it.
@@ -9,12 +9,6 @@
  *
  * A node sends a large entry to its peers before it offers the entry to the core. The entry has no slot during the
  * transfer, so it does not hold up small entries. Sending it in advance is only an optimisation.
- *
- * A medium entry (over 64 KiB) normally stays in its message, which saves a hash and a round trip. But on a slow link,
- * the protocol resends the entry while the first copy is still on its way, and each copy makes the link slower. So once
- * the protocol has resent a medium entry, this node sends all medium entries separately for a while. Small entries can
- * fill a very slow link in the same way. So after a few copies to the same peer, any entry over 4 KiB is sent
- * separately.
  *
  * A timeout cannot tell a lost part from a slow one. So if no part arrives for a while, the receiver sends a probe: a
  * request for a single byte. A link normally delivers frames in order. So when the answer to the probe arrives, any
@@ -30,6 +24,7 @@ import { hash } from 'node:crypto'
 import { ByteReader, type Bytes, bytesEqual, bytesToHex, ByteWriter, type NodeId, unlessMalformed } from '@synod/codec'
 import type { PeerNetwork } from '@synod/log/loglet-parts'
 import type { Scheduler } from '@synod/scheduler'
+import { InlinePolicy } from './inline-policy.ts'
 
 /** Identifies an entry in a message. */
 export interface EntryName {
@@ -82,26 +77,6 @@ const partChannel = 5
 const takeChannel = 6
 const takenChannel = 7
 export const hashBytes = 32
-/** Entries above this size are sent separately. Smaller ones delay heartbeats only briefly. */
-const inlineBytesMax = 1024 * 1024
-/** Entries above this size count as medium, unless they exceed `inlineBytesMax` and so are large. */
-const smallBytesMax = 64 * 1024
-/** Entries up to this size always stay in their messages. */
-const tinyBytesMax = 4 * 1024
-/**
- * How many times a small or medium entry is sent to the same peer inside a message. After that, the entry is sent
- * separately, which costs an extra round trip. Lower limits would add this cost to more of the resends that are caused
- * by a lost message rather than a slow link.
- */
-const smallCopiesMax = 3
-const mediumCopiesMax = 2
-/**
- * If an entry is resent to the same peer at least this long after it was first sent, the link may be slow. An earlier
- * resend says nothing about the link, because nodes that compete for a slot resend their entries at once.
- */
-const repeatMsMin = 200
-/** After a resend that suggests a slow link (`repeatMsMin`), medium entries are sent separately for this long. */
-const slowMs = 10_000
 const partBytesMax = 128 * 1024
 /**
  * The maximum number of bytes to request from one peer at once. A link of 40 Mbit/s transfers this much in about a
@@ -124,6 +99,7 @@ const keptBytesMax = 64 * 1024 * 1024
 const waitingMax = 256
 
 export class EntryExchange {
+  readonly policy: InlinePolicy
   readonly #network: PeerNetwork
   readonly #scheduler: Scheduler
   /** Entries by hash. The least recently used ones come first. */
@@ -131,11 +107,6 @@ export class EntryExchange {
   #keptBytes = 0
   /** Caches the hash and length of each entry, because hashing a large entry takes milliseconds. */
   readonly #names = new WeakMap<Bytes, EntryName>()
-  /**
-   * For each small or medium entry and each peer: when the entry was first sent, and how many times it has been sent.
-   */
-  readonly #sent = new WeakMap<Bytes, Map<NodeId, { readonly at: number; copies: number }>>()
-  #slowUntil = Number.NEGATIVE_INFINITY
   readonly #wanted = new Map<string, Wanted>()
   #wantedBytes = 0
   #waiting: Waiting[] = []
@@ -143,40 +114,13 @@ export class EntryExchange {
   readonly #counters = { entriesNamed: 0, entriesFetchedApart: 0, entryPartsSent: 0, entriesGivenUp: 0 }
 
   constructor(network: PeerNetwork, scheduler: Scheduler) {
+    this.policy = new InlinePolicy(network, scheduler)
     this.#network = network
     this.#scheduler = scheduler
     network.on(wantChannel, (from, body) => this.#onWant(from, body))
     network.on(partChannel, (_, body) => this.#onPart(body))
     network.on(takeChannel, (from, body) => this.#onTake(from, body))
     network.on(takenChannel, (from, body) => this.#onTaken(from, body))
-  }
-
-  isLarge(entry: Bytes): boolean {
-    // @fault large-entries-inside-messages
-    return entry.length > Math.min(inlineBytesMax, this.#network.bodyBytesMax / 2)
-  }
-
-  /** Whether the data is so small that it is never sent separately. */
-  isTiny(bytes: Bytes): boolean {
-    return bytes.length <= tinyBytesMax && !this.isLarge(bytes)
-  }
-
-  /** Records that the entry is about to be sent to these peers. Returns whether to send it separately. */
-  sendsSeparately(entry: Bytes, to: readonly NodeId[]): boolean {
-    if (this.isTiny(entry)) return false
-    if (this.isLarge(entry)) return true
-    const now = this.#scheduler.now()
-    const isMedium = entry.length > smallBytesMax
-    const byPeer = this.#sent.get(entry) ?? new Map<NodeId, { readonly at: number; copies: number }>()
-    this.#sent.set(entry, byPeer)
-    let isSentOften = false
-    for (const peer of to) {
-      const sent = byPeer.get(peer) ?? { at: now, copies: 0 }
-      byPeer.set(peer, sent)
-      if (++sent.copies > (isMedium ? mediumCopiesMax : smallCopiesMax)) isSentOften = true
-      if (isMedium && now - sent.at >= repeatMsMin) this.#slowUntil = now + slowMs
-    }
-    return isSentOften || (isMedium && now < this.#slowUntil)
   }
 
   /** Returns the name to send in place of the entry, and keeps the entry for peers that ask for it. */

@@ -20,14 +20,14 @@ export class EntryReferenceCodec<M> {
 
   /**
    * Encodes a message. `to` lists the message's receivers. It is used to detect slow links: if an entry is sent to the
-   * same receiver again, the link may be slow (entry-exchange.ts).
+   * same receiver again, the link may be slow (inline-policy.ts).
    */
   encode(message: M, to: readonly NodeId[] = []): EncodedMessage {
     const whole = this.#codec.encode(message)
     const names: EntryName[] = []
-    if (this.#entries.isTiny(whole)) return { message: whole, names }
+    if (this.#entries.policy.isTiny(whole)) return { message: whole, names }
     const short = copyOf(message, (bytes) => {
-      if (!this.#entries.sendsSeparately(bytes, to) || names.length === namesMax) return bytes
+      if (!this.#entries.policy.sendsSeparately(bytes, to) || names.length === namesMax) return bytes
       const name = this.#entries.name(bytes)
       names.push(name)
       return name.hash

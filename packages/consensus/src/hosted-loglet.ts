@@ -109,7 +109,7 @@ export class HostedLoglet<M> implements Loglet {
     const id = ++this.#nextId
     return new Promise((resolve) => {
       this.#offers.set(id, resolve)
-      if (!this.#entries.isLarge(entry)) return this.#step({ kind: 'offer', id, entry })
+      if (!this.#entries.policy.isLarge(entry)) return this.#step({ kind: 'offer', id, entry })
       void this.#entries.broadcast(entry).then(() => this.#step({ kind: 'offer', id, entry }))
     })
   }
