@@ -162,10 +162,9 @@ export class PieceReclaimer {
   }
 
   /**
-   * Begins a transaction that changes the table of the previous piece. A transaction is needed because a statement of
-   * an interrupted attempt may reach Postgres late, after a retry has begun. A late insert or delete is harmless,
-   * because no commit follows it. A late commit is harmless too: both attempts lock the piece's row, so the retry waits
-   * until the earlier transaction has ended.
+   * Begins a transaction for changing the previous piece's table, and locks that piece's row. This protects a retry
+   * from statements of an interrupted attempt that reach Postgres late. A late insert or delete has no effect, because
+   * the interrupted attempt never sends the commit. If the commit itself is late, the lock makes the retry wait for it.
    */
   async #beginCopy(client: ClientBase, { epoch, from }: KnownPiece): Promise<void> {
     const { schema } = this.#owned.settings

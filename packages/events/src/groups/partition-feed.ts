@@ -98,9 +98,9 @@ export class PartitionFeed {
     this.number = number
     this.#group = group
     this.next = this.view.settled + 1
-    // Start after any individually settled events (`above`) that directly follow `settled`, such as those that the last
-    // report parked. Otherwise, the feed could be blocked forever: it reads nothing while `above` is full (`hasRoom`),
-    // but `above` only shrinks when the feed reports that it has got past these events.
+    // Skip the next events if they are already settled, for example because the last report parked them. Such events
+    // are in the set `above`. Without this step, the feed could be blocked forever: it reads nothing while that set is
+    // full, and the set only shrinks when the feed reports that it has moved past those events.
     while (this.view.above.has(this.next)) this.next++
     this.#unreadReplayed = [...this.view.replayed.keys()]
     this.#replayed = new Set(this.#unreadReplayed)

@@ -131,7 +131,10 @@ export class EpochChain {
     return slot >= base + (this.of(configuration.epoch + 1)?.taken?.from ?? Infinity)
   }
 
-  /** Whether a log that has the chain `other`, and ends at `slot`, may belong to another branch than this chain. */
+  /**
+   * Whether another log must be rejected: either it is on a different branch, or a forced end in this chain may have
+   * discarded some of its slots. `other` is that log's chain, and `slot` is its last slot.
+   */
   rulesOut(other: EpochChain, slot: Slot): boolean {
     return !this.isOnSameBranchAs(other) || this.discards(other, slot)
   }

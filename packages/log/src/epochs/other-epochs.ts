@@ -182,9 +182,9 @@ export class OtherEpochs {
     } finally {
       stopWaiting()
     }
-    // Ignore further answers once the epoch is known to have ended (`#over`). This matters if it was ended by force.
-    // This node now stores the epoch's remaining entries, which changes the slots from which its votes are read. It
-    // would then seem to have voted again since the forced end, and would wrongly report a split.
+    // Ignore further answers once the epoch is known to have ended (`#over`). By then, this node may be writing the
+    // epoch's remaining entries into the slots that hold its votes. After a forced end, it would mistake these changes
+    // for new votes, and wrongly report a split.
     if (answer === undefined || current !== chain().current || current === this.#over) return
     // Ignore the seal until this node has compared histories with the peer and found no difference. The seal could
     // belong to another history, for example if the peer comes from a copy of the cluster.

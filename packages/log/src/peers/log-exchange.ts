@@ -129,7 +129,7 @@ export class LogExchange {
   readonly #partInOrderAt = new Map<NodeId, number>()
   /** For each peer, the `askedAt` of the newest question that the peer has answered. */
   readonly #answeredUpTo = new Map<NodeId, number>()
-  /** How long notices can keep a question open, by peer and topic, if `firstWorkMs` was too short. */
+  /** A longer time limit for each peer and topic for which `firstWorkMs` was too short. */
   readonly #slowWork = new Map<string, { readonly workMs: number; slowAt: number }>()
   /** The id of the last question. */
   #asked: number
