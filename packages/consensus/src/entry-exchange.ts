@@ -67,8 +67,8 @@ interface Broadcast {
   readonly without: Set<NodeId>
   /** The time at which a peer last requested a part. */
   activeAt: number
-  /** The last time at which the entry had yet to reach a majority, or the leader. */
-  neededAt: number
+  /** Once a majority has the entry, this node waits until this time for the other peers. Each request extends it. */
+  graceUntil: number
   readonly finished: PromiseWithResolvers<void>
 }
 
@@ -92,7 +92,11 @@ const replyMs = 1000
 const giveUpMs = 10_000
 /** `broadcast` stops waiting if no peer has requested a part for this long. */
 const idleMs = 1000
-/** Once a majority and the leader have the entry, `broadcast` waits at most this long for the other peers. */
+/**
+ * Once a majority has the entry, `broadcast` waits for the other peers only as long as they request `partBytesMax` in
+ * this time, which is about 650 KB/s. A peer at that speed is worth waiting for: otherwise it would fall further behind
+ * with each large entry, and a failover that needs its vote would have to wait until it has caught up.
+ */
 const graceMs = 200
 /** The maximum total size of the entries kept for peers. The same limit applies to the entries being received. */
 const keptBytesMax = 64 * 1024 * 1024
@@ -148,7 +152,7 @@ export class EntryExchange {
     if (running !== undefined) return running.finished.promise
     const finished = Promise.withResolvers<void>()
     const now = this.#scheduler.now()
-    this.#broadcasts.set(key, { without, activeAt: now, neededAt: now, finished })
+    this.#broadcasts.set(key, { without, activeAt: now, graceUntil: now + graceMs, finished })
     const take = new ByteWriter(hashBytes + 4).raw(name.hash).u32(name.length).finish()
     for (const peer of without) this.#network.send(peer, takeChannel, take)
     return finished.promise
@@ -167,13 +171,11 @@ export class EntryExchange {
     for (const [at, name] of names.entries()) if (entries[at] === undefined) this.#want(from, name)
   }
 
-  onTick(leader: NodeId | undefined): void {
+  onTick(): void {
     const now = this.#scheduler.now()
-    for (const [key, broadcast] of this.#broadcasts) {
-      const { without } = broadcast
-      const majorityLacksIt = without.size >= (this.#network.peers.length + 1) / 2
-      if (majorityLacksIt || (leader !== undefined && without.has(leader))) broadcast.neededAt = now
-      if (now - broadcast.neededAt > graceMs || now - broadcast.activeAt > idleMs) this.#endBroadcast(key)
+    for (const [key, { activeAt, graceUntil, without }] of this.#broadcasts) {
+      const majorityHasIt = without.size < (this.#network.peers.length + 1) / 2
+      if (now > (majorityHasIt ? graceUntil : activeAt + idleMs)) this.#endBroadcast(key)
     }
     let quietest: Wanted | undefined
     for (const [key, wanted] of this.#wanted) {
@@ -277,7 +279,12 @@ export class EntryExchange {
     if (entry === undefined || want.from >= want.to || want.to > entry.length) return
     if (want.to - want.from > 1) this.#counters.entryPartsSent++
     const broadcast = this.#broadcasts.get(key)
-    if (broadcast !== undefined) broadcast.activeAt = this.#scheduler.now()
+    if (broadcast !== undefined) {
+      const now = this.#scheduler.now()
+      const earnedMs = (graceMs * (want.to - want.from)) / partBytesMax
+      broadcast.activeAt = now
+      broadcast.graceUntil = Math.min(now + graceMs, Math.max(now, broadcast.graceUntil) + earnedMs)
+    }
     const head = new ByteWriter(hashBytes + 4).raw(want.hash).u32(want.from).finish()
     this.#network.send(peer, partChannel, [head, entry.subarray(want.from, want.to)])
   }

@@ -188,7 +188,7 @@ export class HostedLoglet<M> implements Loglet {
     if (this.#closed) return
     const { scheduler } = this.#options
     this.#step({ kind: 'tick', now: /* @fault timer-on-the-wall-clock */ scheduler.now() })
-    this.#entries.onTick(this.#status.leader)
+    this.#entries.onTick()
     if (!this.#closed) this.#cancelTick = scheduler.at(scheduler.now() + tickMs, () => this.#tick())
   }
 

@@ -17,6 +17,7 @@ type Message = { readonly kind: 'beat'; readonly at: number } | { readonly kind:
 
 const members = ['n1', 'n2', 'n3']
 const codec = messages<Message>('test', { beat: { at: u53 }, entry: { entry: bytes } })
+const wantChannel = 4
 const partChannel = 5
 const takeChannel = 6
 const large = new Uint8Array(8 * 1024 * 1024).map((_, at) => at % 251)
@@ -27,8 +28,6 @@ class Rig {
   readonly beatsLateMs: number[] = []
   readonly entries: Bytes[] = []
   readonly peers = new Map<string, PeerNetwork>()
-  /** The leader that the core of n1 reports. */
-  leader: string | undefined
 
   open(self: string, times = 1): Loglet {
     const configuration: Configuration = {
@@ -54,8 +53,7 @@ class Rig {
       step: (input) => {
         if (input.kind === 'message') this.#onMessage(input.message)
         if (self !== 'n1') return []
-        const role = { kind: 'role', role: 'follower', available: true, ...(this.leader !== undefined && { leader: this.leader }) } as const
-        if (input.kind === 'tick') return [role, send({ kind: 'beat', at: Math.round(input.now) })]
+        if (input.kind === 'tick') return [send({ kind: 'beat', at: Math.round(input.now) })]
         return input.kind === 'offer' ? Array.from({ length: times }, () => send({ kind: 'entry', entry: input.entry })) : []
       },
       fork: () => core,
@@ -114,31 +112,30 @@ describe('a large entry', () => {
     expect(n1.counters()['entryPartsSent']).toBe((4 * length) / (128 * 1024))
   })
 
-  it('does not wait for a slow peer once a majority has it', async () => {
+  it('waits for a slower peer, so that the peer does not fall further behind with each entry', async () => {
     const rig = new Rig()
-    const [n1] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]
-    // n3 needs 8 s for the entry, and requests a part every 130 ms.
-    rig.network.faults.set({ to: 'n3' }, { bytesPerSecond: 1_000_000 })
-    void n1.offer(large)
-    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 1_000)).toBe(true)
-  })
-
-  it('waits for a slow leader, so that the offer does not time out during the transfer', async () => {
-    const rig = new Rig()
-    rig.leader = 'n3'
     const [n1, , n3] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]
-    rig.network.faults.set({ to: 'n3' }, { bytesPerSecond: 1_000_000 })
+    rig.network.faults.set({ to: 'n3' }, { bytesPerSecond: 4_000_000 })
     void n1.offer(large)
-    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 10_000)).toBe(true)
+    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 5_000)).toBe(true)
     expect(n3.counters()['entriesFetchedApart']).toBe(1)
   })
 
-  it('does not wait for a leader that is down', async () => {
+  it('does not wait for a peer that keeps requesting a few bytes, once a majority has the entry', async () => {
     const rig = new Rig()
-    rig.leader = 'n3'
-    const [n1] = [rig.open('n1'), rig.open('n2')]
+    const [n1] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]
+    rig.network.faults.set({ to: 'n3' }, { cut: true })
+    const want = new ByteWriter()
+      .raw(hash('sha256', large, 'buffer'))
+      .u32(0)
+      .u32(2048)
+      .finish()
     void n1.offer(large)
-    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 1_500)).toBe(true)
+    for (let times = 0; times < 10; times++) {
+      await rig.scheduler.run(100)
+      rig.peers.get('n3')!.send('n1', wantChannel, want)
+    }
+    expect(rig.entries.length).toBe(1)
   })
 
   it('crosses a link only once, even if a single part takes seconds', async () => {
