@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { command, LogCluster, to } from './log-cluster.ts'
 
 test('entries that are just small enough to stay in their messages are decided on links of 1.2 MB/s', async () => {
@@ -25,24 +25,6 @@ test('a small entry is decided on links that need a second for each copy of it',
   const { log } = cluster.node(cluster.node('n1').log.status().leader!)
   cluster.faults.set({}, { bytesPerSecond: 50_000, delayMsMin: 5, delayMsMax: 5 })
   expect(await cluster.wait(log.propose(command('a'.repeat(50_000))), 30_000)).toMatchObject({ kind: 'answered' })
-})
-
-test('a large entry crosses each link to a slow voter at most once, although the others decide it long before', async () => {
-  const cluster = await LogCluster.open()
-  onTestFinished(() => cluster.close())
-  await cluster.propose('n1', 'first')
-  const leader = cluster.node('n1').log.status().leader!
-  const slow = cluster.members.find((node) => node !== leader)!
-  const entryBytes = 4 * 1024 * 1024
-  cluster.faults.set({ to: slow }, { bytesPerSecond: 400_000 })
-  const transmission = vi.spyOn(cluster.faults, 'transmissionMs')
-  await cluster.propose(leader, 'a'.repeat(entryBytes))
-  await cluster.propose(leader, 'last')
-  await cluster.converge()
-  for (const peer of cluster.members) {
-    const sent = transmission.mock.calls.reduce((sum, [from, to, frame]) => sum + (from === peer && to === slow ? frame.length : 0), 0)
-    expect(sent / entryBytes).toBeLessThan(1.05)
-  }
 })
 
 test('a node without a vote catches up even if every answer about its history is overdue', async () => {

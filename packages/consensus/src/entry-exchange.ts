@@ -93,9 +93,9 @@ const giveUpMs = 10_000
 /** `broadcast` stops waiting if no peer has requested a part for this long. */
 const idleMs = 1000
 /**
- * Once a majority has the entry, `broadcast` waits for the other peers only as long as they request `partBytesMax` in
- * this time, which is about 650 KB/s. A peer at that speed is worth waiting for: otherwise it would fall further behind
- * with each large entry, and a failover that needs its vote would have to wait until it has caught up.
+ * Once a majority has the entry, `broadcast` waits for the other peers only as long as they request `partBytesMax` of
+ * it in this time. Without this wait, a slower peer would fall further behind with each large entry, and a failover
+ * that needs its vote would have to wait until it has caught up.
  */
 const graceMs = 200
 /** The maximum total size of the entries kept for peers. The same limit applies to the entries being received. */
@@ -281,7 +281,8 @@ export class EntryExchange {
     const broadcast = this.#broadcasts.get(key)
     if (broadcast !== undefined) {
       const now = this.#scheduler.now()
-      const earnedMs = (graceMs * (want.to - want.from)) / partBytesMax
+      // The last part counts in full even if it is short, because several earlier parts may still be on their way.
+      const earnedMs = want.to === entry.length ? graceMs : (graceMs * (want.to - want.from)) / partBytesMax
       broadcast.activeAt = now
       broadcast.graceUntil = Math.min(now + graceMs, Math.max(now, broadcast.graceUntil) + earnedMs)
     }

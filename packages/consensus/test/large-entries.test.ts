@@ -121,6 +121,15 @@ describe('a large entry', () => {
     expect(n3.counters()['entriesFetchedApart']).toBe(1)
   })
 
+  it('waits for a slower peer even if the last part is short', async () => {
+    const rig = new Rig()
+    const [n1, , n3] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]
+    rig.network.faults.set({ to: 'n3' }, { bytesPerSecond: 2_200_000 })
+    void n1.offer(large.subarray(0, 16 * 128 * 1024 + 100))
+    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 5_000)).toBe(true)
+    expect(n3.counters()['entriesFetchedApart']).toBe(1)
+  })
+
   it('does not wait for a peer that keeps requesting a few bytes, once a majority has the entry', async () => {
     const rig = new Rig()
     const [n1] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]

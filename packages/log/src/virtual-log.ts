@@ -12,7 +12,7 @@ import { Applier } from './entries/applier.ts'
 import { RecentHashes } from './history/chain-hash.ts'
 import type { Change } from './members/change.ts'
 import { logIdentity, type Configuration, type Genesis } from './members/configuration.ts'
-import { answerEntries, entriesAnswerCodec } from './epochs/decided-entries.ts'
+import { answerEntries } from './epochs/decided-entries.ts'
 import { principalBytesMax } from './entries/entry-codec.ts'
 import type { Envelope } from './entries/entry.ts'
 import type { EpochChain } from './epochs/epoch-chain.ts'
@@ -36,7 +36,7 @@ import {
   type SlotSlice,
 } from './ordered-log.ts'
 import { raiseFormats } from './epochs/raise-formats.ts'
-import { encodeAvailability, watchMissingSlots } from './snapshot/missing-slots.ts'
+import { watchMissingSlots } from './snapshot/missing-slots.ts'
 import { IrreparableError } from './repair/repairer.ts'
 import type { RepairingLogStore } from './repair/repairing-log-store.ts'
 import { Scrub } from './repair/scrub.ts'
@@ -338,10 +338,9 @@ export class VirtualLog<O> implements OrderedLog<O> {
     answerJoin(exchange, genesis, known, () => this.#epochs.fetchedThrough ?? state.slot)
     // A node that has diverged may have applied wrong entries, so it does not serve entries to its peers.
     if (diverged !== undefined) return
-    const find = (question: Bytes) =>
-      answerEntries(/* @fault answer-waits-for-a-repair */ store.undamaged, chain(), state.slot, question, scheduler)
-    exchange.answer('entries', async (_, question) => entriesAnswerCodec.encode(await find(question)))
-    exchange.answer('availability', async (_, question) => encodeAvailability(await find(question)))
+    exchange.answer('entries', (_, question) =>
+      answerEntries(/* @fault answer-waits-for-a-repair */ store.undamaged, chain(), state.slot, question, scheduler),
+    )
     exchange.answer('kept', (_, question) => answerKept(store.undamaged, chain(), state.slot, question))
   }
 

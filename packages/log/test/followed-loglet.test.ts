@@ -2,7 +2,7 @@ import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { Faults, memoryNetwork } from '@synod/transport/memory'
 import { pause } from '@synod/scheduler'
 import { expect, it, onTestFinished } from 'vitest'
-import { answerEntries, entriesAnswerCodec } from '../src/epochs/decided-entries.ts'
+import { answerEntries } from '../src/epochs/decided-entries.ts'
 import { EpochChain } from '../src/epochs/epoch-chain.ts'
 import { FollowedLoglet } from '../src/epochs/followed-loglet.ts'
 import { OtherEpochs } from '../src/epochs/other-epochs.ts'
@@ -31,9 +31,7 @@ function openLearner({ readMs = 0, entryBytes = 1, isUnreadable = false, known =
       await pause(scheduler, readMs)
       yield [{ index, header: new Uint8Array(0), entry: new Uint8Array(entryBytes) }]
     }
-    opened.exchange.answer('entries', async (_, question) =>
-      entriesAnswerCodec.encode(await answerEntries({ read }, known, 3, question, scheduler)),
-    )
+    opened.exchange.answer('entries', (_, question) => answerEntries({ read }, known, 3, question, scheduler))
     const others = new OtherEpochs({ ...opened, scheduler, chain: () => known, part: () => ({ isAvailable: true }) } as never)
     onTestFinished(() => others.close())
     return opened.exchange

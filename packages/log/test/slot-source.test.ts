@@ -4,7 +4,7 @@ import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
-import { answerEntries, entriesAnswerCodec } from '../src/epochs/decided-entries.ts'
+import { answerEntries } from '../src/epochs/decided-entries.ts'
 import { StoreError } from '../src/log-store.ts'
 import { answerKept, SlotSource } from '../src/repair/slot-source.ts'
 import { genesis } from './support/open-node.ts'
@@ -33,7 +33,7 @@ async function search(reactions: Record<NodeId, readonly Reaction[]>, ownReadMs 
       if (act === 'reclaimed') throw new StoreError('reclaimed', 'slot 1 was reclaimed')
       yield await Promise.resolve([{ index: 1, header: new Uint8Array(0), entry: Uint8Array.of(7) }])
     }
-    return entriesAnswerCodec.encode(await answerEntries({ read }, chain, 1, question, scheduler))
+    return answerEntries({ read }, chain, 1, question, scheduler)
   }
   const source = new SlotSource({ exchange: { ask }, peers: () => ['n2', 'n3'], scheduler })
   let ended: { outcome: string | undefined; ms: number } | undefined

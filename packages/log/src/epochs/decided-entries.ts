@@ -96,18 +96,18 @@ export async function answerEntries(
   applied: Slot,
   question: Bytes,
   scheduler: Scheduler,
-): Promise<EntriesAnswer> {
+): Promise<Bytes> {
   const { epoch, epochHash, nextEpochHash, from, to } = decode(questionShape, question)
   const isSameEpoch = bytesEqual(chain.of(epoch)?.hash ?? epochHash, epochHash)
   const knowsNoNext = nextEpochHash !== undefined && bytesEqual(nextEpochHash, noNextEpoch)
   const isSameNextEpoch = nextEpochHash === undefined || knowsNoNext || bytesEqual(chain.of(epoch + 1)?.hash ?? noNextEpoch, nextEpochHash)
   const record = isSameEpoch && isSameNextEpoch ? chain.of(epoch) : undefined
-  if (record === undefined) return []
+  if (record === undefined) return entriesAnswerCodec.encode([])
   const taken = knowsNoNext ? chain.of(epoch + 1)?.taken : undefined
   const end = taken === undefined ? chain.endOf(epoch) : record.base + taken.from - 1
-  if (end !== undefined && from > end - record.base) return 'ended'
+  if (end !== undefined && from > end - record.base) return entriesAnswerCodec.encode('ended')
   const last = Math.min(to, Math.min(end ?? applied, applied) - record.base)
-  return from > last ? [] : readChunk(store.read(epoch, from, last), from, scheduler)
+  return entriesAnswerCodec.encode(from > last ? [] : await readChunk(store.read(epoch, from, last), from, scheduler))
 }
 
 /** Reads one chunk of entries, starting at `from`. The chunk ends early at a gap, or at a reclaimed entry. */

@@ -46,7 +46,6 @@ const topics = {
   machine: 13,
   quorum: 14,
   verify: 15,
-  availability: 16,
 } as const
 export type Topic = keyof typeof topics
 

@@ -1,6 +1,6 @@
-import { choice, decode, encode, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
+import { type Bytes, type NodeId, unlessMalformed } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { encodeEntriesQuestion, type EntriesAnswer } from '../epochs/decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec } from '../epochs/decided-entries.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
 import type { Slot } from '../slot.ts'
@@ -17,13 +17,11 @@ interface MissingSlotsOptions {
   readonly onMissing: (slot: Slot) => void
 }
 
-/** Whether a peer can send an entry. */
-const availabilityShape = choice('available', 'reclaimed', 'absent')
-
 const checkMs = 3_000
 /**
  * If a check finds that a peer has the entry that this node needs next, the following pause is at least `pauseFactor`
- * times as long as the check took. Such a check can be costly: the peer reads the whole entry from its disk.
+ * times as long as the check took. Such a check can be costly: the peer sends the whole entry, which delays catching up
+ * on a slow link.
  */
 const pauseFactor = 4
 /**
@@ -34,15 +32,19 @@ const pauseMsMax = 120_000
 
 /**
  * Checks whether the peers have reclaimed slots that this node still needs. If this node is stuck, it asks all peers
- * whether they have the next slot. It calls `onMissing` if at least one peer has reclaimed that slot, and no other peer
- * says that it has it. The consensus protocol does not notice this situation, and would keep asking for the slot
- * forever. Returns a function that stops the checks.
+ * for the next slot. It calls `onMissing` if at least one peer has reclaimed that slot, and no other peer sends it. The
+ * consensus protocol does not notice this situation, and would keep asking for the slot forever. Returns a function
+ * that stops the checks.
  */
 export function watchMissingSlots({ scheduler, exchange, peers, chain, progress, onMissing }: MissingSlotsOptions): () => void {
   let last: Slot = -1
-  const ask = async (peer: NodeId, question: Bytes) => {
-    const answer = await exchange.ask(peer, 'availability', question, answerMs).catch(() => undefined)
-    return answer && unlessMalformed(() => decode(availabilityShape, answer))
+  /** The peers that have not answered the last check. */
+  const silent = new Set<NodeId>()
+  const ask = async (peer: NodeId, question: Bytes): Promise<Bytes | undefined> => {
+    const answer = await exchange.ask(peer, 'entries', question, answerMs).catch(() => undefined)
+    if (answer === undefined) silent.add(peer)
+    else silent.delete(peer)
+    return answer
   }
   return repeat(scheduler, checkMs, async () => {
     const { applied, decided } = progress()
@@ -50,10 +52,19 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     last = applied
     if (!isStuck) return checkMs
     const { epoch, index } = chain().locate(applied + 1)
-    const question = encodeEntriesQuestion({ epoch, epochHash: chain().of(epoch)!.hash }, index, index)
+    const epochHash = chain().of(epoch)!.hash
     const askedAt = scheduler.now()
-    const answers = await Promise.all(peers().map((peer) => ask(peer, question)))
-    const isAvailable = answers.includes('available')
+    const answers = await Promise.all(
+      peers().map(async (peer) => {
+        // A silent peer may still be sending the entry over a slow link. Asking again would make it send another copy,
+        // and saturate the link. So that peer has to answer a probe first. The probe asks for an empty range, as in
+        // catch-up.ts.
+        if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch, epochHash }, 1, 0))) === undefined) return undefined
+        const answer = await ask(peer, encodeEntriesQuestion({ epoch, epochHash }, index, index))
+        return answer && unlessMalformed(() => entriesAnswerCodec.decode(answer))
+      }),
+    )
+    const isAvailable = answers.some((answer) => answer !== undefined && typeof answer !== 'string' && answer.length > 0)
     if (
       /* @fault silent-peer-keeps-a-node-from-its-snapshot */ answers.includes('reclaimed') &&
       !isAvailable &&
@@ -62,10 +73,4 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
       onMissing(applied + 1)
     return isAvailable ? Math.min(Math.max(checkMs, (scheduler.now() - askedAt) * pauseFactor), pauseMsMax) : checkMs
   })
-}
-
-/** Answers a peer's check. The entry itself is left out, because copies of a large one would fill a slow link. */
-export function encodeAvailability(answer: EntriesAnswer): Bytes {
-  if (answer === 'reclaimed') return encode(availabilityShape, answer)
-  return encode(availabilityShape, answer !== 'ended' && answer.length > 0 ? 'available' : 'absent')
 }
