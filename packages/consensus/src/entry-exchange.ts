@@ -8,7 +8,8 @@
  * - Parts that have arrived are kept after a timeout, so even a slow link can carry a large entry.
  *
  * A node sends a large entry to its peers before it offers the entry to the core. The entry has no slot during the
- * transfer, so it does not hold up small entries. Sending it in advance is only an optimisation.
+ * transfer, so it does not hold up small entries. Safety does not depend on this step, but it keeps slower peers from
+ * falling behind (see `graceMs`).
  *
  * A timeout cannot tell a lost part from a slow one. So if no part arrives for a while, the receiver sends a probe: a
  * request for a single byte. A link normally delivers frames in order. So when the answer to the probe arrives, any

@@ -6,6 +6,7 @@
 import { bytesEqual, bytesToHex, hasAt } from '@synod/codec'
 import { noopEntry } from '../entries/entry-codec.ts'
 import { LogState } from '../entries/log-state.ts'
+import { storedEpoch } from '../epochs/recover-epoch.ts'
 import { isDamage, type LogStore, type Recovered, type StoredSlot } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
@@ -54,7 +55,7 @@ export class EntryComparison {
     if (sealSlot !== undefined && sealSlot <= slot) throw differenceAt(sealSlot)
     for (const [pageNumber, digest] of [...logPages.entries()].toReversed()) {
       const { base = 0 } = chain.of(digest.epoch) ?? {}
-      const { decidedThrough = 0, reclaimedThrough = 0 } = recovered.epochs.find(({ epoch }) => epoch === digest.epoch) ?? {}
+      const { decidedThrough, reclaimedThrough = 0 } = storedEpoch(recovered, digest.epoch)
       const [from, to] = [Math.max(digest.from, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
       const compared = `${bytesToHex(digest.sha256)} ${to}`
       if (from > to || this.#compared.has(compared)) continue
