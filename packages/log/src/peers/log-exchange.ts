@@ -198,6 +198,15 @@ export class LogExchange {
     return this.#partAt.get(peer) ?? -Infinity
   }
 
+  /**
+   * Sorts peers by the newest question that each has answered, newest first. Peers that are down therefore tend to come
+   * last.
+   */
+  byLatestAnswer(peers: readonly NodeId[]): readonly NodeId[] {
+    const answeredUpTo = (peer: NodeId): number => this.#answeredUpTo.get(peer) ?? -Infinity
+    return peers.toSorted((one, other) => answeredUpTo(other) - answeredUpTo(one) || 0)
+  }
+
   close(): void {
     this.#closed = true
     for (const question of this.#questions.values()) this.#end(question, LogError.closed())

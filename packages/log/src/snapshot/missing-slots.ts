@@ -33,8 +33,12 @@ const pauseMsMax = 120_000
 /**
  * Checks whether the peers have reclaimed slots that this node still needs. If this node is stuck, it asks all peers
  * for the next slot. It calls `onMissing` if at least one peer has reclaimed that slot, and no other peer sends it. The
- * consensus protocol does not notice this situation, and would keep asking for the slot forever. Returns a function
- * that stops the checks.
+ * consensus protocol does not notice this situation, and would keep asking for the slot forever.
+ *
+ * A peer that needs several seconds to read the slot counts as not having it. Its disk may be stuck, and a snapshot
+ * from another peer is then the only way to continue.
+ *
+ * Returns a function that stops the checks.
  */
 export function watchMissingSlots({ scheduler, exchange, peers, chain, progress, onMissing }: MissingSlotsOptions): () => void {
   let last: Slot = -1
