@@ -71,8 +71,8 @@ importers:
         specifier: workspace:*
         version: link:../../packages/log
       preact:
-        specifier: 11.3.0
-        version: 11.3.0
+        specifier: 11.3.1
+        version: 11.3.1
     devDependencies:
       '@synod/local-servers':
         specifier: workspace:*
@@ -114,8 +114,8 @@ importers:
         specifier: 5.0.1
         version: 5.0.1
       preact:
-        specifier: 11.3.0
-        version: 11.3.0
+        specifier: 11.3.1
+        version: 11.3.1
       uplot:
         specifier: 1.6.32
         version: 1.6.32
@@ -3607,8 +3607,8 @@ packages:
     resolution: {integrity: sha512-9ZhXKM/rw350N1ovuWHbGxnGh/SNJ4cnxHiM0rxE4VN41wsg8P8zWn9hv/buK00RP4WvlOyr/RBDiptyxVbkZQ==}
     engines: {node: '>=0.10.0'}
 
-  preact@11.3.0:
-    resolution: {integrity: sha512-wVrk8JgYg6prRFvdGssPI+ZDFNKc5sAlihtovQ/9ZiLYgqctQMGCzlXuPUeYuAO7WwjTPLhvsrD+xMrHZqdKfg==}
+  preact@11.3.1:
+    resolution: {integrity: sha512-LYBONQanuHO4xFk76Si0SwcLI4myGBcRo9pO/DVT3j9OBUQw/JfYgR5rLoAIQYF+oREtJtKHFMiGCPQid9mZFg==}
     peerDependencies:
       preact-render-to-string: '>=6.7.0'
     peerDependenciesMeta:
@@ -5929,7 +5929,7 @@ snapshots:
     dependencies:
       xtend: 4.0.2
 
-  preact@11.3.0: {}
+  preact@11.3.1: {}
 
   process-warning@5.1.1: {}
 
