@@ -206,8 +206,8 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
   }
 
   /**
-   * Ends the request. The reader can still take the buffered items, unless `onLost` drops them. It then gets the
-   * error in `failure`, if there is one.
+   * Ends the request. The reader first gets any buffered items that `onLost` has not dropped, and then the error in
+   * `failure`, if there is one.
    */
   #finish(failure: { readonly error: unknown } | undefined): void {
     if (this.#isOver) return

@@ -94,9 +94,9 @@ const giveUpMs = 10_000
 /** `broadcast` stops waiting if no peer has requested a part for this long. */
 const idleMs = 1000
 /**
- * Once a majority has the entry, `broadcast` waits for the other peers only as long as they request `partBytesMax` of
- * it in this time. Without this wait, a slower peer would fall further behind with each large entry, and a failover
- * that needs its vote would have to wait until it has caught up.
+ * Once a majority has the entry, `broadcast` keeps waiting for the other peers only while they request at least
+ * `partBytesMax` bytes per `graceMs`. Without this wait, a slower peer would fall further behind with each large entry,
+ * and a failover that needs its vote would have to wait until it has caught up.
  */
 const graceMs = 200
 /** The maximum total size of the entries kept for peers. The same limit applies to the entries being received. */

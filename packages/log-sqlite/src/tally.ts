@@ -2,7 +2,7 @@
  * The checksum of a row cannot show that the row has vanished, or that an older version of it has come back. So the
  * table `node` has two sums, which are compared with the other tables when the store is opened:
  *
- * - `records` is the sum of the digests of all epochs, values and pieces.
+ * - `records` is the sum of the digests of all rows in the tables `epoch`, `value` and `piece`.
  * - `votes` is the sum of the ids of all undecided slots. Each version of a slot has a new id.
  *
  * A write only adds its own changes to the sums. Recomputing them from the tables would hide an earlier loss.

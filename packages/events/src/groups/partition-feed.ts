@@ -417,7 +417,7 @@ export class PartitionFeed {
       if (held.stage === 'waiting' && this.#parking.follows(held)) this.#park(held, 'follows')
   }
 
-  /** Removes an event that is settled or parked, and offers the next event of its key. */
+  /** Removes an event that no longer needs to be delivered. The next event with the same key may then get its turn. */
   #drop(held: HeldEvent): void {
     this.#withdraw(held)
     this.#held.delete(held.event.position)
