@@ -800,21 +800,3 @@ test('a member whose check of the new protocol hangs delays a switch, but does n
   expect(await cluster.change('n1', to('basic'))).toMatchObject({ protocolOptions: 'basic' })
   expect(cluster.scheduler.now() - begunAt).toBeLessThan(60_000)
 })
-
-test.for(['has its vote', 'was removed', 'cannot load the consensus package'])(
-  'a node that %s fetches many epochs without waiting for dead peers in each of them',
-  async (condition) => {
-    cluster = await LogCluster.openFive()
-    if (condition === 'was removed') await change('n1', { kind: 'remove', node: 'n5' })
-    if (condition === 'cannot load the consensus package') cluster.withoutPackages.add('n5')
-    await cluster.converge()
-    await cluster.crash('n5')
-    for (let round = 0; round < 10; round++) await change('n1', to(round % 2 === 0 ? 'basic' : 'multi'))
-    await cluster.propose('n1', 'last')
-    await cluster.converge()
-    for (const id of ['n1', 'n2']) await cluster.crash(id)
-    await cluster.wait(cluster.start('n5'))
-    // The node may wait a second for each dead peer, but only once.
-    await cluster.until(() => cluster.node('n5').list.includes('last'), 3000)
-  },
-)

@@ -381,12 +381,9 @@ export class Epochs {
   }
 
   #follow(record: EpochRecord, why: string): RunningEpoch {
-    const { self, exchange, scheduler, sources, accepts, diverged, onFailure } = this.#options
+    const { self, exchange, scheduler, sources: peers, accepts, diverged, onFailure } = this.#options
     const { epoch } = record.configuration
     const first = this.#provenEnd?.peer
-    // Each epoch has a new loglet, which does not know which peers are down. If the peers were not sorted, a node with
-    // many epochs to fetch would wait for the same dead peers in each epoch.
-    const peers = (): readonly NodeId[] => exchange.byLatestAnswer(sources())
     // A node stops voting once a peer proves that the epoch has ended, but it still has to fetch the epoch's last
     // slots. If that peer cannot send them, `onGiveUp` restarts the node so that it votes again. The nodes that are
     // still in the epoch may need its vote to recover those slots. A restart is needed because promises are loaded only

@@ -48,6 +48,12 @@ interface FollowedLogletOptions extends Omit<RequestedEpoch, 'nextEpochHash'> {
 /** While no peer has new entries, the node asks one peer per `retryMs` on average. */
 const retryMs = 25
 /**
+ * How long to wait for a peer that has stopped answering. A dead peer delays the node by this much in each epoch, and
+ * each time the node polls for new entries. We could avoid even this delay by starting with the peer that answered
+ * last. But a single lost frame could then make the node fetch all remaining epochs from a slower peer.
+ */
+const silentAnswerMs = 100
+/**
  * How long `source.peer` may be silent once any peer has answered without entries. The time is short, because the peer
  * without entries may need this node's vote.
  */
@@ -83,7 +89,7 @@ export class FollowedLoglet implements Loglet {
 
   /** Prepares to fetch from the peers that have `next` as their next epoch. */
   #fetchTowards(next: EpochRecord | undefined): CatchUp {
-    const { peers, scheduler, onDiscarded } = this.#options
+    const { peers, exchange, scheduler, onDiscarded } = this.#options
     this.#next = next
     this.#silenceMsMax = slowSourceSilenceMsMax
     this.#progressAt = scheduler.now()
@@ -91,6 +97,9 @@ export class FollowedLoglet implements Loglet {
       peers,
       scheduler,
       retryMs,
+      silentAnswerMs,
+      // The exchange outlives this loglet, so it also knows which peers were silent in earlier epochs.
+      isSilent: (peer) => exchange.isSilent(peer),
       ask: (peer, range, timeout) => this.#ask(catchUp, peer, range, timeout),
       onRefusal: (why, from) => {
         if (why === 'ended') onDiscarded()

@@ -129,6 +129,8 @@ export class LogExchange {
   readonly #partInOrderAt = new Map<NodeId, number>()
   /** For each peer, the `askedAt` of the newest question that the peer has answered. */
   readonly #answeredUpTo = new Map<NodeId, number>()
+  /** See `isSilent`. */
+  readonly #silent = new Set<NodeId>()
   /** A longer time limit for each peer and topic for which `firstWorkMs` was too short. */
   readonly #slowWork = new Map<string, { readonly workMs: number; slowAt: number }>()
   /** The id of the last question. */
@@ -198,13 +200,9 @@ export class LogExchange {
     return this.#partAt.get(peer) ?? -Infinity
   }
 
-  /**
-   * Sorts peers by the newest question that each has answered, newest first. Peers that are down therefore tend to come
-   * last.
-   */
-  byLatestAnswer(peers: readonly NodeId[]): readonly NodeId[] {
-    const answeredUpTo = (peer: NodeId): number => this.#answeredUpTo.get(peer) ?? -Infinity
-    return peers.toSorted((one, other) => answeredUpTo(other) - answeredUpTo(one) || 0)
+  /** Whether the peer has let a question time out, and has answered nothing since. Such a peer may be down. */
+  isSilent(peer: NodeId): boolean {
+    return this.#silent.has(peer)
   }
 
   close(): void {
@@ -236,6 +234,7 @@ export class LogExchange {
     const { peer, work, askedAt, forMs, workMs, noticeAt, onOverdue, lateMs = 0 } = question
     const isStillWorking = noticeAt > askedAt + workMs
     if (isStillWorking) this.#slowWork.set(work, { workMs: Math.min(workMs * 2, answerMsMax), slowAt: noticeAt })
+    else if ((this.#answeredUpTo.get(peer) ?? -Infinity) <= askedAt) this.#silent.add(peer)
     const error = isStillWorking
       ? new SlowPeerError('unavailable', `${peer} is still working on its answer after ${workMs} ms: try again`)
       : new LogError('unavailable', `${peer} did not answer within ${forMs} ms`)
@@ -288,6 +287,7 @@ export class LogExchange {
     if (question?.peer !== from) return
     const { peer, askedAt } = question
     this.#answeredUpTo.set(peer, Math.max(askedAt, this.#answeredUpTo.get(peer) ?? askedAt))
+    this.#silent.delete(peer)
     this.#noteSpeed(question)
     this.#end(question, reader.u8() === 1 ? reader.raw(reader.remaining) : new LogError('refused', reader.string(reasonBytesMax)))
   }
