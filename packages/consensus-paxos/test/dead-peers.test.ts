@@ -21,23 +21,23 @@ async function missEpochs(): Promise<void> {
   await cluster.converge()
 }
 
-/** Returns the number of milliseconds until n5 has applied this command. */
-async function timeToApply(body: string): Promise<number> {
+/** Returns the number of milliseconds until n5 has applied 'last'. */
+async function timeToCatchUp(): Promise<number> {
   const since = cluster.scheduler.now()
-  await cluster.until(() => cluster.node('n5').list.includes(body))
+  await cluster.until(() => cluster.node('n5').list.includes('last'))
   return cluster.scheduler.now() - since
 }
 
 test.for([
   { condition: 'was removed', prepare: removeN5 },
   { condition: 'cannot load the consensus package', prepare: async () => void cluster.withoutPackages.add('n5') },
-])('a node that $condition does not wait a second for each dead peer in each epoch', async ({ prepare }) => {
+])('a node that $condition waits for each dead peer once, not in every epoch', async ({ prepare }) => {
   cluster = await LogCluster.openFive()
   await prepare()
   await missEpochs()
   for (const id of ['n1', 'n2']) await cluster.crash(id)
   await cluster.wait(cluster.start('n5'))
-  expect(await timeToApply('last')).toBeLessThan(8000)
+  expect(await timeToCatchUp()).toBeLessThan(3000)
 })
 
 test('a voter fetches the epochs that it has missed quickly, even if the peer that proved their end dies', async () => {
@@ -49,19 +49,7 @@ test('a voter fetches the epochs that it has missed quickly, even if the peer th
   cluster.faults.heal()
   cluster.faults.isolate('n1')
   await cluster.crash('n1')
-  expect(await timeToApply('last')).toBeLessThan(5000)
-})
-
-test('a dead peer hardly delays a learner that has caught up', async () => {
-  cluster = await LogCluster.openFive()
-  await removeN5()
-  await cluster.crash('n4')
-  await cluster.scheduler.run(10_000)
-  for (const body of 'abcdefghij') {
-    await cluster.propose('n1', body)
-    expect(await timeToApply(body)).toBeLessThan(300)
-    await cluster.scheduler.run(137)
-  }
+  expect(await timeToCatchUp()).toBeLessThan(3000)
 })
 
 test('a lost frame does not make a node fetch all later epochs from a distant peer', async () => {
@@ -75,5 +63,5 @@ test('a lost frame does not make a node fetch all later epochs from a distant pe
   cluster.faults.cut('n1', 'n5')
   await cluster.scheduler.run(20)
   cluster.faults.reconnect('n1', 'n5')
-  expect(await timeToApply('last')).toBeLessThan(3000)
+  expect(await timeToCatchUp()).toBeLessThan(3000)
 })

@@ -14,7 +14,6 @@ it.each([
   const catchUp = new CatchUp({
     peers: () => peers,
     scheduler,
-    silentAnswerMs: 1000,
     async ask(peer, { from, to }, { forMs, onOverdue }): Promise<EntriesAnswer> {
       if (peer === 'n5' && scheduler.now() > 10_000) return from > to ? [] : [{ index: 1, header: Uint8Array.of(), entry: Uint8Array.of() }]
       if (emptyAfterMs !== undefined) return pause(scheduler, emptyAfterMs).then(() => [])
@@ -51,7 +50,6 @@ function openWithSlowPeer(readMs: (read: number) => number) {
   const catchUp = new CatchUp({
     peers: () => ['n2'],
     scheduler,
-    silentAnswerMs: 1000,
     ask: async (peer, range, timeout) =>
       entriesAnswerCodec.decode(await asker.ask(peer, 'entries', encode(indexRangeShape, range), timeout)),
   })

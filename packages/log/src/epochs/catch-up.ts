@@ -25,14 +25,12 @@ interface CatchUpOptions {
   readonly scheduler: Scheduler
   /** Sends one request, as `LogExchange.ask` does, and decodes the answer. */
   readonly ask: (peer: NodeId, range: IndexRange, timeout: AnswerTimeout) => Promise<EntriesAnswer>
-  /** How long to wait for an answer from a silent peer. The time should be short, because that peer may be dead. */
-  readonly silentAnswerMs: number
   /**
-   * Whether a peer is silent. By default, a peer is silent if it has not been heard for `silentMs`. Use this default
-   * only if you call `onHeard` for every other kind of message from the peers. Otherwise, a healthy peer would look
-   * silent just because it has not been asked recently.
+   * How long to wait for an answer from a peer that has been silent for `silentMs`, and so may be dead. Set this only
+   * if you call `onHeard` for every other kind of message from the peers. Otherwise, a healthy peer would look silent
+   * just because it has not been asked recently.
    */
-  readonly isSilent?: (peer: NodeId) => boolean
+  readonly silentAnswerMs?: number
   /**
    * If no peer has sent a chunk, this node pauses for `retryMs` times the number of peers, and then asks them all
    * again. If `retryMs` is absent, they are asked again at the next `want`.
@@ -160,22 +158,17 @@ export class CatchUp {
 
   /** Asks a peer for the next chunk. Resolves when the peer has answered, or when its answer is overdue. */
   async #ask(peer: NodeId, round: Round): Promise<void> {
-    const { scheduler } = this.#options
+    const { scheduler, silentAnswerMs = answerMs } = this.#options
     const isWorking = scheduler.now() - (this.#workingAt.get(peer) ?? -Infinity) < answerMs
     if (isWorking && this.#unanswered.has(peer)) return this.onHeard(peer)
-    for (let probes = this.#timeoutFor(peer) / probeMs; this.#unanswered.has(peer); probes--) {
+    const forMs = scheduler.now() - (this.#heardAt.get(peer) ?? -Infinity) > silentMs ? silentAnswerMs : answerMs
+    for (let probes = forMs / probeMs; this.#unanswered.has(peer); probes--) {
       if (probes <= 0) return
       await this.#send(peer, probeRange, probeMs)
       if (this.#round !== round) return
     }
     this.#unanswered.set(peer, ++this.#counters.fetchesSent)
-    await this.#send(peer, this.#wanted, this.#timeoutFor(peer))
-  }
-
-  #timeoutFor(peer: NodeId): number {
-    const { scheduler, silentAnswerMs, isSilent } = this.#options
-    const mayBeDead = isSilent?.(peer) ?? scheduler.now() - (this.#heardAt.get(peer) ?? -Infinity) > silentMs
-    return mayBeDead ? silentAnswerMs : answerMs
+    await this.#send(peer, this.#wanted, forMs)
   }
 
   /** Sends a request or a probe. Resolves when the peer has answered, or when its answer is overdue. */

@@ -86,6 +86,11 @@ export function encodeEntriesQuestion(asked: RequestedEpoch, from: Index, to: In
   return encode(questionShape, { ...asked, from, to })
 }
 
+/** A probe asks for an empty range, so its answer only shows that the peer is alive (catch-up.ts). */
+export function encodeProbe(asked: RequestedEpoch): Bytes {
+  return encodeEntriesQuestion(asked, 1, 0)
+}
+
 /**
  * Answers a question about any epoch, from any node. The answer contains only entries that this node has applied, never
  * ones that it has merely accepted.

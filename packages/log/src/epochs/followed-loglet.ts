@@ -14,12 +14,19 @@
 import { bytesEqual, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { CatchUp } from './catch-up.ts'
-import { encodeEntriesQuestion, entriesAnswerCodec, noNextEpoch, type EntriesAnswer, type RequestedEpoch } from './decided-entries.ts'
+import {
+  encodeEntriesQuestion,
+  encodeProbe,
+  entriesAnswerCodec,
+  noNextEpoch,
+  type EntriesAnswer,
+  type RequestedEpoch,
+} from './decided-entries.ts'
 import type { EpochRecord } from './epoch-chain.ts'
 import { askAboutEpoch } from './other-epochs.ts'
 import { markDiverged } from '../history/divergence.ts'
 import { isReclaimed, readSlot, type OpenedStore } from '../log-store.ts'
-import type { AnswerTimeout, LogExchange } from '../peers/log-exchange.ts'
+import { answerMs, type AnswerTimeout, type LogExchange } from '../peers/log-exchange.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Index, IndexRange, Slot } from '../slot.ts'
@@ -47,12 +54,6 @@ interface FollowedLogletOptions extends Omit<RequestedEpoch, 'nextEpochHash'> {
 
 /** While no peer has new entries, the node asks one peer per `retryMs` on average. */
 const retryMs = 25
-/**
- * How long to wait for a peer that has stopped answering. A dead peer delays the node by this much in each epoch, and
- * each time the node polls for new entries. We could avoid even this delay by starting with the peer that answered
- * last. But a single lost frame could then make the node fetch all remaining epochs from a slower peer.
- */
-const silentAnswerMs = 100
 /**
  * How long `source.peer` may be silent once any peer has answered without entries. The time is short, because the peer
  * without entries may need this node's vote.
@@ -85,6 +86,17 @@ export class FollowedLoglet implements Loglet {
   constructor(options: FollowedLogletOptions) {
     this.#options = options
     this.#catchUp = this.#fetchTowards(options.next)
+    this.#probeSilentPeers()
+  }
+
+  /**
+   * Gives the silent peers a chance to show that they are alive. Without this, a single lost frame could make the node
+   * fetch all remaining epochs from a slower peer.
+   */
+  #probeSilentPeers(): void {
+    const { epoch, epochHash, peers, exchange } = this.#options
+    const probe = encodeProbe({ epoch, epochHash })
+    for (const peer of peers()) if (exchange.isSilent(peer)) exchange.ask(peer, 'entries', probe, answerMs).catch(() => {})
   }
 
   /** Prepares to fetch from the peers that have `next` as their next epoch. */
@@ -94,12 +106,10 @@ export class FollowedLoglet implements Loglet {
     this.#silenceMsMax = slowSourceSilenceMsMax
     this.#progressAt = scheduler.now()
     const catchUp: CatchUp = new CatchUp({
-      peers,
+      // Silent peers come last. Otherwise, a node with many epochs to fetch would wait for a dead peer in each of them.
+      peers: () => peers().toSorted((one, other) => Number(exchange.isSilent(one)) - Number(exchange.isSilent(other))),
       scheduler,
       retryMs,
-      silentAnswerMs,
-      // The exchange outlives this loglet, so it also knows which peers were silent in earlier epochs.
-      isSilent: (peer) => exchange.isSilent(peer),
       ask: (peer, range, timeout) => this.#ask(catchUp, peer, range, timeout),
       onRefusal: (why, from) => {
         if (why === 'ended') onDiscarded()

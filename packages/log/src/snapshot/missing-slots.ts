@@ -1,6 +1,6 @@
 import { type Bytes, type NodeId, unlessMalformed } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { encodeEntriesQuestion, entriesAnswerCodec } from '../epochs/decided-entries.ts'
+import { encodeEntriesQuestion, encodeProbe, entriesAnswerCodec } from '../epochs/decided-entries.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
 import type { Slot } from '../slot.ts'
@@ -61,9 +61,8 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     const answers = await Promise.all(
       peers().map(async (peer) => {
         // A silent peer may still be sending the entry over a slow link. Asking again would make it send another copy,
-        // and saturate the link. So that peer has to answer a probe first. The probe asks for an empty range, as in
-        // catch-up.ts.
-        if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch, epochHash }, 1, 0))) === undefined) return undefined
+        // and saturate the link. So that peer has to answer a probe first.
+        if (silent.has(peer) && (await ask(peer, encodeProbe({ epoch, epochHash }))) === undefined) return undefined
         const answer = await ask(peer, encodeEntriesQuestion({ epoch, epochHash }, index, index))
         return answer && unlessMalformed(() => entriesAnswerCodec.decode(answer))
       }),
