@@ -4,7 +4,7 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
-packageExtensionsChecksum: sha256-BQsN/muGYgSpxMGoOjCRReH74W46j0jmKgfjKqL/XBU=
+packageExtensionsChecksum: sha256-w9hEHlN98lJ2D2BCvCgLzZY7U72C1EDehRtei+kq718=
 
 importers:
 
@@ -259,8 +259,8 @@ importers:
         version: 4.7.3
     devDependencies:
       '@event-driven-io/emmett-postgresql':
-        specifier: 0.42.0
-        version: 0.42.0(@event-driven-io/emmett@0.42.0(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0))(@event-driven-io/pongo@0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)
+        specifier: 0.42.5
+        version: 0.42.5(@event-driven-io/emmett@0.42.5(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0))(@event-driven-io/pongo@0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)
       '@opentelemetry/sdk-metrics':
         specifier: 3.2.0
         version: 3.2.0(@opentelemetry/api@1.10.0)
@@ -325,11 +325,11 @@ importers:
   examples/comparison:
     devDependencies:
       '@event-driven-io/emmett':
-        specifier: 0.42.0
-        version: 0.42.0(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0)
+        specifier: 0.42.5
+        version: 0.42.5(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0)
       '@event-driven-io/emmett-postgresql':
-        specifier: 0.42.0
-        version: 0.42.0(@event-driven-io/emmett@0.42.0(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0))(@event-driven-io/pongo@0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)
+        specifier: 0.42.5
+        version: 0.42.5(@event-driven-io/emmett@0.42.5(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0))(@event-driven-io/pongo@0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)
       '@event-driven-io/pongo':
         specifier: 0.16.11
         version: 0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0)
@@ -1261,8 +1261,8 @@ importers:
   tooling/bench:
     dependencies:
       '@event-driven-io/emmett-postgresql':
-        specifier: 0.42.0
-        version: 0.42.0(@event-driven-io/emmett@0.42.0(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0))(@event-driven-io/pongo@0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)
+        specifier: 0.42.5
+        version: 0.42.5(@event-driven-io/emmett@0.42.5(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0))(@event-driven-io/pongo@0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)
       '@nats-io/jetstream':
         specifier: 3.5.0
         version: 3.5.0
@@ -1491,14 +1491,14 @@ packages:
       '@types/uuid':
         optional: true
 
-  '@event-driven-io/emmett-postgresql@0.42.0':
-    resolution: {integrity: sha512-ymYYynwDNdCB0AuN1mOogRlUDgCjHLNTiQGOihgoBC6BwNbnpktclIlm1lpwCMMai2pNXyGmZC3I0tfdIcPBiA==}
+  '@event-driven-io/emmett-postgresql@0.42.5':
+    resolution: {integrity: sha512-nMOggUoTPZ78Q8AJlY22U5b3+hZEyvIxyKgiPnqX9vL7QTYXiDsLhYoQzCPTrUwGYtZHK/Q3YYBaqOj+On0pCw==}
     peerDependencies:
-      '@event-driven-io/emmett': 0.42.0
+      '@event-driven-io/emmett': 0.42.5
       '@event-driven-io/pongo': 0.16.11
 
-  '@event-driven-io/emmett@0.42.0':
-    resolution: {integrity: sha512-1yVHRyUCEuWWG19iaLgwHXa7Nt1thHpahTmsJBXMIaDYoOmql+XMDxUnUWn6+diXgSF2ss1ptnIyybtD9Ei/MQ==}
+  '@event-driven-io/emmett@0.42.5':
+    resolution: {integrity: sha512-junTr8P87BSd08pYtupI3ctp6G9wDaoDY8yx372V3MC7JvXB+mvW/J+IkCR9ipVsmi+2lp1CnK6gUdJymy0Vlg==}
     hasBin: true
     peerDependencies:
       '@types/async-retry': ^1.4.9
@@ -4184,10 +4184,10 @@ snapshots:
     optionalDependencies:
       '@types/pg': 8.23.1
 
-  '@event-driven-io/emmett-postgresql@0.42.0(@event-driven-io/emmett@0.42.0(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0))(@event-driven-io/pongo@0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)':
+  '@event-driven-io/emmett-postgresql@0.42.5(@event-driven-io/emmett@0.42.5(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0))(@event-driven-io/pongo@0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)':
     dependencies:
       '@event-driven-io/dumbo': 0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0)
-      '@event-driven-io/emmett': 0.42.0(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0)
+      '@event-driven-io/emmett': 0.42.5(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0)
       '@event-driven-io/pongo': 0.16.11(@event-driven-io/dumbo@0.12.7(@types/pg@8.23.1)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0))(@types/pg@8.23.1)(ansis@3.17.0)(cli-table3@0.6.5)(commander@15.1.0)(pg-connection-string@2.14.1)(pg@8.23.1)(uuid@10.0.0)
       async-retry: 1.3.3
       uuid: 10.0.0
@@ -4197,7 +4197,7 @@ snapshots:
       - pg
       - pg-connection-string
 
-  '@event-driven-io/emmett@0.42.0(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0)':
+  '@event-driven-io/emmett@0.42.5(async-retry@1.3.3)(commander@15.1.0)(uuid@10.0.0)':
     dependencies:
       async-retry: 1.3.3
       uuid: 10.0.0

@@ -18,11 +18,11 @@ allowBuilds:
 # Emmett, which the bench measures, imports packages that it does not declare, and requires some that only its commands
 # and types need.
 packageExtensions:
-  '@event-driven-io/emmett@0.42.0':
+  '@event-driven-io/emmett@0.42.5':
     peerDependenciesMeta:
       '@types/async-retry': { optional: true }
       commander: { optional: true }
-  '@event-driven-io/emmett-postgresql@0.42.0':
+  '@event-driven-io/emmett-postgresql@0.42.5':
     dependencies:
       '@event-driven-io/dumbo': 0.12.7
       async-retry: ^1.3.3
