@@ -255,8 +255,8 @@ importers:
         specifier: 8.23.4
         version: 8.23.4
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
     devDependencies:
       '@event-driven-io/emmett-postgresql':
         specifier: 0.42.5
@@ -585,8 +585,8 @@ importers:
         specifier: 8.23.4
         version: 8.23.4
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   packages/client-protocol:
     dependencies:
@@ -4010,8 +4010,8 @@ packages:
     resolution: {integrity: sha512-GZtjxm/J/4TSxuL3FNYjCmLktBTnIw/rVmKSIyKeYAZpmJB2ig9VauCC5xsa82GNKVKDAqpOn3KVzNt0zmrU0g==}
     engines: {node: '>=12'}
 
-  zod@4.7.3:
-    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
+  zod@4.7.4:
+    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
   zwitch@2.0.4:
     resolution: {integrity: sha512-bXE4cR/kVZhKZX/RjPEflHaKVhUVl85noU3v6b8apfQEc1x4A+zBxjZ4lN8LqGd6WZ3dl98pY4o717VFmoPp+A==}
@@ -5487,7 +5487,7 @@ snapshots:
       package-manager-detector: 1.11.0
       parse-standard-args: 0.7.0
       tinyexec: 1.6.0
-      zod: 4.7.3
+      zod: 4.7.4
 
   fsevents@2.3.3:
     optional: true
@@ -6321,6 +6321,6 @@ snapshots:
       y18n: 5.0.8
       yargs-parser: 21.1.1
 
-  zod@4.7.3: {}
+  zod@4.7.4: {}
 
   zwitch@2.0.4: {}
