@@ -53,14 +53,15 @@ const environments = [
 ]
 
 /**
- * `--mode long` runs the files named `*.long.test.ts`, and any other mode runs the remaining files. CONTRIBUTING.md
- * says which tests count as long.
+ * `--mode long` runs the files named `*.long.test.ts`, `--mode speed` runs those named `*.speed.test.ts`, and any other
+ * mode runs the remaining files. CONTRIBUTING.md says which tests belong where.
  */
+const kindOf = (mode = ''): 'long' | 'speed' | 'everyday' => (mode === 'long' || mode === 'speed' ? mode : 'everyday')
+
 function projectsOf(mode: string): TestProjectInlineConfiguration[] {
-  const isLong = mode === 'long'
   const files = globSync('{apps,examples,packages,tooling}/*/test/**/*.test.ts', { cwd: import.meta.dirname })
     .map((file) => file.replaceAll(sep, '/'))
-    .filter((file) => file.endsWith('.long.test.ts') === isLong)
+    .filter((file) => kindOf(/\.(\w+)\.test\.ts$/.exec(file)?.[1]) === kindOf(mode))
   // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
   // total. A file gets its own process if it measures memory, because garbage from other files would distort and
   // slow down the measurement. The long tests named here also get their own process, because they lower its priority,
@@ -93,8 +94,8 @@ export default defineConfig(({ mode }) => ({
     // Tests start thousands of processes, so cache the compiled code for later processes.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') },
     // Use more workers than CI's two cores, because tests spend much of their time waiting. Long tests wait less, so
-    // they get fewer workers.
-    maxWorkers: mode === 'long' ? 3 : 4,
+    // they get fewer workers. A test of speed needs the machine to itself.
+    maxWorkers: { everyday: 4, long: 3, speed: 1 }[kindOf(mode)],
     projects: projectsOf(mode),
   },
 }))

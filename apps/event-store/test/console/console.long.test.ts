@@ -2,12 +2,12 @@
  * Uses the console in a real browser, as a person would, on a cluster of three nodes. The first run on a machine
  * downloads Chromium.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { runSynod } from '../command-line/run-synod.ts'
 import { startCluster, type LocalCluster } from '../fixtures/local-cluster.ts'
+import { appendSteadily } from './append-steadily.ts'
 import { ConsoleBrowser } from './open-console.ts'
 
 let cluster: LocalCluster
@@ -379,29 +379,13 @@ test('the command that the cluster page shows switches the protocol while events
   const command = await page.locator('.command code').innerText()
   expect(command).toMatch(/^synod switch --consensus @synod\/consensus-raft --nodes http/)
   const stopping = new AbortController()
-  const load = appendSteadily(100, stopping.signal)
+  const load = appendSteadily(client, 100, stopping.signal)
   const { code, err } = await runSynod(command.split(' ').slice(1), [])
   expect({ code, err }).toMatchObject({ code: 0 })
   await page.getByText(/epoch 2 began with @synod\/consensus-raft/).waitFor()
   stopping.abort()
   await load
   await page.close()
-})
-
-test('the page stays quick while 1,000 events a second come in', { timeout: 120_000 }, async () => {
-  const stopping = new AbortController()
-  const load = appendSteadily(1_000, stopping.signal)
-  // Other tests share the machine, so one good run of five is enough.
-  const runs: { readonly firstContent: number; readonly longestTask: number; readonly received: number }[] = []
-  while (runs.length < 5 && !runs.some(isQuick)) runs.push(await measure(3_000))
-  stopping.abort()
-  await load
-  console.info(`console at 1,000 events/s: ${JSON.stringify(runs)}`)
-  expect(runs.some(isQuick)).toBe(true)
-
-  function isQuick({ firstContent, longestTask, received }: (typeof runs)[number]): boolean {
-    return firstContent < 1_000 && longestTask < 200 && received > 2_000
-  }
 })
 
 test('the list of parked events ends at its size limit', { timeout: 120_000 }, async () => {
@@ -423,37 +407,3 @@ test('the list of parked events ends at its size limit', { timeout: 120_000 }, a
 test('the browser reported no error', () => {
   expect(browser.problems).toEqual([])
 })
-
-async function measure(milliseconds: number): Promise<{ firstContent: number; longestTask: number; received: number }> {
-  const page = await open('events')
-  await page.locator('.feed-state.live').waitFor()
-  const newest = async (): Promise<number> => Number(await page.locator('[data-position]').first().getAttribute('data-position'))
-  const first = await newest()
-  const times = await page.evaluate(async (duration) => {
-    const tasks: number[] = []
-    const observer = new PerformanceObserver((list) => tasks.push(...list.getEntries().map((task) => task.duration)))
-    // The cast is needed because tests are type-checked with Node's types, which have no `longtask` entry type.
-    observer.observe({ type: 'longtask' as 'measure' })
-    await new Promise((resolve) => setTimeout(resolve, duration))
-    const [paint] = performance.getEntriesByName('first-contentful-paint')
-    return { firstContent: Math.round(paint?.startTime ?? Infinity), longestTask: Math.max(0, ...tasks) }
-  }, milliseconds)
-  const received = (await newest()) - first
-  await page.close()
-  return { ...times, received }
-}
-
-async function appendSteadily(perSecond: number, signal: AbortSignal): Promise<void> {
-  const begun = performance.now()
-  for (let appended = 0; !signal.aborted; await sleep(10)) {
-    const due = Math.floor(((performance.now() - begun) / 1000) * perSecond)
-    const events = Array.from({ length: Math.min(due - appended, 4_000) }, (_, n) => ({
-      type: 'Measured',
-      data: { sensor: `s-${n}`, value: appended + n, text: 'x'.repeat(200) },
-      tags: [`sensor-${n % 10}`],
-    }))
-    if (events.length === 0) continue
-    await client.append('measurements-1', events)
-    appended += events.length
-  }
-}
