@@ -91,7 +91,8 @@ export class FollowedLoglet implements Loglet {
 
   /**
    * Gives the silent peers a chance to show that they are alive. Without this, a single lost frame could make the node
-   * fetch all remaining epochs from a slower peer.
+   * fetch all remaining epochs from a slower peer. The result is ignored, because the exchange itself records
+   * whether the peer has answered.
    */
   #probeSilentPeers(): void {
     const { epoch, epochHash, peers, exchange } = this.#options
