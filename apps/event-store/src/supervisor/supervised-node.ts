@@ -38,8 +38,8 @@ const restartMilliseconds = 1000
 const failedSoonMilliseconds = 5000
 const damageCodes = new Set<unknown>(['damaged', 'missing', 'data_folder_damaged'])
 /**
- * A node is not restarted once damaged data has made it fail this many times in a row. One failure is not enough,
- * because a restart repairs some damage with the help of the other nodes.
+ * The supervisor gives up on a node that has failed this many times in a row because of damaged data. It does not give
+ * up after the first failure, because a restart repairs some damage with the help of the other nodes.
  */
 const damagedRunsMax = 3
 /** If a process has run for this long, the failures before it no longer count. */

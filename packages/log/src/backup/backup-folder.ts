@@ -90,8 +90,8 @@ export class BackupFolder {
   }
 
   /**
-   * Reads a page. Returns true if it is missing, has changed or cannot be read from disk. The file is kept, because
-   * a read error may be temporary, and earlier backups need the page.
+   * Returns true if the page's file is missing, has changed or cannot be read. This method does not delete a damaged
+   * file, because a read error may be temporary, and earlier backups need the page.
    */
   async isDamaged(digest: PageDigest): Promise<boolean> {
     try {

@@ -37,8 +37,8 @@ export function findAccessFile(configFile: string): AccessFileLocation {
 }
 
 /**
- * Resolves the symlinks in `path`. If nothing is at `path`, returns it unchanged. Any other error is thrown,
- * because the unresolved path may be a symlink.
+ * Resolves the symlinks in `path`, so that saving the file does not replace a link. Returns `path` unchanged if nothing
+ * exists there. Throws if the path cannot be resolved for another reason, such as a broken link.
  */
 function followLinks(path: string): string {
   try {
