@@ -37,6 +37,13 @@ describe('founding together', () => {
     expect(cluster.node('n3').list).toEqual(['a', ...ids])
   })
 
+  test('the only member of a cluster says that it is founding the cluster, and waits for nobody', async () => {
+    cluster = new LogCluster({ foundsTogether: true })
+    await cluster.wait(cluster.startEmpty('n1', ['n1']))
+    expect(why('n1')).toBe('the store of n1 is empty, so n1 is founding a new cluster')
+    await cluster.until(() => state('n1') === 'serving')
+  })
+
   test('a cluster is founded even if messages are lost', async () => {
     cluster = new LogCluster({ foundsTogether: true })
     cluster.faults.set({}, { lossRate: 0.5 })

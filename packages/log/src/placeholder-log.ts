@@ -121,7 +121,8 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
       return encode(founderShape, { incarnation })
     })
     const [first = self, ...others] = plan.members
-    wait(`${self} is waiting for ${first === self ? others.join(' and ') : first}`)
+    if (others.length === 0) this.#why = `the store of ${self} is empty, so ${self} is founding a new cluster`
+    else wait(`${self} is waiting for ${first === self ? others.join(' and ') : first}`)
     if (first !== self) return
     foundTogether({ plan, self: { node: self, incarnation }, exchange, scheduler, onWaiting: wait })
       .then((configuration) => this.#join(incarnation, configuration))
