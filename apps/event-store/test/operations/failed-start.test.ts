@@ -34,13 +34,12 @@ test.for([
   { of: 'store', host: 'localhost', more: { store: { package: '@synod/log-postgres', options: atLocalhost } } },
   { of: 'readSide', host: 'localhost', more: { readSide: { package: '@synod/events-postgres', options: atLocalhost } } },
   { of: 'http', host: 'n1.invalid', more: { insecure: true } },
-])('the error for a failed DNS lookup for $of mentions http.host only if the listener failed', async ({ of, host, more }) => {
+])('the error for a failed DNS lookup for $of mentions http.host only if the listener failed', async ({ of, host, more }, { signal }) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-failed-'))
   const { file } = await writeSoloConfig(folder.path, more)
   const given = [join(import.meta.dirname, '../../src/main.ts'), 'node', '--found', '--config', file, '--http-host', host]
-  const node = spawn(process.execPath, ['--import', `data:text/javascript,${encodeURIComponent(failLookups)}`, ...given], {
-    timeout: 20_000,
-  })
+  // The signal ends the node if the test times out.
+  const node = spawn(process.execPath, ['--import', `data:text/javascript,${encodeURIComponent(failLookups)}`, ...given], { signal })
   const [log] = await Promise.all([text(node.stderr), once(node, 'exit')])
   expect(log).toMatch(/"failed".*ENOTFOUND/)
   expect(log.includes('set http.host')).toBe(of === 'http')

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { Cluster, counter, dropped } from './cluster.ts'
+import { Cluster, counter, drainedMsMax, dropped } from './cluster.ts'
 import { numberedFrame } from './frames.ts'
 import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
@@ -63,7 +63,7 @@ export function absenceCases(tested: TransportConformance): void {
       expect(taken + dropped(n1) - droppedBefore).toBe(count)
       // The queue to n3 is not affected, and the queue to n2 drains.
       await cluster.connect(n1, 'n3', inbox3)
-      await cluster.connect(n1, 'n2', inbox2)
+      await cluster.connect(n1, 'n2', inbox2, drainedMsMax)
     })
 
     test('a second instance of a node does not disturb the first one', async () => {

@@ -6,6 +6,9 @@ import type { TransportConformance, TransportWorld } from './transport-world.ts'
 
 const probe = 'connect '
 
+/** The timeout for a queue to drain. A test may queue tens of megabytes, which takes long on a busy machine. */
+export const drainedMsMax = 60_000
+
 /** Opens the nodes of a test, and closes everything at the end. */
 export class Cluster {
   readonly #world: TransportWorld
@@ -57,10 +60,10 @@ export class Cluster {
   }
 
   /** Keeps sending a unique frame until it arrives. After that, the link works in this direction. */
-  async connect(sender: Transport, to: NodeId, inbox: Inbox): Promise<void> {
+  async connect(sender: Transport, to: NodeId, inbox: Inbox, msMax = this.reachedMsMax): Promise<void> {
     const token = new TextEncoder().encode(`${probe}${crypto.randomUUID()}`)
     const isToken = ({ frame }: { frame: Uint8Array }) => Buffer.from(frame).equals(token)
-    await inbox.first(isToken, () => sender.send(to, token), this.reachedMsMax)
+    await inbox.first(isToken, () => sender.send(to, token), msMax)
   }
 
   async #openWith(options: TransportOptions): Promise<Transport> {

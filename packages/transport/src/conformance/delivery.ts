@@ -1,6 +1,6 @@
 import { bytesEqual } from '@synod/codec'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { Cluster, counter, dropped, isProbe } from './cluster.ts'
+import { Cluster, counter, drainedMsMax, dropped, isProbe } from './cluster.ts'
 import { numberedFrame } from './frames.ts'
 import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
@@ -77,7 +77,7 @@ export function deliveryCases(tested: TransportConformance): void {
       const numberOf = (frame: Uint8Array) => new DataView(frame.buffer, frame.byteOffset).getUint32(0)
       const received = () => inbox.received.filter(({ frame }) => !isProbe(frame))
       const arrived = () => new Set(received().map(({ frame }) => numberOf(frame))).size
-      await vi.waitFor(() => expect(arrived()).toBeGreaterThanOrEqual(count * 0.9), { timeout: cluster.reachedMsMax })
+      await vi.waitFor(() => expect(arrived()).toBeGreaterThanOrEqual(count * 0.9), { timeout: drainedMsMax })
       // Check the frames only at the end, to catch a transport that reuses a frame's buffer after delivering it.
       for (const { from, frame } of received()) {
         const number = numberOf(frame)
