@@ -99,7 +99,7 @@ test(`a browser loads at most ${clientBytesMax} bytes for the client`, async () 
   expect(gzipSync(output[0].code).length).toBeLessThan(clientBytesMax)
 })
 
-test('Ctrl-C stops every process, and npm ci deletes no data', { timeout: 240_000 }, async () => {
+test('Ctrl-C stops every process, and npm ci deletes no data', { timeout: 480_000 }, async () => {
   const before = running()
   const { nodes } = (await (await fetch(`http://127.0.0.1:${before.port}/cluster`)).json()) as { nodes: { pid: number; version: string }[] }
   await before.interrupt()
@@ -116,7 +116,7 @@ test('Ctrl-C stops every process, and npm ci deletes no data', { timeout: 240_00
   expect(JSON.parse(kept.stdout)).toMatchObject({ position: 1, type: 'CourseOpened' })
 })
 
-test('three nodes run in production as docs/operating.md says', { timeout: 240_000 }, async () => {
+test('three nodes run in production as docs/operating.md says', { timeout: 480_000 }, async () => {
   await using machines = new ProductionMachines(join(root, 'production'), user)
   await machines.install()
   expect(await machines.step('n1', 'Found the cluster')).toMatch(/copy "cluster" and "peers" to the config of n2, n3/)
@@ -141,7 +141,7 @@ test('a server is installed without development tools and without the data of th
   expect(installed.filter((name) => unwanted.test(name))).toEqual([])
 })
 
-test('all packages can be installed together, in a service that has old versions of the test tools', { timeout: 120_000 }, async () => {
+test('all packages can be installed together, in a service that has old versions of the test tools', { timeout: 300_000 }, async () => {
   // Empty packages are enough, because npm looks only at their names and versions.
   for (const name of ['vitest', 'fast-check']) {
     const folder = join(root, name)

@@ -10,7 +10,8 @@ import { promisify } from 'node:util'
 import { processGroup, reservePortBlock } from '@synod/local-servers'
 
 const run = promisify(execFile)
-const runMillisecondsMax = 120_000
+/** The time limit for a command. On a busy machine, `npm install synod` has taken more than two minutes. */
+const runMillisecondsMax = 300_000
 /**
  * The time limit for a cluster to become ready. It only guards against a hang. Tests that expect a faster start measure
  * the time themselves.

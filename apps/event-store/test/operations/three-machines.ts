@@ -33,6 +33,11 @@ export const root = join(import.meta.dirname, '../../../..')
 export const main = join(import.meta.dirname, '../../src/main.ts')
 const three = ['n1', 'n2', 'n3']
 
+interface CommandResult {
+  readonly printed: string
+  readonly code: number | null
+}
+
 export class ThreeMachines implements AsyncDisposable {
   readonly ids: readonly string[]
   readonly #folder = mkdtempSync(join(tmpdir(), 'synod-machines-'))
@@ -187,10 +192,19 @@ export class ThreeMachines implements AsyncDisposable {
   }
 
   /** Returns the output and the exit code of a command that takes the config file of a node. */
-  async run(id: string, ...given: readonly string[]): Promise<{ readonly printed: string; readonly code: number | null }> {
+  run(id: string, ...given: readonly string[]): Promise<CommandResult> {
+    return this.runUntil(() => false, id, ...given)
+  }
+
+  /** Like `run`, but presses Ctrl-C as soon as `isEnough` accepts the output so far. */
+  async runUntil(isEnough: (printed: string) => boolean, id: string, ...given: readonly string[]): Promise<CommandResult> {
     const child = this.#run(id, [...given, '--config', this.#file(id)])
     let printed = ''
-    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', (text: string) => (printed += text))
+    const onOutput = (text: string): void => {
+      printed += text
+      if (!child.killed && isEnough(printed)) child.kill('SIGINT')
+    }
+    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', onOutput)
     const [code] = (await once(child, 'close')) as [number | null]
     return { printed, code }
   }
