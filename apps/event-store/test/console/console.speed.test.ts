@@ -1,23 +1,10 @@
 /** Measures the speed of the console in a real browser, on a cluster of three nodes that is under load. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { connect, type Client } from '@synod/client'
-import { startCluster, type LocalCluster } from '../fixtures/local-cluster.ts'
+import type { Page } from 'playwright-core'
+import { expect, test } from 'vitest'
+import { connect } from '@synod/client'
+import { startCluster } from '../fixtures/local-cluster.ts'
 import { appendSteadily } from './append-steadily.ts'
 import { ConsoleBrowser } from './open-console.ts'
-
-let cluster: LocalCluster
-let client: Client
-let browser: ConsoleBrowser
-beforeAll(async () => {
-  cluster = await startCluster()
-  client = connect({ nodes: cluster.urls })
-  browser = await ConsoleBrowser.start()
-}, 240_000)
-afterAll(async () => {
-  await browser?.[Symbol.asyncDispose]()
-  await client?.close()
-  await cluster?.remove()
-}, 60_000)
 
 interface Visit {
   /** The time until the browser painted the first content, in milliseconds. */
@@ -30,12 +17,16 @@ interface Visit {
 
 const isQuick = ({ firstContent, longestTask, received }: Visit): boolean => firstContent < 1_000 && longestTask < 200 && received > 2_000
 
-test('the page stays quick while 1,000 events a second come in', async () => {
+test('the page stays quick while 1,000 events a second come in', { timeout: 240_000 }, async () => {
+  await using cluster = await startCluster()
+  await using client = connect({ nodes: cluster.urls })
+  await using browser = await ConsoleBrowser.start()
+  const url = `${cluster.url('n1')}/#/events`
   const stopping = new AbortController()
   const load = appendSteadily(client, 1_000, stopping.signal)
   // The browser shares the cores with the nodes, which are still warming up. So one good visit of five is enough.
   const visits: Visit[] = []
-  while (visits.length < 5 && !visits.some(isQuick)) visits.push(await visit(3_000))
+  while (visits.length < 5 && !visits.some(isQuick)) visits.push(await visit(await browser.open(url), 3_000))
   stopping.abort()
   await load
   const figures = JSON.stringify(visits)
@@ -44,8 +35,7 @@ test('the page stays quick while 1,000 events a second come in', async () => {
   expect(browser.problems).toEqual([])
 })
 
-async function visit(milliseconds: number): Promise<Visit> {
-  const page = await browser.open(`${cluster.url('n1')}/#/events`)
+async function visit(page: Page, milliseconds: number): Promise<Visit> {
   await page.locator('.feed-state.live').waitFor()
   const newest = async (): Promise<number> => Number(await page.locator('[data-position]').first().getAttribute('data-position'))
   const first = await newest()
