@@ -55,9 +55,9 @@ class Mismatches {
   }
 
   /**
-   * Resets the count if the stream now ends before the missing or changed message. For example, the stream lacks
-   * message 5, and then also loses all later messages, which this node has not read yet. The stream now ends at 4 and
-   * has no gap.
+   * Resets the count if the stream now ends before the missing or changed message. For example, suppose that message 5
+   * is missing. If the stream then loses all later messages before this node has read them, it ends at 4 and no longer
+   * has a gap.
    */
   onNewest(sequence: number): void {
     if (sequence < this.#sequence) this.#clear()

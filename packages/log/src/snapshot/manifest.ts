@@ -51,7 +51,7 @@ export interface Manifest {
    * if the saved state is newer than the machine's copy.
    */
   readonly saved: { readonly slot: Slot; readonly hash: Bytes }
-  /** The chain of epochs and, if there is one, the log's saved state, under their keys from log-values.ts. */
+  /** The chain of epochs, and the log's saved state if there is any. The keys are defined in log-values.ts. */
   readonly meta: ReadonlyMap<string, Bytes>
   readonly epochs: readonly ManifestEpoch[]
   /** The header of the state machine's snapshot, whose pages are listed in `machinePages`. */
