@@ -80,6 +80,7 @@ describe('founding together', () => {
     await cluster.scheduler.run(60_000)
     expect([state('n1'), state('n2'), state('n3')]).toEqual(['wiped', 'wiped', 'wiped'])
     expect(why('n1')).toMatch(/n3 says: it has lost its store \(its database does not know its journal\)/)
+    expect(['n1', 'n3'].map((id) => cluster.node(id).log.status().isFounding)).toEqual([true, undefined])
     // The connection string may just be wrong, and the journal folder may have the only keys for personal data.
     expect(why('n3')).toMatch(/Connect it to its database.*move its journal folder away and keep it/)
   })

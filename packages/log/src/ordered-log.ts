@@ -56,6 +56,8 @@ export interface LogStatus {
   readonly why?: string
   /** Set if this node can never take part in the running epoch again. */
   readonly isEpochBroken?: true
+  /** Set if the state is `wiped`, and the node is waiting to found a new cluster with the other members. */
+  readonly isFounding?: true
   /**
    * A message that tells the operator what to do about a split log. Present if the log has two branches, which happens
    * when an epoch was ended by force but continues on other nodes.

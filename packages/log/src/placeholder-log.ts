@@ -44,6 +44,7 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
   #why: string
   #exchange: LogExchange | undefined
   #stopAsking: (() => void) | undefined
+  #isFounding = false
   #isClosed = false
 
   constructor(options: CompleteOptions<O>, state: 'wiped' | 'foreign' | 'recovering', why: string, stored = { epoch: 0, decided: 0 }) {
@@ -113,6 +114,7 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
   #found(cluster: string, incarnation: string, exchange: LogExchange, founding: Founding): void {
     const { self, peers, scheduler, onFailure } = this.#options
     const plan = { ...founding, cluster, members: peers.toSorted() }
+    this.#isFounding = true
     const wait = (why: string): void => {
       this.#why = `the store of ${self} is empty. A new cluster is founded when the stores of all members are empty: ${why}. If ${self} has lost its store, run synod members replace ${self}.`
     }
@@ -166,7 +168,7 @@ export class PlaceholderLog<O> implements OrderedLog<O> {
 
   status(): LogStatus {
     const nothing = { protocol: '', mode: '', formats: firstFormats, role: 'none', applied: 0, hash: '' }
-    return { ...nothing, ...this.#stored, state: this.#state, why: this.#why }
+    return { ...nothing, ...this.#stored, state: this.#state, why: this.#why, ...(this.#isFounding && { isFounding: true }) }
   }
 
   onStatus(): void {}

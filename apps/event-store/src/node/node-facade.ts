@@ -109,6 +109,7 @@ export class NodeFacade implements NodeView {
       state,
       ...(why !== undefined && { why }),
       ...(log?.isEpochBroken && { isEpochBroken: true }),
+      ...(log?.isFounding && { isFounding: true }),
       ...(log?.split !== undefined && { split: log.split }),
       decidedSlot: log?.decided ?? 0,
       appliedSlot: log?.applied ?? 0,

@@ -33,6 +33,7 @@ export const nodeEventLevels = {
   clusterSize: event<{ readonly nodes: number }>('warn'),
   opened: event<{ readonly state: string; readonly appliedSlot: number; readonly position: number }>('info'),
   reopening: event<{ readonly why: string }>('info'),
+  founding: event<{ readonly why: string }>('info'),
   takesNoPart: event<{ readonly state: string; readonly why: string }>('error'),
   learning: event<{ readonly why: string }>('info'),
   recovering: event<{ readonly why: string }>('error'),

@@ -84,6 +84,8 @@ export interface NodeStatus {
   readonly why?: string
   /** Set if this node can never take part in the running epoch again. */
   readonly isEpochBroken?: true
+  /** Set if the node has an empty store, and is waiting to found a new cluster (`--found`). */
+  readonly isFounding?: true
   /**
    * Set if the log is split, meaning that an epoch was ended by force but continues elsewhere. The text says what an
    * operator has to decide.

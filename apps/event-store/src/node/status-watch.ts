@@ -13,6 +13,11 @@ const leaderlessMilliseconds = 500
  * or has just become a voter.
  */
 const startMilliseconds = 3_000
+/**
+ * How long a node may wait to found a cluster before this is logged as an error. The members of a new cluster do not
+ * start at the same moment. But a longer wait suggests that their configs differ, or that this node has lost its store.
+ */
+const foundingMilliseconds = 120_000
 
 export interface StatusWatchOptions {
   readonly id: string
@@ -38,6 +43,7 @@ export class StatusWatch {
   /** When the current period without a known leader began. Undefined while a leader is known. */
   #leaderlessSince: number | undefined
   #hasLoggedLoss = false
+  #hasLoggedFounding = false
   /** 0 until the epoch is known. */
   #epoch = 0
   #split: string | undefined
@@ -61,9 +67,15 @@ export class StatusWatch {
     this.#onEpoch(status)
     if (status.role !== 'replica') this.#onLeader(status.leader)
     this.#onSplit(status)
+    if (status.isFounding && this.#elapsed(this.#freshAt) < foundingMilliseconds) return this.#onFounding(status)
     const wasStarting = this.#state === 'starting' || this.#state === 'learning'
     const isFresh = wasStarting && status.state === 'unavailable' && this.#elapsed(this.#freshAt) < startMilliseconds
     if (status.state !== this.#state && !isFresh) this.#onState(status)
+  }
+
+  #onFounding({ state, why = state }: NodeStatus): void {
+    if (!this.#hasLoggedFounding) this.#options.log.event('founding', { why }, why)
+    this.#hasLoggedFounding = true
   }
 
   #onSplit({ split }: NodeStatus): void {
@@ -75,8 +87,8 @@ export class StatusWatch {
     if (epoch === this.#epoch || epoch === 0) return
     const isFirst = this.#epoch === 0
     this.#epoch = epoch
-    if (isFirst) return
     this.#freshAt = this.#now()
+    if (isFirst) return
     // Each epoch elects its own leader, so start measuring the time without a leader again.
     this.#leaderlessSince = undefined
     const how = mode === '' ? protocol : `${protocol} (${mode})`

@@ -16,6 +16,8 @@ test('nodes with empty databases found a cluster once all are running, and never
   await machines.until('n1 to wait for n3', async () => (await reason()).includes('n3 does not answer'))
   machines.start('n3', '--found')
   await machines.ready(...machines.ids)
+  expect(machines.log('n1').map(({ event }) => event)).toContain('founding')
+  expect(machines.ids.flatMap(errorsOf)).toEqual([])
   const append = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '[{"type":"Opened","data":{}}]' }
   expect((await fetch(`${machines.url('n2')}/streams/course-1`, append)).status).toBe(201)
   await Promise.all(machines.ids.map((id) => machines.stop(id)))
@@ -36,4 +38,10 @@ test('nodes with empty databases found a cluster once all are running, and never
         `${id} will not found a new cluster, because it has lost its store`,
       ),
     )
+  // These nodes are not waiting to found a cluster, so they report the error at once.
+  await machines.until('all nodes to log an error', () => machines.ids.every((id) => errorsOf(id).includes('takesNoPart')), 30_000)
 })
+
+function errorsOf(id: string): readonly (string | undefined)[] {
+  return machines.log(id).flatMap(({ level, event }) => (level === 'error' ? [event] : []))
+}

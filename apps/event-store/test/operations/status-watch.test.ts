@@ -115,6 +115,27 @@ test('a node that takes no part in consensus logs the reason once', () => {
   expect(node.after(10_000)).toEqual([])
 })
 
+test('a node that waits to found a cluster logs an error only after two minutes, with the latest reason', () => {
+  const node = started()
+  expect(node.after(10, { state: 'wiped', isFounding: true, epoch: 0, why: 'waiting for n2' })).toEqual([
+    'founding {"why":"waiting for n2"}',
+  ])
+  expect(node.after(119_000, { why: 'n2 has another cluster id' })).toEqual([])
+  expect(node.after(1000)).toEqual(['takesNoPart {"state":"wiped","why":"n2 has another cluster id"}'])
+  expect(node.after(10_000)).toEqual([])
+})
+
+test('a node that has just founded a cluster has time to find its peers', () => {
+  const node = new WatchedNode()
+  const founded = node.status
+  node.status = { ...founded, state: 'wiped', isFounding: true, epoch: 0, why: 'waiting for n2' }
+  node.watch.start()
+  expect(node.after(20_000)).toEqual(['founding {"why":"waiting for n2"}'])
+  node.status = founded
+  expect(node.after(250)).toEqual([])
+  expect(node.after(3000)).toEqual(['unavailable {"why":"no quorum"}'])
+})
+
 test('a new epoch is logged, and its election does not count as a lost leader', () => {
   const node = started()
   node.after(100, { ...serving, leader: 'n2' })
