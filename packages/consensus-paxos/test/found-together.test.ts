@@ -70,6 +70,18 @@ describe('founding together', () => {
     expect(why('n1')).toMatch(/n2 says: its config has a different list of peers: n1,n2 instead of n1,n2,n3/)
   })
 
+  test('the first member names every member that it is waiting for, and only those', async () => {
+    cluster = new LogCluster({ foundsTogether: true })
+    await startAll('n1')
+    await cluster.wait(cluster.startEmpty('n2', ['n1', 'n2']))
+    await cluster.scheduler.run(60_000)
+    expect(why('n1')).toMatch(/n2 says: its config has a different list of peers.*; n3 does not answer/)
+    await startAll('n3')
+    await cluster.scheduler.run(60_000)
+    expect(why('n1')).toContain('n2 says')
+    expect(why('n1')).not.toContain('n3 does not answer')
+  })
+
   test('no cluster is founded if a member detects that it has lost its store', async () => {
     cluster = new LogCluster({ foundsTogether: true })
     await startAll('n3')

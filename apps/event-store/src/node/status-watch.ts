@@ -14,8 +14,9 @@ const leaderlessMilliseconds = 500
  */
 const startMilliseconds = 3_000
 /**
- * How long a node may wait to found a cluster before this is logged as an error. The members of a new cluster do not
- * start at the same moment. But a longer wait suggests that their configs differ, or that this node has lost its store.
+ * How long a node may wait to found a cluster before this is logged as an error. Some waiting is normal, because the
+ * members start at different times. A longer wait suggests that a member is missing, that the configs differ, or that
+ * this node has lost its store.
  */
 const foundingMilliseconds = 120_000
 
@@ -32,7 +33,7 @@ export class StatusWatch {
   readonly #options: StatusWatchOptions
   readonly #now: () => number
   #state: NodeStatus['state'] = 'starting'
-  /** When the node started or, after a change of epoch, when the current epoch began. */
+  /** When the node entered the current epoch. If it has no epoch yet, this is when it started. */
   #freshAt = Infinity
   /** When the node last stopped accepting appends. If it has never accepted any, this is when it started. */
   #since: number
@@ -67,7 +68,8 @@ export class StatusWatch {
     this.#onEpoch(status)
     if (status.role !== 'replica') this.#onLeader(status.leader)
     this.#onSplit(status)
-    if (status.isFounding && this.#elapsed(this.#freshAt) < foundingMilliseconds) return this.#onFounding(status)
+    const isFounding = status.state === 'wiped' && status.isFounding
+    if (isFounding && this.#elapsed(this.#freshAt) < foundingMilliseconds) return this.#onFounding(status)
     const wasStarting = this.#state === 'starting' || this.#state === 'learning'
     const isFresh = wasStarting && status.state === 'unavailable' && this.#elapsed(this.#freshAt) < startMilliseconds
     if (status.state !== this.#state && !isFresh) this.#onState(status)

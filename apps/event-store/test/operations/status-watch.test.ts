@@ -125,6 +125,10 @@ test('a node that waits to found a cluster logs an error only after two minutes,
   expect(node.after(10_000)).toEqual([])
 })
 
+test('a node that is stopped while it opens its empty store does not log that it is founding a cluster', () => {
+  expect(started().after(10, { state: 'stopping', isFounding: true, epoch: 0, why: 'ask another node' })).toEqual([])
+})
+
 test('a node that has just founded a cluster has time to find its peers', () => {
   const node = new WatchedNode()
   const founded = node.status

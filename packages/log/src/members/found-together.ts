@@ -75,16 +75,21 @@ export async function foundTogether(options: FoundTogetherOptions): Promise<Conf
  * mounted yet.
  */
 async function founders(options: FoundTogetherOptions): Promise<readonly Voter[]> {
-  const { plan, scheduler } = options
+  const { plan, scheduler, onWaiting } = options
   const others = othersOf(options)
   const question = encode(planShape, plan)
   for (; ; await pause(scheduler, pauseMs)) {
-    const answers = await Promise.all(others.map(async (node) => ({ node, answer: await ask(options, node, 'found', question) })))
-    const found = answers.flatMap(
-      ({ node, answer }) => (answer && unlessMalformed(() => [{ node, ...decode(founderShape, answer) }])) ?? [],
-    )
-    if (found.length === others.length) return found
+    const answers = await Promise.all(others.map((node) => askFounder(options, node, question)))
+    if (answers.every((answer) => typeof answer !== 'string')) return answers
+    onWaiting(answers.filter((answer) => typeof answer === 'string').join('; '))
   }
+}
+
+/** Resolves with the member and the incarnation of its empty store, or with the reason why it cannot be a founder. */
+async function askFounder(options: FoundTogetherOptions, node: NodeId, question: Bytes): Promise<Voter | string> {
+  const answer = await ask(options, node, 'found', question)
+  if (typeof answer === 'string') return answer
+  return unlessMalformed(() => ({ node, ...decode(founderShape, answer) })) ?? `${node} has sent a malformed answer`
 }
 
 function othersOf({ plan, self }: FoundTogetherOptions): readonly NodeId[] {
@@ -93,20 +98,20 @@ function othersOf({ plan, self }: FoundTogetherOptions): readonly NodeId[] {
 
 /** Keeps asking until the node has joined. */
 async function join(options: FoundTogetherOptions, node: NodeId, record: Bytes): Promise<void> {
-  while ((await ask(options, node, 'join', record)) === undefined) await pause(options.scheduler, pauseMs)
+  for (; ; await pause(options.scheduler, pauseMs)) {
+    const answer = await ask(options, node, 'join', record)
+    if (typeof answer !== 'string') return
+    options.onWaiting(answer)
+  }
 }
 
-/** Sends a request to a node and resolves with its answer, or with undefined if the node refuses or does not answer. */
-async function ask({ exchange, onWaiting }: FoundTogetherOptions, node: NodeId, topic: Topic, body: Bytes): Promise<Bytes | undefined> {
+/** Sends a request to a node. Resolves with its answer, or with a message that says why there is none. */
+async function ask({ exchange }: FoundTogetherOptions, node: NodeId, topic: Topic, body: Bytes): Promise<Bytes | string> {
   try {
     return await exchange.ask(node, topic, body, answerMs)
   } catch (error) {
     if (!(error instanceof LogError) || error.code === 'closed') throw error
-    onWaiting(
-      error.code === 'refused'
-        ? `${node} says: ${error.message}`
-        : `${node} does not answer, or its store is not empty, or it was started without --found`,
-    )
-    return undefined
+    if (error.code === 'refused') return `${node} says: ${error.message}`
+    return `${node} does not answer, or its store is not empty, or it was started without --found`
   }
 }
