@@ -10,6 +10,7 @@ import { benchCatchUp, catchUpReport } from './catch-up.ts'
 import { benchGrowth, grownStreams, growthReport } from './growth.ts'
 import { benchSecurity, securityReport } from './security.ts'
 import { storeKeys, type StoreKey } from './target.ts'
+import { timeLimit } from './time-limit.ts'
 
 const common = { rounds: 3, loads: [1, 256], liveEventsPerSecond: 1_000 }
 const full: BenchPlan = {
@@ -32,11 +33,6 @@ const quick: BenchPlan = {
   memoryMilliseconds: 2_000,
   pauseMilliseconds: 3_000,
 }
-/** The time limit for a run, not counting the cleanup and the memory measurement. */
-const fullMillisecondsMax = 1_800_000
-const quickMillisecondsMax = 300_000
-/** Added to the time limit when protocols are compared, because each round of each protocol starts its own cluster. */
-const protocolsMillisecondsMax = 900_000
 
 interface Options {
   readonly quick?: boolean
@@ -100,10 +96,13 @@ const basis = options.quick ? quick : isProtocolsAlone ? protocols : full
 const plan: BenchPlan = options.minutes === undefined ? basis : { ...basis, memoryMilliseconds: options.minutes * 60_000 }
 const ending = new AbortController()
 for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, () => ending.abort(new BenchError(`stopped by ${name}`)))
-const millisecondsMax =
-  (options.quick ? quickMillisecondsMax : fullMillisecondsMax) +
-  plan.memoryMilliseconds +
-  (chosenWorks.includes('protocols') ? protocolsMillisecondsMax : 0)
+const comparedPlan = { rounds: options.rounds, roundMilliseconds: options.quick ? 750 : 2_500, loads: plan.loads }
+const millisecondsMax = timeLimit({
+  isQuick: options.quick === true,
+  comparesProtocols: chosenWorks.includes('protocols'),
+  memoryMilliseconds: plan.memoryMilliseconds,
+  compared: comparedPlan,
+})
 const deadline = setTimeout(
   () => ending.abort(new BenchError(`the benchmark did not finish within ${millisecondsMax / 1000} s`)),
   millisecondsMax,
@@ -113,8 +112,8 @@ const report = (message: string): void => void process.stderr.write(`${(performa
 
 async function measure(): Promise<{ readonly figures: unknown; readonly text: string }> {
   const { signal } = ending
-  const { against: commit, security, growth, catchUp, rounds } = options
-  const compared = { rounds, roundMilliseconds: options.quick ? 750 : 2_500, warmUpMilliseconds: 5_000, loads: plan.loads, report, signal }
+  const { against: commit, security, growth, catchUp } = options
+  const compared = { ...comparedPlan, warmUpMilliseconds: 5_000, report, signal }
   if (commit !== undefined) {
     const figures = await benchAgainst(commit, { ...compared, stores: options.only })
     return { figures, text: againstReport(commit, figures) }
