@@ -211,7 +211,7 @@ async function withOldPiece(connectionString: string): Promise<LogStore> {
   return store
 }
 
-/** `table` is `oid` for the first piece's own table, or `reltoastrelid` for its TOAST table. */
+/** `table` names a column of `pg_class`: 'oid' selects the first piece's table, and 'reltoastrelid' its TOAST table. */
 async function loseIndexFile(connectionString: string, table: string): Promise<void> {
   const index = `select indexrelid from pg_index where indrelid = (select ${table} from pg_class where relname = 'slots_1')`
   // Each index gets its own file number. Postgres crashes if a transaction drops two indexes that share one.

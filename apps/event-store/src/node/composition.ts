@@ -44,8 +44,8 @@ export class Composition {
   /** Opens the node. Rejects with the errors of `composeNode`. */
   open(): Promise<void> {
     const opening = this.#open()
-    // `#opening` only lets `close` wait for the attempt to finish, so it ignores errors. They go to the caller of
-    // `open`.
+    // `#opening` exists only so that `close` can wait for the attempt to finish. Errors are ignored here, because the
+    // caller of `open` gets them.
     this.#opening = opening.catch(() => undefined)
     return opening
   }
