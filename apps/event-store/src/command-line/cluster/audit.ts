@@ -28,10 +28,7 @@ const actions: Readonly<Record<string, string>> = {
 /** The command `audit`. It reads the log backward until it has found enough changes. */
 export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
   return runCommand(options, async (run) => {
-    const { url, first } = await keepTrying(options.timeout, run, async () => {
-      const url = await nodeToAsk(options.nodes, run)
-      return { url, first: await readPage(url, stream, undefined, run) }
-    })
+    const { url, first } = await keepTrying(options.timeout, run, () => readFirstPage(options.nodes, stream, run))
     let printed = 0
     for (let page = first; ;) {
       for (const change of page.changes.slice(0, options.limit - printed)) {
@@ -47,13 +44,28 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
   })
 }
 
-/** Returns the URL of a node that is serving. During an outage, falls back to the node with the most reliable log. */
-async function nodeToAsk(urls: readonly string[], { signal, ask, warn }: CommandRun): Promise<string> {
-  const { url, state, answer } = (await findNode(urls, signal, ask)).best
+/**
+ * Reads the newest changes from a node that is serving. During an outage, falls back to the node with the most reliable
+ * log. Also returns the URL of the node that has answered.
+ */
+async function readFirstPage(urls: readonly string[], stream: string | undefined, run: CommandRun): Promise<{ url: string; first: Page }> {
+  const { best, found } = await findNode(urls, run.signal, run.ask)
+  const { state, answer } = best
   if (!statesWithLog.includes(state)) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
   const warning = state === 'diverged' ? "that node's history differs from that of the others" : 'the newest changes may be missing'
-  if (state !== 'serving') warn(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
-  return url
+  let failure: unknown
+  // Try every node in this state, because a node that is `recovering` may or may not be able to read its log.
+  for (const { url } of found.filter((node) => node.state === state && node.answer.cluster === answer.cluster)) {
+    try {
+      const first = await readPage(url, stream, undefined, run)
+      if (state !== 'serving') run.warn(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
+      return { url, first }
+    } catch (error) {
+      if (!(error instanceof NoNodeError)) throw error
+      failure = error
+    }
+  }
+  throw failure
 }
 
 async function readPage(url: string, stream: string | undefined, before: number | undefined, run: CommandRun): Promise<Page> {
