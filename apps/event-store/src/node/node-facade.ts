@@ -14,7 +14,7 @@ import { notServing, unavailable } from './http/http-error.ts'
 import type { Caller } from './access/caller.ts'
 import type { NodePasses } from './access/node-passes.ts'
 import { permittedStore } from './access/permitted-store.ts'
-import { askNode } from './ask-node.ts'
+import { askNode, nodeAt } from './ask-node.ts'
 import { completeChange } from './complete-change.ts'
 import type { NodeStatus, NodeView } from './node-view.ts'
 import { readAudit, type AuditPage, type AuditQuery } from './read-audit.ts'
@@ -217,10 +217,11 @@ export class NodeFacade implements NodeView {
         'refused',
         `${this.id} uses HTTPS, but tokens would be sent to ${url} unencrypted: turn on http.tls for ${node}, and begin its URL with https://`,
       )
-    // A node may take over the URL of a member that is gone, so refuse only if that member still answers there.
-    for (const owner of this.members.filter((member) => member.url === url && member.id !== node))
-      if ((await this.ask(owner)) !== undefined)
-        throw new LogError('refused', `${url} is the URL of ${owner.id}: give the URL at which ${node} answers`)
+    // Ask who answers, instead of comparing the URL with those of the members. A URL can be spelt in several ways, and a
+    // new node may take over the URL of a member that is gone.
+    const owner = await nodeAt(url)
+    if (owner !== undefined && owner !== node)
+      throw new LogError('refused', `${url} is the URL of ${owner}: give the URL at which ${node} answers`)
   }
 
   /** Returns the node once it is serving. Waits briefly if it is catching up or looking for a leader. */

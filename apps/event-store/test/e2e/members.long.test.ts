@@ -23,8 +23,10 @@ test('a fourth node is added, an original one is removed, and both requests can 
   added = await startNodeByHand(cluster, 'n4')
   const { address, url } = added
   const add = ['members', 'add', 'n4', '--address', address, '--url', url]
-  const mistyped = await runSynod([...add.slice(0, -1), cluster.urls[1]!], cluster.urls)
-  expect(mistyped.err).toContain(`${cluster.urls[1]} is the URL of n2`)
+  for (const wrongUrl of [cluster.url('n2'), cluster.url('n2').replace('127.0.0.1', 'localhost')]) {
+    const mistyped = await runSynod([...add.slice(0, -1), wrongUrl], cluster.urls)
+    expect(mistyped.err).toContain(`${wrongUrl} is the URL of n2`)
+  }
   for (const given of [add, add]) {
     const { code, out, err } = await runSynod(given, cluster.urls)
     expect({ code, out, err }).toMatchObject({ code: 0, out: 'epoch 2 has the members n1, n2, n3, n4\n' })

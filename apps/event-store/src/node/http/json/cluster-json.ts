@@ -36,6 +36,9 @@ export const nodeShape = z
 
 export type NodeAnswer = z.infer<typeof nodeShape>
 
+/** The answer to `GET /health/live`. */
+export const liveShape = z.object({ id: z.string(), live: z.literal(true) })
+
 /** The answer to `GET /cluster`. */
 export const clusterShape = z
   .object({

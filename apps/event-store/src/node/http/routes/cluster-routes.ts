@@ -6,7 +6,7 @@ import type { NodeMetrics } from '../../metrics/node-metrics.ts'
 import type { NodeView } from '../../node-view.ts'
 import { auditRoute } from './audit-route.ts'
 import { checkupShape } from '../json/checkup-json.ts'
-import { clusterShape, nodeShape, type ClusterNode, type NodeAnswer } from '../json/cluster-json.ts'
+import { clusterShape, liveShape, nodeShape, type ClusterNode, type NodeAnswer } from '../json/cluster-json.ts'
 import type { App } from '../http-listener.ts'
 import { servingStore } from '../serving.ts'
 import { version } from '../../../version.ts'
@@ -85,7 +85,7 @@ export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): v
         operationId: 'isLive',
         isOpen: true,
         summary: 'Checks that the process answers',
-        answers: { 200: { description: 'The process answers.', json: z.object({ id: z.string(), live: z.literal(true) }) } },
+        answers: { 200: { description: 'The process answers.', json: liveShape } },
       },
     },
     () => ({ id: node.id, live: true }),
