@@ -7,20 +7,25 @@ import { BackupFolder, takeBackup, type Manifest } from '@synod/log/backup'
 /** The timeout for one request during a backup. To answer, a node has to read and hash a page of a few megabytes. */
 export const answerMilliseconds = 60_000
 
-export interface BackUpOptions extends Omit<Parameters<typeof takeBackup>[0], 'folder' | 'onManifest'> {
+type TakeOptions = Parameters<typeof takeBackup>[0]
+
+export interface BackUpOptions {
   readonly path: string
   /** How many backups to keep. By default, none is deleted. */
   readonly keep?: number | undefined
-  /**
-   * Whether a failed backup deletes the pages that earlier failures have left. It keeps its own pages for the next
-   * attempt. Do not set this if the next attempt may use another node, because that node may need the deleted pages.
-   */
-  readonly removesLeftovers?: boolean
 }
+
+/** Takes a backup from one node. Rejects with the same errors as `takeBackup`. */
+export type TakeFromNode = (options: Omit<TakeOptions, 'folder' | 'onManifest'>) => Promise<MeasuredBackup>
+
+/** Calls `take` for one node, or for several nodes in turn until one of them sends a backup. */
+export type BackupAttempts = (take: TakeFromNode) => Promise<MeasuredBackup>
 
 export interface MeasuredBackup {
   /** The backup's file name. */
   readonly file: string
+  /** The id of the node that has sent the backup. */
+  readonly node: string
   /** The backup has all events up to this position. */
   readonly position: number
   /** The number of bytes that were added to the folder. */
@@ -34,11 +39,12 @@ export interface BackupResult extends MeasuredBackup {
 }
 
 /**
- * Adds a backup to a folder, and deletes old ones. Rejects with a ServerError `data_folder_in_use` if another process is
+ * Adds a backup to a folder, and deletes old ones. If all attempts fail, their pages are kept for the next backup, and
+ * the pages of earlier failures are deleted. Rejects with a ServerError `data_folder_in_use` if another process is
  * backing up to the same folder. Other errors are the same as for `takeBackup`.
  */
-export function backUp(options: BackUpOptions): Promise<BackupResult> {
-  return addToFolder(options).catch((error: unknown) => {
+export function backUp(options: BackUpOptions, attempts: BackupAttempts): Promise<BackupResult> {
+  return addToFolder(options, attempts).catch((error: unknown) => {
     const { code, syscall, message } = error as NodeJS.ErrnoException
     if (code !== 'ENOSPC' && code !== 'EDQUOT') throw error
     const advice = 'free some space. Old backups are deleted only after a new one is complete'
@@ -47,7 +53,7 @@ export function backUp(options: BackUpOptions): Promise<BackupResult> {
   })
 }
 
-async function addToFolder({ path, keep, removesLeftovers = false, ...options }: BackUpOptions): Promise<BackupResult> {
+async function addToFolder({ path, keep }: BackUpOptions, attempts: BackupAttempts): Promise<BackupResult> {
   // The folder is private, because a backup contains all events and the keys for personal data. Its parent folders
   // get the usual permissions, because other users may share them.
   mkdirSync(dirname(path), { recursive: true })
@@ -55,16 +61,21 @@ async function addToFolder({ path, keep, removesLeftovers = false, ...options }:
   // No other program may use this file name. Its file would be mistaken for a stale lock, and deleted.
   const lock = lockFolder(join(path, 'synod-backup.lock'))
   const folder = new BackupFolder(path, lock.check)
-  let unfinished: Manifest | undefined
+  /** The manifest of the latest snapshot that each node has begun to send. */
+  const unfinished = new Map<string, Manifest>()
+  const take: TakeFromNode = (options) =>
+    takeMeasured({ ...options, folder, onManifest: (manifest) => unfinished.set(options.node, manifest) }).catch((error: unknown) => {
+      // An aborted backup skips the cleanup, so that it ends at once.
+      if (options.signal?.aborted === true) unfinished.clear()
+      throw error
+    })
   const cleanUp = async (error: unknown): Promise<never> => {
-    // An aborted backup skips the cleanup, so that it ends at once. An error of the cleanup is ignored, because it
-    // would hide why the backup has failed.
-    if (removesLeftovers && unfinished !== undefined && options.signal?.aborted !== true)
-      await folder.removeLeftovers(unfinished).catch(() => undefined)
+    // An error of the cleanup is ignored, because it would hide why the backup has failed.
+    if (unfinished.size > 0) await folder.removeLeftovers(unfinished.values()).catch(() => undefined)
     throw error
   }
   try {
-    const taken = await takeMeasured({ ...options, folder, onManifest: (manifest) => (unfinished = manifest) }).catch(cleanUp)
+    const taken = await attempts(take).catch(cleanUp)
     return { ...taken, deleted: keep === undefined ? 0 : (await folder.keepNewest(keep, taken.file)).backups }
   } finally {
     lock.release()
@@ -72,9 +83,9 @@ async function addToFolder({ path, keep, removesLeftovers = false, ...options }:
 }
 
 /** Takes a backup and measures how long that takes. Rejects with the same errors as `takeBackup`. */
-export async function takeMeasured(options: Parameters<typeof takeBackup>[0]): Promise<MeasuredBackup> {
+export async function takeMeasured(options: TakeOptions): Promise<MeasuredBackup> {
   const begun = performance.now()
   const { backup, manifest, bytes } = await takeBackup(options)
   const seconds = Math.round((performance.now() - begun) / 100) / 10
-  return { file: backup.file, position: readSnapshotHeader(manifest.header).mark.position, bytes, seconds }
+  return { file: backup.file, node: backup.node, position: readSnapshotHeader(manifest.header).mark.position, bytes, seconds }
 }

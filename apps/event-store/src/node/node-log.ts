@@ -58,7 +58,7 @@ export const nodeEventLevels = {
   denied: event<AuditedRequest & { readonly why: string; readonly suppressed: number }>('warn'),
   deniedOthers: event<{ readonly requests: number }>('warn'),
   operated: event<AuditedRequest>('info'),
-  backupTaken: event<BackupResult>('info'),
+  backupTaken: event<Omit<BackupResult, 'node'>>('info'),
   backupFailed: event<{ readonly why: string }>('error'),
   stopping: event<{ readonly why: string }>('info'),
   steppingDown: event('info'),

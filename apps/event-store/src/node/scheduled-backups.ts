@@ -84,15 +84,10 @@ export class ScheduledBackups {
     const { keep, mebibytesPerSecondMax } = this.#options
     const { signal } = this.#ending
     try {
-      const taken = await backUp({
-        path: this.#path,
-        keep,
-        removesLeftovers: true,
-        node: this.#node.id,
-        bytesPerSecondMax: mebibytesPerSecondMax * mebibyte,
-        signal,
-        ask: (request) => this.#ask(request),
-      })
+      // Every line of the log already names the node.
+      const { node: _, ...taken } = await backUp({ path: this.#path, keep }, (take) =>
+        take({ node: this.#node.id, bytesPerSecondMax: mebibytesPerSecondMax * mebibyte, signal, ask: (request) => this.#ask(request) }),
+      )
       this.#failure = undefined
       this.#log.event('backupTaken', taken, `took a backup up to position ${taken.position}`)
       return true

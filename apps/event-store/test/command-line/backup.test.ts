@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { open, type FileHandle } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { syncBuiltinESMExports } from 'node:module'
@@ -11,7 +11,10 @@ import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { brotliCompressSync, gzipSync, zstdCompressSync } from 'node:zlib'
 import { hexToBytes } from '@synod/codec'
+import { encodeRecord, parseUuid } from '@synod/event-record'
 import { memoryReadSideStorage } from '@synod/events/memory'
+import { SnapshotError } from '@synod/log'
+import { BackupFolder, pagePath } from '@synod/log/backup'
 import { MemoryDisk } from '@synod/log/memory'
 import { Header, type HeaderData } from 'tar'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
@@ -61,7 +64,7 @@ async function threeNodes() {
     await solo[Symbol.asyncDispose]()
     rmSync(folder, { recursive: true })
   })
-  return { folder, unable, garbling, backUp: (to = folder) => runSynodHere(['backup', to], [url]) }
+  return { solo, folder, unable, garbling, backUp: (to = folder) => runSynodHere(['backup', to], [url]) }
 }
 
 test('a backup comes from another node if the node of the last backup cannot send a snapshot', async () => {
@@ -85,6 +88,23 @@ test('the leader is asked last, and the backup fails only if no node can send a 
   expect(await backUp('-')).toMatchObject({ code: 0, err: expect.stringMatching(/from n2.*from n3.*from n1/s) as string })
   unable.add('n1')
   expect(await backUp()).toMatchObject({ code: 69, err: expect.stringMatching(/error: .*n1 cannot send/) as string })
+})
+
+test('a failed backup keeps the pages from every node that it has tried, and deletes those of earlier failures', async () => {
+  const { solo, folder, backUp } = await threeNodes()
+  using lookups = vi.spyOn(BackupFolder.prototype, 'hasPage')
+  // Each attempt fails at its end. The append gives the next attempt a different snapshot.
+  using _ = vi.spyOn(BackupFolder.prototype, 'add').mockImplementation(async () => {
+    const record = encodeRecord({ type: 'Added', data: new Uint8Array(10) }, parseUuid(crypto.randomUUID())!, 0)
+    await solo.events.append({ writes: [{ stream: 'a', records: [record] }] })
+    throw new SnapshotError('damaged', 'the last page is wrong')
+  })
+  for (let run = 1; run <= 2; run++) {
+    lookups.mockClear()
+    expect(await backUp()).toMatchObject({ code: 69, err: expect.stringMatching(/from n2.*from n3.*from n1/s) as string })
+    const needed = new Set(lookups.mock.calls.map(([digest]) => pagePath(digest)))
+    expect(new Set(globSync('pages/*/*', { cwd: folder }))).toEqual(needed)
+  }
 })
 
 test('a backup leaves a file named lock alone, which may belong to another program such as flock', async () => {

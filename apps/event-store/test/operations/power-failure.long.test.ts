@@ -201,7 +201,7 @@ describe('a backup', () => {
     const source = node.source(chain)
     const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
     try {
-      return await backUp({ path, keep, ask, node: 'n1', now: () => takenAt })
+      return await backUp({ path, keep }, (takeFrom) => takeFrom({ ask, node: 'n1', now: () => takenAt }))
     } finally {
       await source.close()
     }

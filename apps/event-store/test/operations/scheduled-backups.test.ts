@@ -50,7 +50,7 @@ test.for(['ENOSPC', 'EDQUOT'])('a backup that fails with %s names the folder tha
     rmSync(path, { recursive: true })
   })
   const message = expect.stringContaining(`no space left for the backup in ${path}:`) as string
-  await expect(backUp({ path, node: 'n1', ask: vi.fn() })).rejects.toMatchObject({ code, syscall: 'write', message })
+  await expect(backUp({ path }, vi.fn())).rejects.toMatchObject({ code, syscall: 'write', message })
 })
 
 describe('a scheduled backup that fails', () => {
@@ -67,7 +67,7 @@ describe('a scheduled backup that fails', () => {
   async function succeed(): ReturnType<typeof backUp> {
     const source = node.source()
     const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
-    const taken = await backUp({ path, node: 'n1', ask, now: () => new Date(0) })
+    const taken = await backUp({ path }, (take) => take({ node: 'n1', ask, now: () => new Date(0) }))
     await source.close()
     return taken
   }

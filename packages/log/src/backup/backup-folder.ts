@@ -155,12 +155,12 @@ export class BackupFolder {
   }
 
   /**
-   * Deletes the pages that belong neither to a backup in the folder nor to the `unfinished` one. Rejects without
+   * Deletes the pages that belong neither to a backup in the folder nor to an `unfinished` one. Rejects without
    * deleting anything if a backup was renamed or its manifest cannot be read, because its pages are then unknown.
    */
-  async removeLeftovers(unfinished: Manifest): Promise<void> {
+  async removeLeftovers(unfinished: Iterable<Manifest>): Promise<void> {
     const needed = new Set<string>()
-    await addPageNames(needed, unfinished)
+    for (const manifest of unfinished) await addPageNames(needed, manifest)
     for (const backup of await this.backups()) await addPageNames(needed, await this.manifest(backup))
     await this.#removePagesExcept(needed)
   }

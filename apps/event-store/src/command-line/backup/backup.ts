@@ -3,10 +3,18 @@ import { constants, setPriority } from 'node:os'
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { ServerError } from '@synod/local-servers'
 import { SnapshotError } from '@synod/log'
-import { BackupFolder, type BackupProgress } from '@synod/log/backup'
+import { BackupFolder } from '@synod/log/backup'
 import { counted } from '../../counted.ts'
 import { exitCodes } from '../../exit-codes.ts'
-import { answerMilliseconds, backUp, takeMeasured, type BackupResult } from '../../node/back-up.ts'
+import {
+  answerMilliseconds,
+  backUp,
+  takeMeasured,
+  type BackupAttempts,
+  type BackupResult,
+  type MeasuredBackup,
+  type TakeFromNode,
+} from '../../node/back-up.ts'
 import { BackupArchive, standardStream } from './backup-archive.ts'
 import { CommandError, NoNodeError, OutputClosedError, UsageError } from '../command-errors.ts'
 import { clusterFinder } from '../describe-cluster.ts'
@@ -36,48 +44,48 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
     const last = isStream ? undefined : (await new BackupFolder(path).backups()).at(-1)?.node
     const nodes = await nodesToAsk(options, last, run)
     setPriority(constants.priority.PRIORITY_LOW) // so that the backup does not slow down local nodes
-    const archive = isStream ? new BackupArchive(process.stdout) : undefined
-    const { id, file, position, bytes, seconds, deleted } = await backUpFromAnyNode(nodes, run, async (node) => {
-      const bar = new ProgressBar('{bar} {percentage} %  {mebibytes} MiB fetched', { mebibytes: 0 })
-      const taking = {
-        node: node.id,
-        bytesPerSecondMax: limit * mebibyte,
-        signal: run.signal,
-        ask: (request: Bytes) => askForPart(node.operating, request, run),
-        onProgress: (now: BackupProgress) => bar.update(now.pagesStored, now.pages, { mebibytes: Math.round(now.bytes / mebibyte) }),
-      }
-      return (archive === undefined ? backUp({ path, keep, ...taking }) : backUpToArchive(archive, taking)).finally(() => bar.stop())
-    })
+    const attempts: BackupAttempts = (take) => takeFromAnyNode(nodes, limit * mebibyte, take, run)
+    const backingUp = isStream ? backUpToOutput(attempts) : backUp({ path, keep }, attempts)
+    const { file, node, position, bytes, seconds, deleted } = await backingUp.catch((error: unknown) => Promise.reject(described(error)))
     const size = bytes < mebibyte ? `${bytes} bytes` : `${Math.round(bytes / mebibyte)} MiB`
     const text = `${file} has all events up to position ${position}: ${size} added in ${seconds} s`
     const more = deleted === 0 ? '' : `\ndeleted ${counted(deleted, 'older backup')}`
-    const line = isJson ? JSON.stringify({ backup: file, node: id, position, bytes, seconds, deleted }) : text + more
+    const line = isJson ? JSON.stringify({ backup: file, node, position, bytes, seconds, deleted }) : text + more
     if (isStream) process.stderr.write(`${line}\n`)
     else await run.output.line(line)
   })
 }
 
 /** Takes the backup from the first node that is able to send it. `nodes` must not be empty. */
-async function backUpFromAnyNode(
+async function takeFromAnyNode(
   nodes: readonly OperableNode[],
-  { note }: CommandRun,
-  take: (node: OperableNode) => Promise<BackupResult>,
-): Promise<BackupResult & { readonly id: string }> {
+  bytesPerSecondMax: number,
+  take: TakeFromNode,
+  run: CommandRun,
+): Promise<MeasuredBackup> {
   for (let at = 0; ; at++) {
-    const node = nodes[at]!
-    note(`taking a backup from ${node.id}`)
+    const { id, operating } = nodes[at]!
+    run.note(`taking a backup from ${id}`)
+    const bar = new ProgressBar('{bar} {percentage} %  {mebibytes} MiB fetched', { mebibytes: 0 })
     try {
-      return { ...(await take(node)), id: node.id }
+      return await take({
+        node: id,
+        bytesPerSecondMax,
+        signal: run.signal,
+        ask: (request) => askForPart(operating, request, run),
+        onProgress: (now) => bar.update(now.pagesStored, now.pages, { mebibytes: Math.round(now.bytes / mebibyte) }),
+      }).finally(() => bar.stop())
     } catch (error) {
       const anotherMayHelp = error instanceof SnapshotError && error.code === 'unavailable'
-      if (!anotherMayHelp || at === nodes.length - 1) throw described(error)
-      note(`the backup from ${node.id} failed: ${printable(error.message)}`)
+      if (!anotherMayHelp || at === nodes.length - 1) throw error
+      run.note(`the backup from ${id} failed: ${printable(error.message)}`)
     }
   }
 }
 
-async function backUpToArchive(archive: BackupArchive, options: Omit<Parameters<typeof takeMeasured>[0], 'folder'>): Promise<BackupResult> {
-  const taken = await takeMeasured({ ...options, folder: archive })
+async function backUpToOutput(attempts: BackupAttempts): Promise<BackupResult> {
+  const archive = new BackupArchive(process.stdout)
+  const taken = await attempts((options) => takeMeasured({ ...options, folder: archive }))
   await archive.close()
   return { ...taken, deleted: 0 }
 }
