@@ -3,6 +3,7 @@
  * a request can carry a `token`. This is either a caller's token or a node's pass (see node-passes.ts).
  */
 import type { Member } from '@synod/client-protocol'
+import { isNodeId } from '@synod/codec'
 import type { z } from 'zod'
 import { liveShape, nodeShape, type NodeAnswer } from './http/json/cluster-json.ts'
 
@@ -21,7 +22,8 @@ export function describeNode(url: string, millisecondsMax: number, asking?: AskO
 
 /** Returns the id of the node that answers at this URL, or undefined if none does. This request needs no token. */
 export async function nodeAt(url: string): Promise<string | undefined> {
-  return (await getJson(`${url}/health/live`, liveShape, answerMilliseconds))?.id
+  const answer = await getJson(`${url}/health/live`, liveShape, answerMilliseconds)
+  return answer !== undefined && isNodeId(answer.id) ? answer.id : undefined
 }
 
 /** Returns undefined if the member is down, cut off or too slow, or if another node answers at its address. */

@@ -48,7 +48,7 @@ test.each(['wiped', 'diverged'])('if no node is serving, audit prefers one that 
 
 test('if a recovering node cannot read its log, audit asks another recovering node', async () => {
   const urls = [await openNode('n1', 'recovering', { hasLog: false }), await openNode('n2', 'recovering', { delayMs: 100 })]
-  const { code, out, err } = await runSynodHere(['audit', '--timeout', '1'], urls)
+  const { code, out, err } = await runSynodHere(['audit'], urls)
   expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('n2 asked to delete s') })
   expect(err.match(/this is the log of \S+/g)).toEqual([`this is the log of ${urls[1]}:`])
 })

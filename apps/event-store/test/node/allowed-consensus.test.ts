@@ -128,8 +128,8 @@ test('a node that serves HTTPS adds no member with an http:// URL, because token
   const life = await open({ ...config, http: { ...config.http, tls: true } })
   await waitUntilServing(life)
   const add = (url: string) => life.reconfigure({ kind: 'add', node: 'n2', address: `${folder}/n2`, url }, AbortSignal.timeout(200))
-  for (const url of ['http://n2:2113', 'HTTP://n2:2113'])
+  for (const url of ['http://127.0.0.1:1', 'HTTP://127.0.0.1:1'])
     await expect(add(url)).rejects.toMatchObject({ code: 'refused', message: expect.stringContaining('https://') as string })
   // This request is not refused. It times out, because n2 does not run.
-  await expect(add('https://n2:2113')).rejects.not.toMatchObject({ code: 'refused' })
+  await expect(add('https://127.0.0.1:1')).rejects.not.toMatchObject({ code: 'refused' })
 })

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { auditShape } from '../../node/http/routes/audit-route.ts'
 import { NoNodeError } from '../command-errors.ts'
-import { findNode, statesWithLog } from '../describe-cluster.ts'
+import { findNode, statesWithLog, type FoundNode } from '../describe-cluster.ts'
 import { bodyOf, getFromNode, keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
@@ -28,7 +28,13 @@ const actions: Readonly<Record<string, string>> = {
 /** The command `audit`. It reads the log backward until it has found enough changes. */
 export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
   return runCommand(options, async (run) => {
-    const { url, first } = await keepTrying(options.timeout, run, () => readFirstPage(options.nodes, stream, run))
+    let attempts = 0
+    const { url, state, first } = await keepTrying(options.timeout, run, async () => {
+      const node = await nodeToAsk(options.nodes, attempts++, run)
+      return { ...node, first: await readPage(node.url, stream, undefined, run) }
+    })
+    const warning = state === 'diverged' ? "that node's history differs from that of the others" : 'the newest changes may be missing'
+    if (state !== 'serving') run.warn(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
     let printed = 0
     for (let page = first; ;) {
       for (const change of page.changes.slice(0, options.limit - printed)) {
@@ -44,28 +50,14 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
   })
 }
 
-/**
- * Reads the newest changes from a node that is serving. During an outage, falls back to the node with the most reliable
- * log. Also returns the URL of the node that has answered.
- */
-async function readFirstPage(urls: readonly string[], stream: string | undefined, run: CommandRun): Promise<{ url: string; first: Page }> {
-  const { best, found } = await findNode(urls, run.signal, run.ask)
+/** Returns a node that is serving. During an outage, falls back to a node with the most reliable log. */
+async function nodeToAsk(urls: readonly string[], attempt: number, { signal, ask }: CommandRun): Promise<FoundNode> {
+  const { best, found } = await findNode(urls, signal, ask)
   const { state, answer } = best
   if (!statesWithLog.includes(state)) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
-  const warning = state === 'diverged' ? "that node's history differs from that of the others" : 'the newest changes may be missing'
-  let failure: unknown
-  // Try every node in this state, because a node that is `recovering` may or may not be able to read its log.
-  for (const { url } of found.filter((node) => node.state === state && node.answer.cluster === answer.cluster)) {
-    try {
-      const first = await readPage(url, stream, undefined, run)
-      if (state !== 'serving') run.warn(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
-      return { url, first }
-    } catch (error) {
-      if (!(error instanceof NoNodeError)) throw error
-      failure = error
-    }
-  }
-  throw failure
+  // The nodes in this state take turns, because a node that is `recovering` may be unable to read its log.
+  const equals = found.filter((node) => node.state === state && node.answer.cluster === answer.cluster)
+  return equals.toSorted((one, other) => urls.indexOf(one.url) - urls.indexOf(other.url))[attempt % equals.length]!
 }
 
 async function readPage(url: string, stream: string | undefined, before: number | undefined, run: CommandRun): Promise<Page> {
