@@ -41,7 +41,7 @@ test.each([
   await cluster.scheduler.run(60_000)
   const refusing = { available: false, why: 'the stream refuses messages: there is no room' }
   expect(loglet.status()).toMatchObject(refusing)
-  // A new connection proves nothing about the room in the stream.
+  // Reconnecting does not prove that the stream has free space again.
   stream.stop()
   await cluster.scheduler.run(5000)
   expect(loglet.status().why).toBe(`${refusing.why}. Also, there is no connection to the stream`)

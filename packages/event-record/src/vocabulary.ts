@@ -137,7 +137,7 @@ export interface Appended<N extends number | bigint = number> {
   readonly revisions: readonly N[]
 }
 
-/** A requirement of an append that was not met. A single error reports all violations of the append. */
+/** A requirement that an append did not meet. A single error lists all of the append's violations. */
 export type AppendViolation<N extends number | bigint = number> =
   /** A stream was not at the expected revision. `actual` is its last revision, or `noStream`. */
   | { readonly kind: 'revision'; readonly stream: string; readonly expected: Expected<N>; readonly actual: N | 'noStream' }

@@ -135,7 +135,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   readonly #owner: string
   #position: bigint
   #isLive: boolean
-  /** Whether the last save could not make this version live, because a live version was further ahead. */
+  /** True if this version did not go live at the last save because a live version was further ahead. */
   #wasBehind = false
 
   constructor(client: SqlClient<Db>, dialect: SqlDialect, options: LeaseOptions<Db>, owner: string, row: SqlRow) {

@@ -72,9 +72,9 @@ interface Witness {
   readonly aheadMin: number
   readonly aheadMax: number
   /**
-   * How far the wall clock was ahead of `time` before the node was restarted. The node's claim is measured against this
-   * value. Undefined if this process makes no claim: either no node has a claim pending, or this process was already
-   * running at the time recorded in `#absence`.
+   * How far the wall clock was ahead of `time` before the node was restarted. The missed time that the node claims
+   * is measured from this value. Undefined if the node claims no missed time. That is the case if no claims are
+   * pending, or if the node's process was already running at the time recorded in `#absence`.
    */
   readonly aheadBefore: number | undefined
 }

@@ -14,8 +14,8 @@ import type { CompleteOptions } from '../virtual-log-options.ts'
 /** How long to wait for a page to start arriving. The peer may first have to read several megabytes. */
 const pageMs = 5_000
 /**
- * A survivor of a forced end skips the snapshots of abandoned nodes until it has made no progress for this long. It
- * then assumes that the forced branch was discarded, and that the old branch needs its vote.
+ * After an epoch was ended by force, a surviving node skips the snapshots of the abandoned nodes. If the survivor makes
+ * no progress for this long, it assumes that the forced branch was discarded, and that the old branch needs its vote.
  */
 const ownBranchMs = 60_000
 

@@ -11,7 +11,7 @@ export class Sequencer {
   readonly #loglets = new Set<SequencerLoglet>()
   /** The outcomes of the next offers, in order. If the list is empty, the outcome is `offered`. */
   readonly outcomes: ('offered' | 'refused' | 'abandoned' | 'abandonedButDecided' | 'abandonedAndDecidedLate')[] = []
-  /** Abandoned entries that are decided before the next offered entry. */
+  /** Abandoned entries that will be decided late, just before the next entry that is offered. */
   readonly late: Bytes[] = []
   available = true
   /** The counters that every loglet reports. */
