@@ -13,6 +13,8 @@ export interface BackUpOptions {
   readonly path: string
   /** How many backups to keep. By default, none is deleted. */
   readonly keep?: number | undefined
+  /** Stops the cleanup after a failed backup. */
+  readonly signal?: AbortSignal
 }
 
 /** Takes a backup from one node. Rejects with the same errors as `takeBackup`. */
@@ -39,9 +41,10 @@ export interface BackupResult extends MeasuredBackup {
 }
 
 /**
- * Adds a backup to a folder, and deletes old ones. If all attempts fail, their pages are kept for the next backup, and
- * the pages of earlier failures are deleted. Rejects with a ServerError `data_folder_in_use` if another process is
- * backing up to the same folder. Other errors are the same as for `takeBackup`.
+ * Adds a backup to a folder, and deletes old ones. If the backup fails after a node has begun to send a snapshot, the
+ * pages of each node's latest snapshot are kept for the next backup, and other leftover pages are deleted. Rejects with
+ * a ServerError `data_folder_in_use` if another process is backing up to the same folder. Other errors are the same as
+ * for `takeBackup`.
  */
 export function backUp(options: BackUpOptions, attempts: BackupAttempts): Promise<BackupResult> {
   return addToFolder(options, attempts).catch((error: unknown) => {
@@ -53,7 +56,7 @@ export function backUp(options: BackUpOptions, attempts: BackupAttempts): Promis
   })
 }
 
-async function addToFolder({ path, keep }: BackUpOptions, attempts: BackupAttempts): Promise<BackupResult> {
+async function addToFolder({ path, keep, signal }: BackUpOptions, attempts: BackupAttempts): Promise<BackupResult> {
   // The folder is private, because a backup contains all events and the keys for personal data. Its parent folders
   // get the usual permissions, because other users may share them.
   mkdirSync(dirname(path), { recursive: true })
@@ -64,14 +67,11 @@ async function addToFolder({ path, keep }: BackUpOptions, attempts: BackupAttemp
   /** The manifest of the latest snapshot that each node has begun to send. */
   const unfinished = new Map<string, Manifest>()
   const take: TakeFromNode = (options) =>
-    takeMeasured({ ...options, folder, onManifest: (manifest) => unfinished.set(options.node, manifest) }).catch((error: unknown) => {
-      // An aborted backup skips the cleanup, so that it ends at once.
-      if (options.signal?.aborted === true) unfinished.clear()
-      throw error
-    })
+    takeMeasured({ ...options, folder, onManifest: (manifest) => unfinished.set(options.node, manifest) })
   const cleanUp = async (error: unknown): Promise<never> => {
     // An error of the cleanup is ignored, because it would hide why the backup has failed.
-    if (unfinished.size > 0) await folder.removeLeftovers(unfinished.values()).catch(() => undefined)
+    if (unfinished.size > 0) await folder.removeLeftovers(unfinished.values(), signal).catch(() => undefined)
+    signal?.throwIfAborted()
     throw error
   }
   try {

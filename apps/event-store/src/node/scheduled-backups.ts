@@ -85,7 +85,7 @@ export class ScheduledBackups {
     const { signal } = this.#ending
     try {
       // Every line of the log already names the node.
-      const { node: _, ...taken } = await backUp({ path: this.#path, keep }, (take) =>
+      const { node: _, ...taken } = await backUp({ path: this.#path, keep, signal }, (take) =>
         take({ node: this.#node.id, bytesPerSecondMax: mebibytesPerSecondMax * mebibyte, signal, ask: (request) => this.#ask(request) }),
       )
       this.#failure = undefined

@@ -90,7 +90,7 @@ test('the leader is asked last, and the backup fails only if no node can send a 
   expect(await backUp()).toMatchObject({ code: 69, err: expect.stringMatching(/error: .*n1 cannot send/) as string })
 })
 
-test('a failed backup keeps the pages from every node that it has tried, and deletes those of earlier failures', async () => {
+test('a failed backup keeps the pages that each node has sent, and deletes those of earlier failures', async () => {
   const { solo, folder, backUp } = await threeNodes()
   using lookups = vi.spyOn(BackupFolder.prototype, 'hasPage')
   // Each attempt fails at its end. The append gives the next attempt a different snapshot.

@@ -109,6 +109,23 @@ describe('a scheduled backup that fails', () => {
     expect(await succeed()).toMatchObject({ bytes: 0 })
   })
 
+  test('deletes nothing more once it is aborted', async () => {
+    const before = pages()
+    await append()
+    const stopping = new AbortController()
+    using _add = vi.spyOn(BackupFolder.prototype, 'add').mockRejectedValue(new Error('bad sector'))
+    // The cleanup begins by listing the backups. The abort arrives at that moment.
+    const backups = await new BackupFolder(path).backups()
+    using _backups = vi.spyOn(BackupFolder.prototype, 'backups').mockImplementation(async () => {
+      stopping.abort('stopped')
+      return backups
+    })
+    const source = node.source()
+    const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
+    await expect(backUp({ path, signal: stopping.signal }, (take) => take({ node: 'n1', ask }))).rejects.toBe('stopped')
+    expect(pages()).toEqual(expect.arrayContaining(before))
+  })
+
   test.for([
     ['another machine has taken its lock', 'synod-backup.lock'],
     ['a manifest is damaged', `1999-01-01T00-00-00.000Z_n1_${'0'.repeat(64)}.backup`],

@@ -157,20 +157,26 @@ export class BackupFolder {
   /**
    * Deletes the pages that belong neither to a backup in the folder nor to an `unfinished` one. Rejects without
    * deleting anything if a backup was renamed or its manifest cannot be read, because its pages are then unknown.
+   * If the signal aborts, stops and rejects with the signal's reason.
    */
-  async removeLeftovers(unfinished: Iterable<Manifest>): Promise<void> {
+  async removeLeftovers(unfinished: Iterable<Manifest>, signal?: AbortSignal): Promise<void> {
+    signal?.throwIfAborted()
     const needed = new Set<string>()
     for (const manifest of unfinished) await addPageNames(needed, manifest)
-    for (const backup of await this.backups()) await addPageNames(needed, await this.manifest(backup))
-    await this.#removePagesExcept(needed)
+    for (const backup of await this.backups()) {
+      signal?.throwIfAborted()
+      await addPageNames(needed, await this.manifest(backup))
+    }
+    await this.#removePagesExcept(needed, signal)
   }
 
   /** Deletes all pages whose names are not in `needed`. Returns how many were deleted. */
-  async #removePagesExcept(needed: ReadonlySet<string>): Promise<number> {
+  async #removePagesExcept(needed: ReadonlySet<string>, signal?: AbortSignal): Promise<number> {
     // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
     await syncFolder(this.path)
     let pages = 0
     for (const folder of await this.#pageFolders()) {
+      signal?.throwIfAborted()
       // Delete only pages and their temporary files. Anything else belongs to other programs, such as the folder
       // `@eaDir` in which a NAS keeps its index.
       const files = (await readdir(folder, { withFileTypes: true })).filter((entry) => !entry.isDirectory() && pageForm.test(entry.name))

@@ -45,7 +45,7 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
     const nodes = await nodesToAsk(options, last, run)
     setPriority(constants.priority.PRIORITY_LOW) // so that the backup does not slow down local nodes
     const attempts: BackupAttempts = (take) => takeFromAnyNode(nodes, limit * mebibyte, take, run)
-    const backingUp = isStream ? backUpToOutput(attempts) : backUp({ path, keep }, attempts)
+    const backingUp = isStream ? backUpToOutput(attempts) : backUp({ path, keep, signal: run.signal }, attempts)
     const { file, node, position, bytes, seconds, deleted } = await backingUp.catch((error: unknown) => Promise.reject(described(error)))
     const size = bytes < mebibyte ? `${bytes} bytes` : `${Math.round(bytes / mebibyte)} MiB`
     const text = `${file} has all events up to position ${position}: ${size} added in ${seconds} s`

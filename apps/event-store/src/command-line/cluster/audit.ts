@@ -55,7 +55,7 @@ async function nodeToAsk(urls: readonly string[], attempt: number, { signal, ask
   const { best, found } = await findNode(urls, signal, ask)
   const { state, answer } = best
   if (!statesWithLog.includes(state)) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
-  // The nodes in this state take turns, because a node that is `recovering` may be unable to read its log.
+  // During an outage, the nodes in this state take turns, because a `recovering` node may be unable to read its log.
   const equals = found.filter((node) => node.state === state && node.answer.cluster === answer.cluster)
   return equals.toSorted((one, other) => urls.indexOf(one.url) - urls.indexOf(other.url))[attempt % equals.length]!
 }
