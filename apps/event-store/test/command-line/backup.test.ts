@@ -11,7 +11,6 @@ import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { brotliCompressSync, gzipSync, zstdCompressSync } from 'node:zlib'
 import { hexToBytes } from '@synod/codec'
-import { encodeRecord, parseUuid } from '@synod/event-record'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { SnapshotError } from '@synod/log'
 import { BackupFolder, pagePath } from '@synod/log/backup'
@@ -19,7 +18,7 @@ import { MemoryDisk } from '@synod/log/memory'
 import { Header, type HeaderData } from 'tar'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { BackupArchive, withBackups } from '../../src/command-line/backup/backup-archive.ts'
-import { openSoloNode } from '../fixtures/solo-node.ts'
+import { appendEvent, openSoloNode } from '../fixtures/solo-node.ts'
 import { runSynodHere } from './run-synod-here.ts'
 
 // The command would lower the priority of the process that runs the tests. `vi.mock` cannot prevent that, because an
@@ -95,8 +94,7 @@ test('a failed backup keeps the pages that each node has sent, and deletes those
   using lookups = vi.spyOn(BackupFolder.prototype, 'hasPage')
   // Each attempt fails at its end. The append gives the next attempt a different snapshot.
   using _ = vi.spyOn(BackupFolder.prototype, 'add').mockImplementation(async () => {
-    const record = encodeRecord({ type: 'Added', data: new Uint8Array(10) }, parseUuid(crypto.randomUUID())!, 0)
-    await solo.events.append({ writes: [{ stream: 'a', records: [record] }] })
+    await appendEvent(solo)
     throw new SnapshotError('damaged', 'the last page is wrong')
   })
   for (let run = 1; run <= 2; run++) {

@@ -13,7 +13,6 @@ import fs, {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { CertificateFolder } from '@synod/certificates'
-import { encodeRecord, parseUuid } from '@synod/event-record'
 import { keyFolder } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { freePort, reservePortBlock, startPostgres } from '@synod/local-servers'
@@ -28,7 +27,7 @@ import { ScheduledBackups } from '../../src/node/scheduled-backups.ts'
 import { SupervisedNats } from '../../src/supervisor/supervised-nats.ts'
 import { Supervisor } from '../../src/supervisor/supervisor.ts'
 import { runSynodHere } from '../command-line/run-synod-here.ts'
-import { openSoloNode, soloGenesis, type SoloNode } from '../fixtures/solo-node.ts'
+import { appendEvent, openSoloNode, soloGenesis, type SoloNode } from '../fixtures/solo-node.ts'
 import { watchFolder, wrap, type WatchedFolder } from '../fixtures/watched-folder.ts'
 
 const cluster = '5e'.repeat(16)
@@ -192,11 +191,6 @@ describe('a backup', () => {
     return () => node[Symbol.asyncDispose]()
   })
 
-  async function append(): Promise<void> {
-    const record = encodeRecord({ type: 'Added', data: new Uint8Array(10) }, parseUuid(crypto.randomUUID())!, 0)
-    await node.events.append({ writes: [{ stream: 'a', records: [record] }] })
-  }
-
   async function take(path: string, keep?: number, takenAt = new Date(1000 * ++taken), chain?: EpochChain): ReturnType<typeof backUp> {
     const source = node.source(chain)
     const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
@@ -210,9 +204,9 @@ describe('a backup', () => {
   const otherCluster = EpochChain.begin({ ...soloGenesis.configuration, cluster: 'ef'.repeat(16) })
 
   test('of another cluster is neither counted nor deleted', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path(), undefined, undefined, otherCluster)
-    await append()
+    await appendEvent(node)
     await take(disk.path())
     await take(disk.path(), undefined, undefined, otherCluster)
     expect(await take(disk.path(), 2)).toMatchObject({ deleted: 0 })
@@ -222,14 +216,14 @@ describe('a backup', () => {
   })
 
   test('is durable in a folder that exists, and its pages are durable before its manifest appears', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path())
     expect(disk.atRisk()).toEqual([])
     expect(atRiskBefore(/\.backup$/).filter((risk) => risk.includes('pages'))).toEqual([])
   })
 
   test('creates a folder that other users cannot read, because it contains all events and keys', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path('backups/orders'))
     expect(statSync(disk.path('backups/orders')).mode & 0o777).toBe(0o700)
   })
@@ -247,7 +241,7 @@ describe('a backup', () => {
   }
 
   test('can be restored as a new cluster by repeating the command after an interrupted attempt', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path('backups'))
     const restore = prepareRestore()
     renameSync(disk.path('backups/pages'), disk.path('away'))
@@ -258,7 +252,7 @@ describe('a backup', () => {
   })
 
   test('can be restored by repeating the command if the first attempt was killed just before it wrote the config file', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path('backups'))
     const restore = prepareRestore()
     const before = readFileSync(disk.path('node.json'))
@@ -272,7 +266,7 @@ describe('a backup', () => {
   })
 
   test('leaves no file behind if its restore is refused', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path('backups'))
     const restore = prepareRestore()
     expect(await restore('--to-position', '2')).toMatchObject({ code: 1, err: expect.stringMatching(/ends at position 1/) as string })
@@ -283,9 +277,9 @@ describe('a backup', () => {
   })
 
   test('must be restored by name if it is dated in the future, because another one may be newer', async () => {
-    await append()
+    await appendEvent(node)
     const { file } = await take(disk.path('backups'), undefined, new Date('2999-01-01'))
-    await append()
+    await appendEvent(node)
     await take(disk.path('backups'))
     const restore = prepareRestore()
     expect(await restore()).toMatchObject({ code: 1, err: expect.stringMatching(/dated in the future.*--backup/) as string })
@@ -293,25 +287,25 @@ describe('a backup', () => {
   })
 
   test('is not displaced by newer backups from a lagging node', async () => {
-    await append()
-    await append()
+    await appendEvent(node)
+    await appendEvent(node)
     const { file } = await take(disk.path('backups'))
     await using _ahead = node
     node = await openSoloNode({ disk: new MemoryDisk(), storage: memoryReadSideStorage() })
-    await append()
+    await appendEvent(node)
     expect(await take(disk.path('backups'), 1)).toMatchObject({ deleted: 0 })
     expect(await take(disk.path('backups'), 1)).toMatchObject({ deleted: 1 })
     const restore = prepareRestore()
     expect(await restore()).toMatchObject({ code: 1, err: expect.stringContaining(`--backup ${file}`) as string })
     expect(await restore('--backup', file)).toMatchObject({ code: 0, err: expect.stringContaining('up to position 2') as string })
-    await append()
+    await appendEvent(node)
     expect(await take(disk.path('backups'), 1)).toMatchObject({ deleted: 2 })
   })
 
   test.for([/pages/, /\.backup$/])('fails and deletes nothing if another machine takes its lock while it writes %s', async (moment) => {
-    await append()
+    await appendEvent(node)
     await take(disk.path())
-    await append()
+    await appendEvent(node)
     const before = fs.readdirSync(disk.path(), { recursive: true, encoding: 'utf8' })
     wrap(promises, 'rename', (call, [, to]: [string, string]) => {
       if (moment.test(to)) writeFileSync(disk.path('synod-backup.lock'), '1 1\tanother machine\n')
@@ -322,7 +316,7 @@ describe('a backup', () => {
   })
 
   test('must be restored by name if the folder has backups of several clusters', async () => {
-    await append()
+    await appendEvent(node)
     const { file } = await take(disk.path('backups'))
     await take(disk.path('backups'), undefined, undefined, otherCluster)
     const restore = prepareRestore()
@@ -331,7 +325,7 @@ describe('a backup', () => {
   })
 
   test('deletes only its own files from a folder that already has a folder named pages', async () => {
-    await append()
+    await appendEvent(node)
     fs.mkdirSync(disk.path('pages/01'), { recursive: true })
     for (const name of ['index.html', `${'01'.repeat(32)}.synod-tmp`]) writeFileSync(disk.path(`pages/01/${name}`), '')
     await take(disk.path(), 1)
@@ -339,26 +333,26 @@ describe('a backup', () => {
   })
 
   test('is listed and deleted although macOS has left a file next to it', async () => {
-    await append()
+    await appendEvent(node)
     const { file } = await take(disk.path())
     writeFileSync(disk.path(`._${file}`), 'attributes')
     expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
   })
 
   test('reuses the unchanged pages of an earlier one', async () => {
-    await append()
+    await appendEvent(node)
     const { bytes } = await take(disk.path())
     expect((await take(disk.path())).bytes).toBeLessThan(bytes)
   })
 
   test('is durable in a new folder', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path('backups/orders'))
     expect(disk.atRisk()).toEqual([])
   })
 
   test('is durable if it uses a page that an interrupted backup has left', async () => {
-    await append()
+    await appendEvent(node)
     let isInterrupted = false
     wrap(promises, 'open', (call, [path]: [string]) => {
       if (isInterrupted || !/pages\/..$/.test(path)) return call()
@@ -371,9 +365,9 @@ describe('a backup', () => {
   })
 
   test('is durably deleted before its pages, which are then durably deleted too', async () => {
-    await append()
+    await appendEvent(node)
     const { file } = await take(disk.path())
-    await append()
+    await appendEvent(node)
     expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
     const next = disk.changes[disk.changes.findLastIndex(({ name }) => name === file) + 1]
     expect.soft(next).toEqual({ name: expect.stringMatching(/^pages/), atRisk: [] })
@@ -381,23 +375,23 @@ describe('a backup', () => {
   })
 
   test('deletes old backups although another program has left a file among the pages', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path())
     writeFileSync(disk.path('pages/.DS_Store'), '')
     expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
   })
 
   test('deletes old backups although another program has left a folder next to a page', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path())
     fs.mkdirSync(disk.path(`pages/${fs.readdirSync(disk.path('pages'))[0]}/@eaDir`))
     expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
   })
 
   test('is kept when it has just been taken, even if an earlier one is dated in the future', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path(), undefined, new Date('2999-01-01'))
-    await append()
+    await appendEvent(node)
     const { file } = await take(disk.path(), 1)
     expect(fs.readdirSync(disk.path()).filter((name) => name.endsWith('.backup'))).toEqual([file])
   })
@@ -424,13 +418,13 @@ describe('a backup', () => {
   }
 
   test('is taken on schedule, even if an earlier one is dated in the future', async () => {
-    await append()
+    await appendEvent(node)
     await take(disk.path(), undefined, new Date('2999-01-01'))
     expect(await takeOnSchedule('backupTaken')).toBeUndefined()
   })
 
   test('that cannot delete the old ones is reported as failed, but still counts as the newest', async () => {
-    await append()
+    await appendEvent(node)
     fs.writeFileSync(join(disk.path(), 'renamed.backup'), '')
     expect(await takeOnSchedule('backupFailed')).toMatch(/was it renamed/)
   })

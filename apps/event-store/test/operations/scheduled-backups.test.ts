@@ -2,14 +2,13 @@ import fs, { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { encodeRecord, parseUuid } from '@synod/event-record'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { BackupFolder, verifyBackup } from '@synod/log/backup'
 import { MemoryDisk } from '@synod/log/memory'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { backUp } from '../../src/node/back-up.ts'
 import { ScheduledBackups } from '../../src/node/scheduled-backups.ts'
-import { openSoloNode, type SoloNode } from '../fixtures/solo-node.ts'
+import { appendEvent, openSoloNode, type SoloNode } from '../fixtures/solo-node.ts'
 
 /** Starts the backups of a node that never answers, as if its disk hung. Resolves when the node has been asked. */
 async function backUpHangingNode(): Promise<ScheduledBackups> {
@@ -58,11 +57,6 @@ describe('a scheduled backup that fails', () => {
   let path: string
   const pages = (): string[] => globSync('pages/*/*', { cwd: path }).toSorted()
 
-  async function append(): Promise<void> {
-    const record = encodeRecord({ type: 'Added', data: new Uint8Array(10) }, parseUuid(crypto.randomUUID())!, 0)
-    await node.events.append({ writes: [{ stream: 'a', records: [record] }] })
-  }
-
   /** Takes a backup that is dated long ago, so that a scheduled backup is still due. */
   async function succeed(): ReturnType<typeof backUp> {
     const source = node.source()
@@ -74,7 +68,7 @@ describe('a scheduled backup that fails', () => {
 
   /** Lets a scheduled backup of a new state fail after it has fetched its pages. */
   async function fail(beforeFailing = (): void => {}): Promise<void> {
-    await append()
+    await appendEvent(node)
     using _ = vi.spyOn(BackupFolder.prototype, 'add').mockImplementation(() => {
       beforeFailing()
       return Promise.reject(new Error('bad sector'))
@@ -91,7 +85,7 @@ describe('a scheduled backup that fails', () => {
   beforeEach(async () => {
     path = mkdtempSync(join(tmpdir(), 'synod-backup-'))
     node = await openSoloNode({ disk: new MemoryDisk(), storage: memoryReadSideStorage() })
-    await append()
+    await appendEvent(node)
     await succeed()
     await fail()
     return async () => {
@@ -111,7 +105,7 @@ describe('a scheduled backup that fails', () => {
 
   test('deletes nothing more once it is aborted', async () => {
     const before = pages()
-    await append()
+    await appendEvent(node)
     const stopping = new AbortController()
     using _add = vi.spyOn(BackupFolder.prototype, 'add').mockRejectedValue(new Error('bad sector'))
     // The cleanup begins by listing the backups. The abort arrives at that moment.
