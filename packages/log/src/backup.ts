@@ -12,7 +12,7 @@ export {
   type LogEnd,
   type RestorePoint,
 } from './backup/restore-point.ts'
-export { takeBackup, type BackupProgress } from './backup/take-backup.ts'
+export { takeBackup } from './backup/take-backup.ts'
 export { verifyBackup } from './backup/verify-backup.ts'
 export { installSnapshot, type InstallSnapshotOptions } from './snapshot/install-snapshot.ts'
 export type { Manifest, PageDigest } from './snapshot/manifest.ts'

@@ -5,7 +5,7 @@ import { SnapshotError } from '../snapshot/snapshot-error.ts'
 import type { SnapshotPart } from '../snapshot/snapshot-messages.ts'
 import { pagePath, type Backup, type BackupTarget } from './backup-folder.ts'
 
-export interface BackupProgress {
+interface BackupProgress {
   /** The number of pages that the backup needs. */
   readonly pages: number
   /** How many of the backup's pages are in the folder. */
