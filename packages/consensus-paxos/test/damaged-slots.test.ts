@@ -3,7 +3,7 @@
  * reports the damage. It never returns a damaged entry.
  */
 import { afterEach, expect, test } from 'vitest'
-import { LogCluster } from './log-cluster.ts'
+import { LogCluster, numbers, to } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -175,6 +175,27 @@ test('if only this node still has a whole slot and the slot is damaged, its piec
   expect(await partOf('n2', 4)).toEqual(right)
   expect(cluster.disks('n2').log.pieces(1, 100)[0]?.keptBytes).toBeGreaterThan(0)
 })
+
+test.for(['is running', 'has ended'])(
+  'a damaged slot that the peers have reclaimed is repaired in the last piece of an epoch that %s',
+  async (epoch) => {
+    await filled({ pieceBytes: (id) => (id === 'n2' ? 1024 * 1024 : 1024) })
+    const right = await partOf('n1', 4)
+    if (epoch === 'has ended') await cluster.change('n1', to('basic'))
+    await cluster.proposeNumbers('n1', 41, 50)
+    for (const id of ['n1', 'n3']) await reclaim(id)
+    damage('n2', [4])
+    expect(await partOf('n2', 4)).toEqual(right)
+    expect(cluster.node('n2').log.counters()).toMatchObject({ damagedSlots: 1, repairedSlots: 1 })
+    // The node has kept the slots that it needs for a restart.
+    await cluster.crash('n2')
+    await cluster.wait(cluster.start('n2'))
+    await cluster.proposeNumbers('n2', 51, 60)
+    await cluster.converge()
+    expect(cluster.node('n2').list).toEqual(numbers(60))
+    expect(await partOf('n2', 4)).toEqual(right)
+  },
+)
 
 test('a damaged piece can be reclaimed without an error if the peers have already reclaimed it', async () => {
   await filled({ pieceBytes: 1024 })

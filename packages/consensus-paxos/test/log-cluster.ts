@@ -45,8 +45,8 @@ export interface LogNode {
 
 export interface LogClusterOptions {
   readonly mode?: 'multi' | 'basic'
-  /** The size of a piece, whose slots are reclaimed together. */
-  readonly pieceBytes?: number
+  /** The size of a piece, whose slots are reclaimed together. It may depend on the node. */
+  readonly pieceBytes?: number | ((id: string) => number)
   readonly scrubBytesPerSecond?: number
   readonly keptSlotsMin?: number
   /** Whether nodes with empty stores create a new cluster together. */
@@ -98,7 +98,7 @@ export class LogCluster {
 
   constructor(options: LogClusterOptions = {}) {
     this.#options = options
-    for (const id of this.members) this.#disks.set(id, this.#emptyDisks(incarnationOf(id)))
+    for (const id of this.members) this.#disks.set(id, this.#emptyDisks(id, incarnationOf(id)))
   }
 
   static async open(options?: LogClusterOptions): Promise<LogCluster> {
@@ -230,7 +230,7 @@ export class LogCluster {
   /** Adds a node that belongs to no cluster yet, but knows the founding members of this cluster. */
   async startEmpty(id: string, knows?: readonly string[]): Promise<void> {
     if (!this.members.includes(id)) this.members.push(id)
-    this.#disks.set(id, this.#emptyDisks(undefined))
+    this.#disks.set(id, this.#emptyDisks(id, undefined))
     await this.start(id, knows)
   }
 
@@ -285,7 +285,7 @@ export class LogCluster {
    */
   async wipe(id: string, incarnation?: string): Promise<void> {
     await this.crash(id)
-    this.#disks.set(id, this.#emptyDisks(incarnation))
+    this.#disks.set(id, this.#emptyDisks(id, incarnation))
     await this.start(id)
   }
 
@@ -361,8 +361,9 @@ export class LogCluster {
     for (const id of this.#nodes.keys()) await this.crash(id)
   }
 
-  #emptyDisks(incarnation: string | undefined): Disks {
-    const { pieceBytes } = this.#options
+  #emptyDisks(id: string, incarnation: string | undefined): Disks {
+    const given = this.#options.pieceBytes
+    const pieceBytes = typeof given === 'function' ? given(id) : given
     return { log: new MemoryDisk(pieceBytes === undefined ? {} : { pieceBytes }), machine: { slot: 0, list: [] }, incarnation }
   }
 

@@ -9,16 +9,20 @@
  * previous piece's table. If this copy is interrupted, it leaves extra rows in that table, with indexes past the end of
  * the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any
  * piece are dropped by the next reclaim.
+ *
+ * A repair may reclaim only the beginning of a piece. The last transaction then also copies the remaining slots into a
+ * new table, and all writes wait for it.
  */
 import { StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import { checkKept, reclaimedError } from '@synod/log/store-parts'
 import { splitIntoBatches, type Bytes } from '@synod/codec'
-import { dropUnlessLocked } from '@synod/postgres-schema'
+import { dropUnlessLocked, type PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { JobQueue } from '@synod/scheduler'
 import type { KnownPiece, PieceRow } from './piece-directory.ts'
 import { createKeptTable, insertParts, replacePieces } from './piece-tables.ts'
 import type { SlotReader } from './slot-reader.ts'
+import { salvageWithVotes } from './slot-repairer.ts'
 import { withConnection } from './write-connection.ts'
 import { beginOwned, requireBoot } from './fence-row.ts'
 import type { FencedWriter, OwnedStore } from './fenced-writer.ts'
@@ -71,56 +75,85 @@ export class PieceReclaimer {
 
   async #reclaim(epoch: Epoch, { from, to }: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void> {
     this.#refuseClosed()
-    const pieces = this.#owned.directory.of(epoch)
-    const at = pieces.findIndex((piece) => piece.from === from && piece.to === to)
-    const piece = pieces[at]
-    if (piece === undefined) throw new RangeError(`there is no piece from ${from} to ${to} in epoch ${epoch}`)
-    let isCommitSent = false
-    try {
-      await withConnection(this.#owned.settings, async (client) => {
-        // Limit how long a transaction may be idle. If the connection is lost and Postgres does not notice, the open
-        // transaction can block writes until Postgres ends it.
-        await client.query(`set synchronous_commit = off; set lock_timeout = '2s'; set idle_in_transaction_session_timeout = '2s'`)
-        await this.#dropUnused(client) // an interrupted attempt may have left its copy
-        const { former, now } = await this.#prepare(client, piece, pieces[at - 1], keep)
-        isCommitSent = true
-        await client.query('commit')
-        this.#owned.directory.replace(former, [now])
-        await this.#dropUnused(client)
-      })
-    } catch (error) {
-      if (!isCommitSent) throw error
-      await this.#writer.commits.alone(() => this.#writer.reloadPieces())
-      const { slots, kept } = this.#owned.directory.holding(epoch, from) ?? piece
-      if (slots === piece.slots && kept === piece.kept) throw error
-    }
+    const { directory, settings } = this.#owned
+    const pieces = directory.of(epoch)
+    const at = pieces.findIndex((piece) => piece.from === from)
+    const [below, piece] = [pieces[at - 1], pieces[at]]
+    const isWhole = piece?.slots !== undefined
+    if (piece === undefined || (isWhole ? to > piece.to : to !== piece.to))
+      throw new RangeError(`there is no piece from ${from} to ${to} in epoch ${epoch}`)
+    const joined = isWhole && below !== undefined && below.slots === undefined && below.keptBytes < settings.pieceBytes ? below : undefined
+    await withConnection(settings, async (client) => {
+      // Limit how long a transaction may be idle. If the connection is lost and Postgres does not notice, the open
+      // transaction can block writes until Postgres ends it.
+      await client.query(`set synchronous_commit = off; set lock_timeout = '2s'; set idle_in_transaction_session_timeout = '2s'`)
+      await this.#dropUnused(client) // an interrupted attempt may have left its copy
+      const copied = await this.#copy(client, { ...piece, to }, joined, keep)
+      const kept = copied.table ?? joined?.kept
+      const reclaimed: PieceRow = {
+        epoch,
+        from: joined?.from ?? from,
+        ...(kept !== undefined && { kept }),
+        keptBytes: copied.bytes + (joined?.keptBytes ?? 0),
+      }
+      const merged = joined === undefined ? [] : [joined]
+      if (to === piece.to) await this.#replace(client, piece, merged, reclaimed)
+      else await this.#writer.commits.alone(() => this.#split(client, { epoch, from, to }, merged, reclaimed))
+      await this.#dropUnused(client)
+    })
     this.#counters.pieces_reclaimed++
   }
 
-  /** Copies the parts to be kept, and then replaces the piece in a transaction that the caller must commit. */
-  async #prepare(
-    client: ClientBase,
+  /** Replaces a piece with its reclaimed form, which also covers the `merged` pieces. */
+  async #replace(client: PostgresClient, piece: KnownPiece, merged: readonly PieceRow[], reclaimed: PieceRow): Promise<void> {
+    const { settings, boot } = this.#owned
+    await beginOwned(client, settings.schema, boot, 'key share')
+    await replacePieces(client, settings.schema, [piece, ...merged], [reclaimed])
+    await this.#commit(client, piece, merged, [reclaimed], () => this.#writer.commits.alone(() => this.#writer.reloadPieces()))
+  }
+
+  /**
+   * Like `#replace`, but the slots after `to` move to a new table, and become a piece of their own. Must be called in
+   * `commits.alone`, because a write to the old table would be lost.
+   */
+  async #split(
+    client: PostgresClient,
+    { epoch, from, to }: Pick<KnownPiece, 'epoch' | 'from' | 'to'>,
+    merged: readonly PieceRow[],
+    reclaimed: PieceRow,
+  ): Promise<void> {
+    const { settings, boot, directory } = this.#owned
+    // During the copy, a write may have filled the piece, or moved it to another table.
+    const piece = directory.holding(epoch, from)!
+    const rest = { ...piece, from: to + 1 }
+    await beginOwned(client, settings.schema, boot, 'update')
+    await replacePieces(client, settings.schema, [piece, ...merged], [reclaimed, rest])
+    const slots = await salvageWithVotes(client, settings.schema, rest)
+    await this.#commit(client, piece, merged, [reclaimed, { ...rest, slots }], () => this.#writer.reloadPieces())
+  }
+
+  /**
+   * Commits the replacement of pieces, and updates the directory. If the commit gets no answer, `reload` reads the
+   * directory from the database, which shows whether the commit has happened.
+   */
+  async #commit(
+    client: PostgresClient,
     piece: KnownPiece,
-    below: KnownPiece | undefined,
-    keep: AsyncIterable<readonly KeptSlot[]>,
-  ): Promise<{ readonly former: readonly PieceRow[]; readonly now: PieceRow }> {
-    const isWhole = piece.slots !== undefined
-    const joined =
-      below !== undefined && below.slots === undefined && isWhole && below.keptBytes < this.#owned.settings.pieceBytes ? below : undefined
-    const copied = await this.#copy(client, piece, joined, keep)
-    const { epoch } = piece
-    const kept = copied.table ?? joined?.kept
-    const now: PieceRow = {
-      epoch,
-      from: joined?.from ?? piece.from,
-      ...(kept !== undefined && { kept }),
-      keptBytes: copied.bytes + (joined?.keptBytes ?? 0),
+    merged: readonly PieceRow[],
+    now: readonly PieceRow[],
+    reload: () => Promise<void>,
+  ): Promise<void> {
+    const { directory } = this.#owned
+    try {
+      await client.query('commit')
+    } catch (error) {
+      client.cut()
+      await reload()
+      const { slots, kept } = directory.holding(piece.epoch, piece.from) ?? piece
+      if (slots === piece.slots && kept === piece.kept) throw error
+      return
     }
-    const { schema } = this.#owned.settings
-    const former = joined === undefined ? [piece] : [joined, piece]
-    await beginOwned(client, schema, this.#owned.boot, 'key share')
-    await replacePieces(client, schema, former, [now])
-    return { former, now }
+    directory.replace([piece, ...merged], now)
   }
 
   /**

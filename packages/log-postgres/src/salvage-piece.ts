@@ -41,8 +41,12 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   let reindexing: Promise<void> | undefined
   /** The `ctid` of each intact row that was not copied, because another row has its slot. */
   const duplicates: string[] = []
+  // The table has earlier slots too if the piece is being split. Adding 0 keeps Postgres from using the table's index.
   const copy = (where: string): Promise<boolean> =>
-    tryStatement(client, `insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where ${where}`)
+    tryStatement(
+      client,
+      `insert into ${target} (${slotColumns}) select ${slotColumns} from ${table} where index + 0 >= ${first} and ${where}`,
+    )
   const copyPages = async (from: number, to: number): Promise<void> => {
     if (await copy(pagesFrom(from, to))) return
     if (to - from > 1) {

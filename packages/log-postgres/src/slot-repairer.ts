@@ -97,7 +97,7 @@ function requireWhole(piece: KnownPiece | undefined): KnownPiece {
  * votes of this node, and a store that forgets votes must begin a new incarnation. A vote that had already vanished
  * from the old table may go unnoticed here. The row counts reveal that loss at the next start (row-counts.ts).
  */
-async function salvageWithVotes(client: ClientBase, schema: string, piece: KnownPiece): Promise<number> {
+export async function salvageWithVotes(client: ClientBase, schema: string, piece: KnownPiece): Promise<number> {
   const { epoch } = piece
   const { rows: epochs } = await client.query<{ decided: string }>(
     `select decided_through as decided from "${schema}".epochs where epoch = ${epoch}`,

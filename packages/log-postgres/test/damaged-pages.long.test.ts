@@ -2,6 +2,7 @@
  * Tests damage that can only occur in a real Postgres: a damaged index, a damaged entry that is stored outside its row,
  * and a damaged page.
  */
+import { Readable } from 'node:stream'
 import type { LogStore, StoredSlot, StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { damageTable, testDatabase } from '@synod/local-servers'
@@ -210,6 +211,29 @@ async function withOldPiece(connectionString: string): Promise<LogStore> {
   expect(store.pieces(1, 160)[0]?.to).toBeGreaterThan(100)
   return store
 }
+
+it.each([
+  ['synod_log.slots_1_pkey', 0],
+  ['synod_log.slots_1_pkey', 1],
+  ['synod_log.slots_1', 0],
+])(
+  'if %s has a damaged page %i, reclaiming the beginning of the piece moves the other slots to a new table',
+  async (table, page) => {
+    await using database = await testDatabase()
+    const { connectionString } = database
+    await (await withOldPiece(connectionString)).close()
+    await damageTable(connectionString, table, page)
+    const store = postgresLogStore({ connectionString })
+    onTestFinished(() => store.close())
+    await store.open('n1')
+    await store.reclaim(1, { from: 1, to: 90 }, Readable.from([]))
+    expect((await Array.fromAsync(store.read(1, 91, 160))).flat()).toHaveLength(70)
+    const [rest] = await run(connectionString, 'select slots from synod_log.pieces where from_index = 91')
+    const text = `select min(index)::int, to_regclass('synod_log.slots_1') as former from synod_log.slots_${String(rest?.['slots'])}`
+    expect(await run(connectionString, text)).toEqual([{ min: 91, former: null }])
+  },
+  60_000,
+)
 
 /** `table` names a column of `pg_class`: 'oid' selects the first piece's table, and 'reltoastrelid' its TOAST table. */
 async function loseIndexFile(connectionString: string, table: string): Promise<void> {

@@ -7,7 +7,7 @@
 import { Readable } from 'node:stream'
 import { seededIntegers } from '@synod/codec'
 import { testDatabase } from '@synod/local-servers'
-import { StoreError, type KeptSlot, type LogStore } from '@synod/log'
+import { StoreError, type KeptSlot, type LogStore, type Piece } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { expect, it, onTestFinished } from 'vitest'
 import { postgresProxy } from './postgres-proxy.ts'
@@ -79,15 +79,25 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
     const slots = range(last + 1, (last += 2 + random(3))).map((index) => slot(index, textOf(index)))
     await store.write([...slots, { op: 'decidedThrough', epoch: 1, index: last }])
   }
-  const reclaim = async (): Promise<void> => {
-    const pieces = store.pieces(1, last - 1)
-    const piece = random(4) > 0 ? pieces.find(({ keptBytes }) => keptBytes === undefined) : pieces[random(pieces.length)]
-    if (piece === undefined) return write()
+  const tryToReclaim = (piece: Piece): Promise<boolean> => {
     const keep = range(piece.from, piece.to).map((index): KeptSlot => {
       givenUp.add(`${index} ${offsets[random(offsets.length)]}`)
       return { index, parts: partsOf(index).map((offset) => ({ offset, length: partBytes })) }
     })
-    if (!(await succeeds(store.reclaim(1, piece, Readable.from([keep]))))) await reclaim()
+    return succeeds(store.reclaim(1, piece, Readable.from([keep])))
+  }
+  const reclaim = async (): Promise<void> => {
+    const pieces = store.pieces(1, last - 1)
+    const piece = random(4) > 0 ? pieces.find(({ keptBytes }) => keptBytes === undefined) : pieces[random(pieces.length)]
+    if (piece === undefined) return write()
+    if (!(await tryToReclaim(piece))) await reclaim()
+  }
+  /** Reclaims the first slot of the last piece, and then writes to the rest of that piece. */
+  const split = async (): Promise<void> => {
+    const from = (store.pieces(1, last).at(-1)?.to ?? 0) + 1
+    if (from >= last) return write()
+    await tryToReclaim({ from, to: from })
+    await write()
   }
   /** Makes the last piece appear damaged to a repair or a write, so that the piece is moved to another table. */
   const damage = async (): Promise<void> => {
@@ -111,7 +121,7 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
 
   await write()
   isLossy = true
-  const kinds = [write, damage, reclaim, reclaim, reclaim, reclaim, damage, damage, writeKept, reopen]
+  const kinds = [write, damage, reclaim, reclaim, reclaim, reclaim, damage, damage, writeKept, reopen, split, split]
   for (let step = 0; step < steps; step++) {
     await kinds[random(kinds.length)]!()
     await check()

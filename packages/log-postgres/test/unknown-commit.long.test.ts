@@ -67,6 +67,26 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(2))
   })
 
+  it.each(['lostStatement', 'lostAnswer'] as const)(
+    'loses no other write if it was a reclaim that split the last piece (%s)',
+    async (fault) => {
+      await openStore()
+      await store.write([slot(2), decided(2)])
+      proxy.arm({ fault, text: 'commit\0' })
+      let [last, isOver] = [2, false]
+      const reclaiming = store.reclaim(1, { from: 1, to: 1 }, Readable.from([])).finally(() => (isOver = true))
+      const outcome = Promise.allSettled([reclaiming])
+      while (!isOver) await store.write([slot(++last)])
+      expect(await outcome).toMatchObject([fault === 'lostAnswer' ? { status: 'fulfilled' } : { reason: { code: 'unavailable' } }])
+      await store.write([slot(++last)])
+      await store.close()
+      store = postgresLogStore({ connectionString: database.connectionString })
+      const { setBack, epochs } = await store.open('n1')
+      expect(setBack).toBeUndefined()
+      expect(epochs[0]?.window).toHaveLength(last - 2)
+    },
+  )
+
   it('salvages the piece if it finds a damaged page, even if statements and answers are lost', async () => {
     await openStore()
     await run(database.connectionString, damagingTrigger('insert'))

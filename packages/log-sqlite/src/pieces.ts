@@ -70,8 +70,9 @@ export class Pieces {
     open.highest = Math.max(open.highest, index)
   }
 
-  /** Marks the piece as reclaimed. Returns false if there is no such piece. */
+  /** Marks a piece, or the beginning of a whole piece, as reclaimed. Returns false if the range is neither. */
   reclaim(epoch: Epoch, { from, to }: Piece, kept: number): boolean {
+    this.#split(epoch, from, to)
     this.#complete.delete(epoch)
     const { changes } = this.#sql('UPDATE piece SET kept = ? WHERE epoch = ? AND first = ? AND last = ?').run(kept, epoch, from, to)
     if (changes === 0) return false
@@ -97,6 +98,16 @@ export class Pieces {
     const merge = 'UPDATE piece SET last = ?, kept = kept + ? WHERE epoch = ? AND last = ? AND kept < ?'
     if (this.#sql(merge).run(to, kept, epoch, first - 1, this.#bytesMax).changes === 0) this.#insert(epoch, first, to, kept)
     this.#open.delete(epoch)
+  }
+
+  /** If a whole piece begins at `first` and goes on after `last`, splits it after `last`. */
+  #split(epoch: Epoch, first: Index, last: Index): void {
+    if (first === this.#last(epoch) + 1) this.#open.delete(epoch)
+    else {
+      const text = 'UPDATE piece SET first = :last + 1 WHERE epoch = :epoch AND first = :first AND last > :last AND kept IS NULL'
+      if (this.#sql(text).run({ epoch, first, last }).changes === 0) return
+    }
+    this.#insert(epoch, first, last, null)
   }
 
   #openPiece(epoch: Epoch): OpenPiece {

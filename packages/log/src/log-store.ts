@@ -131,6 +131,9 @@ export interface LogStore {
    * copies the parts. Afterwards, the store may merge the piece with its neighbours. A piece can be reclaimed again to
    * keep less.
    *
+   * `piece` may also be the beginning of a piece that has not been reclaimed, including the last piece of the epoch.
+   * The remaining slots then become a piece of their own. Only a repair does this, so writes may be delayed meanwhile.
+   *
    * Atomic: if the promise rejects, the piece is either unchanged or reclaimed. Rejects with a StoreError: `reclaimed`
    * if a part to be kept was already reclaimed, `damaged` or `missing` if its slot has to be repaired first,
    * `unavailable` if the caller may try again. Rejects with a RangeError if there is no such piece. Also rejects with a
@@ -321,7 +324,7 @@ export async function* readWithoutGaps(store: Pick<LogStore, 'read'>, epoch: Epo
   if (next <= to) throw missingSlot(epoch, next)
 }
 
-/** Returns the piece that contains a slot, or undefined if the slot is in the last piece, which is never reclaimed. */
+/** Returns the piece that contains a slot, or undefined if the slot is in the last piece of its epoch. */
 export function pieceAt(store: Pick<LogStore, 'pieces'>, epoch: Epoch, index: Index): Piece | undefined {
   return store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)
 }

@@ -158,6 +158,45 @@ export function reclaimCases(suite: LogStoreConformance, fixture: StoreFixture):
       }
     })
 
+    it.for(['a complete piece', 'the last piece'])('reclaims the beginning of %s, and keeps the other slots whole', async (which) => {
+      const { disk, store, pieces } = await filled()
+      await store.write([slot(201)])
+      const from = which === 'the last piece' ? last(pieces).to + 1 : pieces[1]!.from
+      const beginning = { from, to: from + 1 }
+      await store.reclaim(epoch, beginning, batches(everyPart(beginning, 10, 20)))
+      await append(store, 202, 240)
+      const expectIt = async (on: LogStore): Promise<void> => {
+        expect(on.pieces(epoch, beginning.to).at(-1)).toEqual({ ...beginning, keptBytes: 40 })
+        expect(await part(on, beginning.to, 10, 20)).toEqual(entryOf(beginning.to).slice(10, 30))
+        await expect(readAll(on, epoch, beginning.to, beginning.to)).rejects.toMatchObject(reclaimed)
+        const rest = await readAll(on, epoch, beginning.to + 1, 240)
+        expect(rest.map(({ entry }) => Uint8Array.from(entry))).toEqual(range(beginning.to + 1, 240).map(entryOf))
+      }
+      await expectIt(store)
+      await store.close()
+      const { store: next } = await opened(disk)
+      await expectIt(next)
+      // The other slots have become a piece of their own.
+      const rest = next.pieces(epoch, 240).find((piece) => piece.from === beginning.to + 1)!
+      await next.reclaim(epoch, rest, nothing())
+      expect(await part(next, beginning.to, 10, 20)).toEqual(entryOf(beginning.to).slice(10, 30))
+    })
+
+    it('keeps the slots that are written while the beginning of the last piece is reclaimed', async () => {
+      const { disk, store } = await opened()
+      await append(store, 1, 5)
+      const beginning = { from: 1, to: 4 }
+      async function* keep(): AsyncIterable<readonly KeptSlot[]> {
+        yield everyPart(beginning, 10, 20)
+        // These slots fill the piece, so it is no longer the last one.
+        for (let from = 6; from <= 36; from += 10) await append(store, from, from + 9)
+      }
+      await store.reclaim(epoch, beginning, keep())
+      await append(store, 46, 50)
+      await store.close()
+      expect((await readAll((await opened(disk)).store, epoch, 5, 50)).map(({ index }) => index)).toEqual(range(5, 50))
+    })
+
     it('refuses a piece until a slot after it is decided', async () => {
       const { disk, store: writer } = await opened()
       await append(writer, 1, 10)
@@ -200,8 +239,17 @@ export function reclaimCases(suite: LogStoreConformance, fixture: StoreFixture):
       await expect(store.reclaim(epoch, piece, batches([{ index: 1, parts: [{ offset: 0, length: 201 }] }]))).rejects.toMatchObject(
         reclaimed,
       )
+      await expect(store.reclaim(epoch, { from: 1, to: 0 }, nothing())).rejects.toThrow(RangeError)
+      await expect(store.reclaim(epoch, { from: 1, to: 2 }, batches(everyPart(piece, 0, 5)))).rejects.toThrow(RangeError)
       expect((await readAll(store, epoch, 1, 200)).length).toBe(200)
       expect(store.pieces(epoch, 200)).toEqual(pieces)
+    })
+
+    it('refuses to split a piece that is already reclaimed', async () => {
+      const { store, pieces } = await filled()
+      await store.reclaim(epoch, pieces[0]!, batches(everyPart(pieces[0]!, 0, 5)))
+      await expect(store.reclaim(epoch, { from: 1, to: 2 }, nothing())).rejects.toThrow(RangeError)
+      expect(await part(store, 1, 0, 5)).toEqual(entryOf(1).slice(0, 5))
     })
 
     it('a reclaimed slot remains decided, and cannot be written again', async () => {

@@ -110,6 +110,24 @@ export function repairCases({ newDisk, opened }: StoreFixture): void {
       await expect(store.repair(1, [peers(5)])).rejects.toThrow(RangeError)
     })
 
+    it.each(['unreadable', 'gone'] as const)(
+      'a slot of the last piece that is %s can be replaced by the parts that a peer has kept',
+      async (how) => {
+        const { disk, store: first } = await opened()
+        for (const index of all) await first.write([slot(1, index), decidedThrough(1, index)])
+        await first.write([slot(1, total + 1)])
+        await first.close()
+        await disk.damage(1, 2, how)
+        const { store } = await opened(disk)
+        await store.reclaim(1, { from: 1, to: total - 1 }, batch([{ index: 2, parts: [{ offset: 0, length: 5, bytes: bytes('given') }] }]))
+        await store.write([slot(1, total + 2)])
+        const next = await opened(disk)
+        expect(next.recovered.setBack).toBeUndefined()
+        expect(plainSlots(await readAll(next.store, 1, total, total + 2))).toEqual([0, 1, 2].map((after) => stored(1, total + after)))
+        expect(plain(await next.store.slices([{ epoch: 1, index: 2, offset: 0, length: 5 }]))).toEqual([plain(bytes('given'))])
+      },
+    )
+
     it('a damaged slot that is not decided was a vote, so the store is set back until something is written', async () => {
       const disk = await filled()
       await disk.damage(1, total + 1, 'unreadable')

@@ -102,11 +102,14 @@ export class MemoryPieces {
     return found.toSorted(([one], [other]) => one - other)
   }
 
-  /** Marks the piece as reclaimed. Returns false if there is no such piece. */
+  /** Marks a piece, or the beginning of a whole piece, as reclaimed. Returns false if the range is neither. */
   reclaim({ from, to }: Piece, kept: Map<Index, KeptParts>): boolean {
     const at = this.#pieces.findIndex((piece) => piece.from === from)
-    const [piece, next] = [this.#pieces[at], this.#pieces[at + 1]]
-    if (piece === undefined || next?.from !== to + 1) return false
+    const piece = this.#pieces[at]
+    if (piece === undefined) return false
+    const end = (this.#pieces[at + 1]?.from ?? Infinity) - 1
+    if (to < end && piece.kept === undefined) this.#pieces.splice(at + 1, 0, { from: to + 1, kept: undefined })
+    else if (to !== end) return false
     // @fault reclaim-resurrects
     piece.kept = kept
     // Adjacent pieces with no kept parts are merged, so that the list of pieces stays short even in a long log.

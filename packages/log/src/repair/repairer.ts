@@ -115,9 +115,9 @@ export class Repairer {
     const fetched = await source.fetch(chain(), epoch, index, isIntact, this.#slowWarning(slotPart(epoch, index), why))
     if (typeof fetched === 'object') return this.#replaceSlots(epoch, index, fetched, why)
     if (await isIntact()) return
-    const piece = pieceAt(this.#options.store, epoch, index)
-    // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
-    if (fetched === 'reclaimed' && piece !== undefined && this.#isReclaimable(epoch, piece)) return this.#replacePiece(epoch, piece, why)
+    // If the peers have reclaimed the slot, this node can only repair it by reclaiming it too.
+    const piece = fetched === 'reclaimed' ? this.#reclaimablePart(epoch, index) : undefined
+    if (piece !== undefined) return this.#replacePiece(epoch, piece, why)
     this.#reportLost(slotPart(epoch, index), why)
     throw fetched === undefined ? why : new IrreparableError((chain().of(epoch)?.base ?? 0) + index, why)
   }
@@ -186,10 +186,18 @@ export class Repairer {
     if (damage.onLost(part)) warn?.(`${part.name} is damaged, and ${reason} (${why.message})`)
   }
 
-  #isReclaimable(epoch: Epoch, { to }: Piece): boolean {
-    const { chain, reclaimableThrough } = this.#options
+  /**
+   * Returns as much of the slot's piece as this node may reclaim. That leaves out the slots that the node needs for a
+   * restart, and the seal of the epoch. Returns undefined if the slot itself is one of those.
+   */
+  #reclaimablePart(epoch: Epoch, index: Index): Piece | undefined {
+    const { store, chain, reclaimableThrough } = this.#options
     const record = chain().of(epoch)
-    return record !== undefined && record.base + to <= reclaimableThrough()
+    if (record === undefined) return undefined
+    const pieces = store.pieces(epoch, Number.MAX_SAFE_INTEGER)
+    const piece = pieces.find(({ to }) => to >= index) ?? { from: (pieces.at(-1)?.to ?? 0) + 1, to: Infinity }
+    const to = Math.min(piece.to, Math.min(reclaimableThrough(), (chain().endOf(epoch) ?? Infinity) - 1) - record.base)
+    return index <= to ? { ...piece, to } : undefined
   }
 
   async #isIntact(epoch: Epoch, index: Index): Promise<boolean> {

@@ -21,7 +21,8 @@ export class StoreOperationChecker {
    * Throws a RangeError unless every slot of the piece and at least one later slot are decided. After this call, the
    * slots of the piece must not be written again.
    */
-  beginReclaim(epoch: Epoch, { to }: Piece): void {
+  beginReclaim(epoch: Epoch, { from, to }: Piece): void {
+    if (!Number.isSafeInteger(to) || to < from) throw new RangeError(`there is no piece from ${from} to ${to} in epoch ${epoch}`)
     const decided = this.#decided.get(epoch) ?? 0
     if (to >= decided)
       throw new RangeError(`slots up to ${to} of epoch ${epoch} cannot be reclaimed: the epoch is only decided up to ${decided}`)

@@ -16,7 +16,7 @@ import {
   type StoreOperation,
 } from '@synod/log'
 import { StoreOperationChecker, type IndexRange } from '@synod/log/store-parts'
-import type { MemoryDisk } from '@synod/log/memory'
+import { MemoryDisk } from '@synod/log/memory'
 import type { SimProcess } from './sim-process.ts'
 
 interface Write {
@@ -133,7 +133,7 @@ export class DiskStore implements LogStore {
     if (!simProcess.survivesCall(true)) return new Promise(() => {})
     // If the piece was reclaimed before, it contains only parts of its slots, and the archive already has the complete
     // slots.
-    const whole = piece.keptBytes === undefined ? disk.slots(epoch, piece.from, piece.to, Number.MAX_SAFE_INTEGER) : []
+    const whole = piece.keptBytes === undefined ? withoutDamage(disk).slots(epoch, piece.from, piece.to, Number.MAX_SAFE_INTEGER) : []
     disk.reclaim(this.#boot, epoch, piece, kept)
     onReclaim(epoch, whole)
   }
@@ -226,4 +226,12 @@ export class DiskStore implements LogStore {
     if (ms > 0) await simProcess.sleep(ms)
     if (!simProcess.isAlive) await new Promise(() => {})
   }
+}
+
+/** Returns the disk, or an intact copy if it is damaged. A store can reclaim a damaged slot without reading it. */
+function withoutDamage(disk: MemoryDisk): MemoryDisk {
+  if (!disk.isDamaged) return disk
+  const intact = new MemoryDisk()
+  intact.setBack(disk.copy())
+  return intact
 }
