@@ -105,6 +105,10 @@ class PostgresReadSide implements ReadSide {
     })
   }
 
+  checkSnapshot(header: Bytes, settings: string): void {
+    checkSnapshotHeader(header, form, settings)
+  }
+
   async restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration> {
     this.#reads.refuseClosed()
     if (this.#reads.lastMark !== undefined) throw new ReadSideError('fenced', 'this read side is already open: create another one')

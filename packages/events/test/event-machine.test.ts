@@ -193,6 +193,15 @@ describe('the machine', () => {
     await expect(openNode({ storage, machine: { idWindow: 11 } })).rejects.toMatchObject({ code: 'other_settings' })
   })
 
+  test('the header of a snapshot with other settings is refused before the snapshot is restored', async () => {
+    const { machine } = await openNode({ machine: { idWindow: 10 } })
+    const { header } = await machine.snapshots.take(async () => {})
+    const check = (idWindow: number) => () =>
+      createEventMachine({ readSide: memoryReadSide(), limits: { idWindow } }).snapshots.checkHeader?.(header)
+    expect(check(10)).not.toThrow()
+    expect(check(11)).toThrow(expect.objectContaining({ code: 'other_settings' }))
+  })
+
   test('neither an idempotency key nor the tail keeps a large Buffer in memory', async () => {
     const first = await openNode()
     await appendEvents(first.store, { stream: 'a', events: [event('x')], idempotencyKey: 'k' })

@@ -35,12 +35,14 @@ async function openSources() {
 }
 
 /** Starts a learner with an empty store, whose peers n2 and n3 reply through `answer`. */
-async function startLearner(answer: (peer: NodeId, request: Bytes) => Promise<Bytes | undefined>): Promise<Recovered> {
+async function startLearner(
+  answer: (peer: NodeId, request: Bytes) => Promise<Bytes | undefined>,
+  disks = emptyDisks(),
+): Promise<Recovered> {
   const peers = {
     network: { peers: ['n2', 'n3'] },
     exchange: { ask: (peer: NodeId, _topic: string, request: Bytes) => answer(peer, request) },
   } as unknown as LogPeers
-  const disks = emptyDisks()
   const store = memoryLogStore(disks.log)
   onTestFinished(() => store.close())
   const learner = { ...genesis, incarnation: 'ef'.repeat(16) }
@@ -65,6 +67,30 @@ it('if a peer cannot take a snapshot, the node gets one from another peer', asyn
   })
   expect(asked).toEqual(new Set(['n2', 'n3']))
   expectInstalled(recovered)
+})
+
+/** Returns a source whose snapshots have a format that the learner cannot read, and one that it can use. */
+async function withNewerPeer() {
+  const { able, common, snapshots } = await openSources()
+  const take: typeof snapshots.take = async (onPage) => ({ ...(await snapshots.take(onPage)), header: Buffer.from('"newer"') })
+  const newer = new SnapshotSource({ ...common, machine: { ...snapshots, take } })
+  onTestFinished(() => newer.close())
+  return { able, newer }
+}
+
+it('if the node cannot read the format of a snapshot, it gets one from another peer', async () => {
+  const { able, newer } = await withNewerPeer()
+  expectInstalled(await startLearner((peer, request) => (peer === 'n2' ? newer : able).answer(request)))
+})
+
+it('if the node cannot read the snapshot of any peer, it says so, and leaves its store empty', async () => {
+  const [{ newer }, disks] = [await withNewerPeer(), emptyDisks()]
+  await expect(startLearner((_peer, request) => newer.answer(request), disks)).rejects.toMatchObject({
+    name: 'SnapshotError',
+    code: 'unknown_version',
+    message: 'the list has an unknown format',
+  })
+  expect((await memoryLogStore(disks.log).open('n1')).epochs).toEqual([])
 })
 
 /**

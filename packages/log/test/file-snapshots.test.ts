@@ -117,7 +117,9 @@ it('a failed copy of the state leaves no files behind, and a snapshot from anoth
   writeFileSync(file, state)
   await expect(snapshots.take(() => Promise.reject(new Error('closing')))).rejects.toThrow('closing')
   expect(readdirSync(folder)).toEqual(['from'])
-  await expect(snapshots.restore('ab', Uint8Array.of(2, 0, 0, 0, 16))).rejects.toThrow(/same build/)
+  const header = Uint8Array.of(2, 0, 0, 0, 16)
+  expect(() => snapshots.checkHeader?.(header)).toThrow(expect.objectContaining({ code: 'unknown_version' }))
+  await expect(snapshots.restore('ab', header)).rejects.toThrow(/same build/)
   expect(statSync(file).size).toBe(state.length)
 })
 

@@ -5,6 +5,7 @@ import type { Bytes } from '@synod/codec'
 import type { MachineSnapshot } from '@synod/log'
 import { describe, expect, test } from 'vitest'
 import type { Cell, SlotRow } from '../read-side/read-side.ts'
+import { readSnapshotHeader, snapshotHeader } from '../read-side/snapshot-header.ts'
 import { positionsOf, SampleFlushes, sampleName, sampleSettings, SideUnderTest, type ReadSideUnderTest } from './side-under-test.ts'
 
 interface Taken {
@@ -139,6 +140,11 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       await fill()
       await to.flush([[1]])
       const { snapshot } = await take()
+      const check = (header: Bytes, settings: string) => () => to.side.checkSnapshot(header, settings)
+      const newer = snapshotHeader({ ...readSnapshotHeader(snapshot.header), form: 'newer' })
+      expect(check(snapshot.header, sampleSettings)).not.toThrow()
+      expect(check(snapshot.header, 'idWindow=11 keysMax=10')).toThrow(expect.objectContaining({ code: 'other_settings' }))
+      expect(check(newer, sampleSettings)).toThrow(expect.objectContaining({ code: 'unknown_version' }))
       await expect(to.another().restore('one', snapshot.header, 'idWindow=11 keysMax=10')).rejects.toMatchObject({ code: 'other_settings' })
       await expect(to.another().restore('one', Uint8Array.of(1, 2), sampleSettings)).rejects.toMatchObject({ code: 'damaged' })
       await to.flush([[1]])

@@ -135,6 +135,7 @@ class Machine implements EventMachine {
         await this.flush()
         return readSide.takeSnapshot(onPage)
       },
+      checkHeader: (header) => readSide.checkSnapshot(header, this.#settings()),
       restore: (name, header) => readSide.restore(name, header, this.#settings()),
     }
     this.snapshots = snapshotsWithKeys(snapshots, nodeKeys)

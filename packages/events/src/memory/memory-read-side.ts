@@ -241,6 +241,10 @@ class MemoryReadSide implements ReadSide {
     return rowsOf(page).flatMap((row) => (row[0] === 'slot' ? [row[1]] : []))
   }
 
+  checkSnapshot(header: Bytes, settings: string): void {
+    checkSnapshotHeader(header, form, settings)
+  }
+
   async restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration> {
     const mark = checkSnapshotHeader(header, form, settings)
     const storage = this.#storage

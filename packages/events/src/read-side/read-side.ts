@@ -220,6 +220,11 @@ export interface ReadSide {
    */
   takeSnapshot(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot>
   /**
+   * Throws the error with which `restore` would refuse this header (`checkSnapshotHeader` in snapshot-header.ts). Does
+   * not access the storage.
+   */
+  checkSnapshot(header: Bytes, settings: string): void
+  /**
    * Restores a snapshot, like `restore` of MachineSnapshots. Must be called before `open`. Until the restoration is
    * finished, `open` rejects with `incomplete`. If the snapshot is from a read side with different settings, this
    * method rejects with `other_settings` and changes nothing.

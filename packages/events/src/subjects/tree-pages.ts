@@ -67,6 +67,7 @@ export function isKeyPage(page: Bytes): boolean {
  */
 export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKeys, 'pages' | 'addPage'>): MachineSnapshots {
   return {
+    ...snapshots,
     async take(onPage) {
       let count = 0
       const taken = await snapshots.take((page) => {

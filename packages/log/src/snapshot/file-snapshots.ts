@@ -9,6 +9,7 @@ import { makeFolder, syncFolder } from '@synod/durable-files'
 import type { Slot } from '../slot.ts'
 import type { MachineRestoration, MachineSnapshots } from './machine-snapshots.ts'
 import { hasHash, type PageDigest } from './manifest.ts'
+import { SnapshotError } from './snapshot-error.ts'
 
 export interface FileSnapshotsOptions {
   /**
@@ -57,6 +58,7 @@ export function fileSnapshots(options: FileSnapshotsOptions): MachineSnapshots {
         throw error
       }
     },
+    checkHeader: decodeHeader,
     restore: async (name, header, digests = []) => restoreFile(options, name, decodeHeader(header), digests),
   }
 }
@@ -133,6 +135,6 @@ function encodeHeader(pageBytes: number): Bytes {
 function decodeHeader(header: Bytes): number {
   const bytes = Buffer.from(header)
   if (bytes.length !== headerBytes || bytes[0] !== version)
-    throw new RangeError('this build cannot read the pages of the snapshot: run the same build on all nodes')
+    throw new SnapshotError('unknown_version', 'this build cannot read the pages of the snapshot: run the same build on all nodes')
   return bytes.readUInt32BE(1)
 }

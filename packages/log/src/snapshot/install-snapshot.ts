@@ -165,6 +165,7 @@ class Installation {
       return false
     }
     this.#check(manifest)
+    this.#checkHeader(manifest)
     if ((await this.#options.accepts?.(manifest)) === false) {
       this.#options.onRefused?.()
       return false
@@ -209,6 +210,16 @@ class Installation {
           'outdated',
           `a peer sent a snapshot of slot ${slot} that requires the slots of epoch ${epoch} starting at ${wholeFrom}, but this node has reclaimed its slots up to ${reclaimedThrough}: it needs a newer snapshot`,
         )
+    }
+  }
+
+  #checkHeader({ header }: Manifest): void {
+    try {
+      this.#options.machine.checkHeader?.(header)
+    } catch (error) {
+      const { code, message } = error as SnapshotError
+      // Another peer may run a version whose snapshots this node can read.
+      throw code === 'unknown_version' ? new SnapshotError(code, message, { cause: error }) : error
     }
   }
 

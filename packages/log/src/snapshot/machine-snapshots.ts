@@ -15,6 +15,11 @@ export interface MachineSnapshots {
    */
   take(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot>
   /**
+   * Throws if `restore` would refuse this header. The log calls this before it changes anything. If the error's `code`
+   * is `unknown_version`, the log asks another peer. Without this method, the node fails after it has copied the log.
+   */
+  checkHeader?(header: Bytes): void
+  /**
    * Begins to replace the state. If a restoration with the same name was interrupted, it is continued. The log does not
    * open the machine before the restoration is finished. Rejects if this machine cannot read pages with this header.
    * The log passes the `digests` of all pages, so that the machine can check the pages that it already has.

@@ -7,6 +7,10 @@ const itemsAPage = 16
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value))
 const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes))
 
+function checkHeader(header: Uint8Array): void {
+  if (typeof decode(header) !== 'number') throw Object.assign(new Error('the list has an unknown format'), { code: 'unknown_version' })
+}
+
 export function listSnapshots(disk: ListDisk): MachineSnapshots {
   return {
     async take(onPage) {
@@ -24,7 +28,9 @@ export function listSnapshots(disk: ListDisk): MachineSnapshots {
         },
       }
     },
+    checkHeader,
     async restore(name, header) {
+      checkHeader(header)
       if (disk.restoring?.name !== name) disk.restoring = { name, pages: [] }
       const { pages } = disk.restoring
       return {

@@ -183,6 +183,7 @@ function slowReadSide(disk: ReadDisk, simProcess: SimProcess): ReadSide {
     sync: () => disk.sync(simProcess),
     takeSnapshot: (onPage) => inner.takeSnapshot(onPage),
     slotsIn: (page) => inner.slotsIn(page),
+    checkSnapshot: (header, settings) => inner.checkSnapshot(header, settings),
     async restore(name, header, settings) {
       const restoration = await disk.restore(name, header, settings)
       const add = async (page: Bytes): Promise<void> => {
