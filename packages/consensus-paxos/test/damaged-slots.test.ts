@@ -163,7 +163,7 @@ test('the kept parts of reclaimed slots are fetched again, too, whether or not t
   await reclaim('n1')
   damage('n2', [4])
   expect(await partOf('n2', 4)).toEqual(right)
-  expect(cluster.warnings.join('\n')).toMatch(/the kept parts of slots 1 to \d+ of epoch 1 were damaged, and were restored/)
+  expect(cluster.warnings.join('\n')).toMatch(/slots 1 to \d+ of epoch 1 had damage, and were replaced with the parts/)
 })
 
 test('if only this node still has a whole slot and the slot is damaged, its piece is reclaimed with the parts that the peers kept', async () => {
@@ -183,11 +183,15 @@ test.for(['is running', 'has ended'])(
     const right = await partOf('n1', 4)
     if (epoch === 'has ended') await cluster.change('n1', to('basic'))
     await cluster.proposeNumbers('n1', 41, 50)
-    for (const id of ['n1', 'n3']) await reclaim(id)
+    const reclaimedThrough = Math.max(await reclaim('n1'), await reclaim('n3'))
     damage('n2', [4])
     expect(await partOf('n2', 4)).toEqual(right)
     expect(cluster.node('n2').log.counters()).toMatchObject({ damagedSlots: 1, repairedSlots: 1 })
-    // The node has kept the slots that it needs for a restart.
+    expect(cluster.warnings.join('\n')).toMatch(
+      /slots 1 to \d+ of epoch 1 had damage, and were replaced with the parts that the peers have kept/,
+    )
+    // The node reclaims no more than its peers have, because a lagging voter may still need the later slots.
+    expect(cluster.disks('n2').log.pieces(1, reclaimedThrough)).toMatchObject([{ from: 1, keptBytes: expect.any(Number) as number }])
     await cluster.crash('n2')
     await cluster.wait(cluster.start('n2'))
     await cluster.proposeNumbers('n2', 51, 60)

@@ -13,7 +13,7 @@
  * A repair may reclaim only the beginning of a piece. The last transaction then also copies the remaining slots into a
  * new table, and all writes wait for it.
  */
-import { StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
+import { StoreError, type Epoch, type Index, type KeptSlot, type Piece } from '@synod/log'
 import { checkKept, reclaimedError } from '@synod/log/store-parts'
 import { splitIntoBatches, type Bytes } from '@synod/codec'
 import { dropUnlessLocked, type PostgresClient } from '@synod/postgres-schema'
@@ -37,6 +37,16 @@ interface PartRow {
   readonly length: number
   /** The content of the part. Present only if the part came from a peer. */
   readonly bytes?: Bytes
+}
+
+/** The pieces that a reclaim replaces: the piece itself, and the previous one if the two are merged. */
+interface Former {
+  readonly piece: KnownPiece
+  readonly joined: KnownPiece | undefined
+}
+
+function rowsOf({ piece, joined }: Former): readonly PieceRow[] {
+  return joined === undefined ? [piece] : [joined, piece]
 }
 
 export class PieceReclaimer {
@@ -96,64 +106,51 @@ export class PieceReclaimer {
         ...(kept !== undefined && { kept }),
         keptBytes: copied.bytes + (joined?.keptBytes ?? 0),
       }
-      const merged = joined === undefined ? [] : [joined]
-      if (to === piece.to) await this.#replace(client, piece, merged, reclaimed)
-      else await this.#writer.commits.alone(() => this.#split(client, { epoch, from, to }, merged, reclaimed))
+      if (to === piece.to) await this.#replace(client, { piece, joined }, reclaimed)
+      else await this.#writer.commits.alone(() => this.#split(client, { piece, joined }, reclaimed, to))
       await this.#dropUnused(client)
     })
     this.#counters.pieces_reclaimed++
   }
 
-  /** Replaces a piece with its reclaimed form, which also covers the `merged` pieces. */
-  async #replace(client: PostgresClient, piece: KnownPiece, merged: readonly PieceRow[], reclaimed: PieceRow): Promise<void> {
+  async #replace(client: PostgresClient, former: Former, reclaimed: PieceRow): Promise<void> {
     const { settings, boot } = this.#owned
     await beginOwned(client, settings.schema, boot, 'key share')
-    await replacePieces(client, settings.schema, [piece, ...merged], [reclaimed])
-    await this.#commit(client, piece, merged, [reclaimed], () => this.#writer.commits.alone(() => this.#writer.reloadPieces()))
+    await replacePieces(client, settings.schema, rowsOf(former), [reclaimed])
+    await this.#commit(client, former, [reclaimed], () => this.#writer.commits.alone(() => this.#writer.reloadPieces()))
   }
 
   /**
    * Like `#replace`, but the slots after `to` move to a new table, and become a piece of their own. Must be called in
    * `commits.alone`, because a write to the old table would be lost.
    */
-  async #split(
-    client: PostgresClient,
-    { epoch, from, to }: Pick<KnownPiece, 'epoch' | 'from' | 'to'>,
-    merged: readonly PieceRow[],
-    reclaimed: PieceRow,
-  ): Promise<void> {
+  async #split(client: PostgresClient, { piece, joined }: Former, reclaimed: PieceRow, to: Index): Promise<void> {
     const { settings, boot, directory } = this.#owned
     // During the copy, a write may have filled the piece, or moved it to another table.
-    const piece = directory.holding(epoch, from)!
-    const rest = { ...piece, from: to + 1 }
+    const former = { piece: directory.holding(piece.epoch, piece.from)!, joined }
+    const rest = { ...former.piece, from: to + 1 }
     await beginOwned(client, settings.schema, boot, 'update')
-    await replacePieces(client, settings.schema, [piece, ...merged], [reclaimed, rest])
+    await replacePieces(client, settings.schema, rowsOf(former), [reclaimed, rest])
     const slots = await salvageWithVotes(client, settings.schema, rest)
-    await this.#commit(client, piece, merged, [reclaimed, { ...rest, slots }], () => this.#writer.reloadPieces())
+    await this.#commit(client, former, [reclaimed, { ...rest, slots }], () => this.#writer.reloadPieces())
   }
 
   /**
    * Commits the replacement of pieces, and updates the directory. If the commit gets no answer, `reload` reads the
    * directory from the database, which shows whether the commit has happened.
    */
-  async #commit(
-    client: PostgresClient,
-    piece: KnownPiece,
-    merged: readonly PieceRow[],
-    now: readonly PieceRow[],
-    reload: () => Promise<void>,
-  ): Promise<void> {
+  async #commit(client: PostgresClient, former: Former, now: readonly PieceRow[], reload: () => Promise<void>): Promise<void> {
     const { directory } = this.#owned
     try {
       await client.query('commit')
+      directory.replace(rowsOf(former), now)
     } catch (error) {
       client.cut()
       await reload()
+      const { piece } = former
       const { slots, kept } = directory.holding(piece.epoch, piece.from) ?? piece
       if (slots === piece.slots && kept === piece.kept) throw error
-      return
     }
-    directory.replace([piece, ...merged], now)
   }
 
   /**

@@ -41,7 +41,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   let reindexing: Promise<void> | undefined
   /** The `ctid` of each intact row that was not copied, because another row has its slot. */
   const duplicates: string[] = []
-  // The table has earlier slots too if the piece is being split. Adding 0 keeps Postgres from using the table's index.
+  // When a piece is split, the old table also holds slots before `first`, which must not be copied. `+ 0` stops
+  // Postgres from using the index, which may be damaged.
   const copy = (where: string): Promise<boolean> =>
     tryStatement(
       client,

@@ -70,7 +70,7 @@ export class Pieces {
     open.highest = Math.max(open.highest, index)
   }
 
-  /** Marks a piece, or the beginning of a whole piece, as reclaimed. Returns false if the range is neither. */
+  /** Marks a piece as reclaimed, and splits it first if necessary. Returns false if there is no such piece. */
   reclaim(epoch: Epoch, { from, to }: Piece, kept: number): boolean {
     this.#split(epoch, from, to)
     this.#complete.delete(epoch)
@@ -100,14 +100,12 @@ export class Pieces {
     this.#open.delete(epoch)
   }
 
-  /** If a whole piece begins at `first` and goes on after `last`, splits it after `last`. */
+  /** If an unreclaimed piece begins at `first` and extends past `last`, splits it after `last`. */
   #split(epoch: Epoch, first: Index, last: Index): void {
-    if (first === this.#last(epoch) + 1) this.#open.delete(epoch)
-    else {
-      const text = 'UPDATE piece SET first = :last + 1 WHERE epoch = :epoch AND first = :first AND last > :last AND kept IS NULL'
-      if (this.#sql(text).run({ epoch, first, last }).changes === 0) return
-    }
-    this.#insert(epoch, first, last, null)
+    const isOpen = first === this.#last(epoch) + 1
+    if (isOpen) this.#open.delete(epoch)
+    const shorten = 'UPDATE piece SET first = :last + 1 WHERE epoch = :epoch AND first = :first AND last > :last AND kept IS NULL'
+    if (isOpen || this.#sql(shorten).run({ epoch, first, last }).changes > 0) this.#insert(epoch, first, last, null)
   }
 
   #openPiece(epoch: Epoch): OpenPiece {

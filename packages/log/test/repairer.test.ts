@@ -4,7 +4,7 @@ import { EpochChain, LogError, StoreError, type LogStore } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { expect, test, vi } from 'vitest'
 import { DamageRecord } from '../src/repair/damage-record.ts'
-import { Repairer } from '../src/repair/repairer.ts'
+import { IrreparableError, Repairer } from '../src/repair/repairer.ts'
 import { RepairingLogStore } from '../src/repair/repairing-log-store.ts'
 import type { SlotSource } from '../src/repair/slot-source.ts'
 import { genesis } from './support/open-node.ts'
@@ -57,6 +57,7 @@ async function withoutHelp() {
   const store: LogStore = memoryLogStore(disk)
   const source = {
     fetch: vi.fn<SlotSource['fetch']>(async () => undefined),
+    page: vi.fn<SlotSource['page']>(async () => undefined),
     kept: vi.fn<SlotSource['kept']>(async function* () {
       yield await Promise.reject(new LogError('unavailable', 'no peer answers'))
     }),
@@ -106,6 +107,16 @@ test('after a repair has failed, a local read repeats it, but a request from a p
   expect(source.fetch).toHaveBeenCalledTimes(1)
   await expect(repairing.slices(firstByteOf(3))).rejects.toMatchObject({ code: 'damaged' })
   expect(source.fetch).toHaveBeenCalledTimes(2)
+})
+
+test.for([2, 3])('a slot that the peers have reclaimed is irreparable only if this node may not reclaim it (up to %i)', async (last) => {
+  const { disk, source, repairing } = await withoutHelp()
+  repairing.reclaimableThrough = () => last
+  source.fetch.mockResolvedValue('reclaimed')
+  disk.damage(1, 3)
+  const error = await repairing.slices(firstByteOf(3)).catch((thrown: unknown) => thrown)
+  expect(error).toMatchObject({ code: 'damaged' })
+  expect(error instanceof IrreparableError).toBe(last < 3)
 })
 
 test('a reclaim that misses a kept part starts the repair of its piece', async () => {

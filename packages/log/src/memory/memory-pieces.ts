@@ -102,7 +102,7 @@ export class MemoryPieces {
     return found.toSorted(([one], [other]) => one - other)
   }
 
-  /** Marks a piece, or the beginning of a whole piece, as reclaimed. Returns false if the range is neither. */
+  /** Marks a piece as reclaimed, and splits it first if necessary. Returns false if there is no such piece. */
   reclaim({ from, to }: Piece, kept: Map<Index, KeptParts>): boolean {
     const at = this.#pieces.findIndex((piece) => piece.from === from)
     const piece = this.#pieces[at]

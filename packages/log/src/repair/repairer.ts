@@ -116,10 +116,11 @@ export class Repairer {
     if (typeof fetched === 'object') return this.#replaceSlots(epoch, index, fetched, why)
     if (await isIntact()) return
     // If the peers have reclaimed the slot, this node can only repair it by reclaiming it too.
-    const piece = fetched === 'reclaimed' ? this.#reclaimablePart(epoch, index) : undefined
+    const mayReclaim = index <= this.#lastReclaimable(epoch)
+    const piece = fetched === 'reclaimed' && mayReclaim ? await this.#rangeToReplace(epoch, index) : undefined
     if (piece !== undefined) return this.#replacePiece(epoch, piece, why)
     this.#reportLost(slotPart(epoch, index), why)
-    throw fetched === undefined ? why : new IrreparableError((chain().of(epoch)?.base ?? 0) + index, why)
+    throw fetched === 'reclaimed' && !mayReclaim ? new IrreparableError((chain().of(epoch)?.base ?? 0) + index, why) : why
   }
 
   /**
@@ -154,15 +155,15 @@ export class Repairer {
     } catch (error) {
       const { code, cause } = error as StoreError
       if (code === 'closed') throw error
-      const reason = code === 'fenced' || code === 'disk_full' ? 'the store cannot write the copy from the peers' : undefined
       // If fetching from the peers failed, the store may have wrapped that error in one of its own.
-      this.#reportLost(keptPart(epoch, piece), cause instanceof LogError ? cause : (error as Error), reason)
+      const ofPeers = [error, cause].find((each) => each instanceof LogError)
+      if (ofPeers !== undefined) this.#reportLost(keptPart(epoch, piece), ofPeers)
+      else this.#reportLost(keptPart(epoch, piece), error as Error, 'the store cannot write the copy from the peers')
       throw why
     }
     damage.onPieceReplaced(epoch, piece)
-    warn?.(
-      `the kept parts of ${describeRange(epoch, piece)} were damaged, and were restored from the peers: check the disk (${why.message})`,
-    )
+    const range = describeRange(epoch, piece)
+    warn?.(`${range} had damage, and were replaced with the parts that the peers have kept: check the disk (${why.message})`)
   }
 
   async *#keptByPeers(epoch: Epoch, piece: Piece, why: StoreError): AsyncIterable<readonly KeptSlot[]> {
@@ -186,18 +187,30 @@ export class Repairer {
     if (damage.onLost(part)) warn?.(`${part.name} is damaged, and ${reason} (${why.message})`)
   }
 
-  /**
-   * Returns as much of the slot's piece as this node may reclaim. That leaves out the slots that the node needs for a
-   * restart, and the seal of the epoch. Returns undefined if the slot itself is one of those.
-   */
-  #reclaimablePart(epoch: Epoch, index: Index): Piece | undefined {
-    const { store, chain, reclaimableThrough } = this.#options
+  /** Returns the last index that may be reclaimed. The node keeps the epoch's seal, and what it needs for a restart. */
+  #lastReclaimable(epoch: Epoch): Index {
+    const { chain, reclaimableThrough } = this.#options
     const record = chain().of(epoch)
-    if (record === undefined) return undefined
-    const pieces = store.pieces(epoch, Number.MAX_SAFE_INTEGER)
-    const piece = pieces.find(({ to }) => to >= index) ?? { from: (pieces.at(-1)?.to ?? 0) + 1, to: Infinity }
-    const to = Math.min(piece.to, Math.min(reclaimableThrough(), (chain().endOf(epoch) ?? Infinity) - 1) - record.base)
-    return index <= to ? { ...piece, to } : undefined
+    if (record === undefined) return 0
+    const lastSlot = Math.min(reclaimableThrough(), (chain().endOf(epoch) ?? Infinity) - 1)
+    return lastSlot - record.base
+  }
+
+  /**
+   * Returns the range to replace in order to repair a slot that the peers have reclaimed. That is the slot's piece, or
+   * the beginning of the piece if this node may not reclaim all of it. Returns undefined if no peer sends the slot's
+   * kept parts.
+   */
+  async #rangeToReplace(epoch: Epoch, index: Index): Promise<Piece | undefined> {
+    const { store, source, chain } = this.#options
+    const last = this.#lastReclaimable(epoch)
+    const piece = pieceAt(store, epoch, index)
+    if (piece !== undefined && piece.to <= last) return piece
+    // Reclaim no further than a peer has, because a lagging voter may still need the later slots.
+    const page = await source.page(chain(), epoch, { from: index, to: last })
+    if (page?.kind !== 'reclaimed') return undefined
+    const before = store.pieces(epoch, index - 1).at(-1)
+    return { from: (before?.to ?? 0) + 1, to: page.to }
   }
 
   async #isIntact(epoch: Epoch, index: Index): Promise<boolean> {

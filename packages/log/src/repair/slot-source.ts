@@ -8,7 +8,7 @@ import { epochHashShape, type EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, type KeptSlot, type Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
-import type { Epoch, Index, Slot } from '../slot.ts'
+import type { Epoch, Index, IndexRange, Slot } from '../slot.ts'
 import { decodeLogPage, encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
 import { logPages, type ReadableStore } from '../snapshot/log-pages.ts'
 import { SlotSearch, type PeerAnswer, type SlotPeers, type SlotQuestion } from './slot-search.ts'
@@ -75,20 +75,27 @@ export class SlotSource {
    * a LogError `unavailable` if no peer sends them within half a minute.
    */
   async *kept(chain: EpochChain, epoch: Epoch, { from, to }: Piece, onSlow?: () => void): AsyncIterable<readonly KeptSlot[]> {
-    const epochHash = branchHash(chain, epoch)
     for (let next = from; next <= to;) {
-      const question = encode(keptShape, { epoch, epochHash, from: next, to })
-      const decode = (answer: Bytes): LogPage | undefined => {
-        const page = decodeLogPage(answer)
-        return page.epoch === epoch && page.from === next && page.to >= next && page.to <= to ? page : undefined
-      }
-      const found = await this.#search({ chain, topic: 'kept', question, decode, isOver: () => Promise.resolve(false), onSlow })
-      if (found === undefined)
+      const page = await this.page(chain, epoch, { from: next, to }, onSlow)
+      if (page === undefined)
         throw new LogError('unavailable', `no peer has the kept parts of slots ${next} to ${to} of epoch ${epoch} at the moment`)
-      const slots = keptOf(found.answer)
+      const slots = keptOf(page)
       if (slots.length > 0) yield slots
-      next = found.answer.to + 1
+      next = page.to + 1
     }
+  }
+
+  /**
+   * Fetches the first page of these slots from a peer. The peer has reclaimed either all slots of the page or none.
+   * Resolves with undefined if no peer sends a page within half a minute.
+   */
+  async page(chain: EpochChain, epoch: Epoch, { from, to }: IndexRange, onSlow?: () => void): Promise<LogPage | undefined> {
+    const question = encode(keptShape, { epoch, epochHash: branchHash(chain, epoch), from, to })
+    const decode = (answer: Bytes): LogPage | undefined => {
+      const page = decodeLogPage(answer)
+      return page.epoch === epoch && page.from === from && page.to >= from && page.to <= to ? page : undefined
+    }
+    return (await this.#search({ chain, topic: 'kept', question, decode, isOver: () => Promise.resolve(false), onSlow }))?.answer
   }
 
   async #search<T>(question: SlotQuestion<T>): Promise<PeerAnswer<T> | undefined> {

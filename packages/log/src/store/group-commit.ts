@@ -83,10 +83,14 @@ export class GroupCommit<O> {
     return promise
   }
 
-  /** Runs a job while no transaction is running. Writes that arrive in the meantime wait. */
+  /**
+   * Runs a job while no transaction is running. Writes that arrive in the meantime wait. The job does not run if the
+   * store fails first, because the failed transaction may still reach the database.
+   */
   alone(job: () => Promise<void>): Promise<void> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure)
-    const done = new Promise<void>((resolve, reject) => this.#jobs.push(() => job().then(resolve, reject)))
+    const unlessFailed = (): Promise<void> => (this.#failure === undefined ? job() : Promise.reject(this.#failure))
+    const done = new Promise<void>((resolve, reject) => this.#jobs.push(() => unlessFailed().then(resolve, reject)))
     this.#running ??= this.#run()
     return done
   }
