@@ -163,7 +163,7 @@ test('the kept parts of reclaimed slots are fetched again, too, whether or not t
   await reclaim('n1')
   damage('n2', [4])
   expect(await partOf('n2', 4)).toEqual(right)
-  expect(cluster.warnings.join('\n')).toMatch(/slots 1 to \d+ of epoch 1 had damage, and were replaced with the parts/)
+  expect(cluster.warnings.join('\n')).toMatch(/slots 1 to \d+ of epoch 1 were rebuilt from the peers/)
 })
 
 test('if only this node still has a whole slot and the slot is damaged, its piece is reclaimed with the parts that the peers kept', async () => {
@@ -187,9 +187,7 @@ test.for(['is running', 'has ended'])(
     damage('n2', [4])
     expect(await partOf('n2', 4)).toEqual(right)
     expect(cluster.node('n2').log.counters()).toMatchObject({ damagedSlots: 1, repairedSlots: 1 })
-    expect(cluster.warnings.join('\n')).toMatch(
-      /slots 1 to \d+ of epoch 1 had damage, and were replaced with the parts that the peers have kept/,
-    )
+    expect(cluster.warnings.join('\n')).toMatch(/slots 1 to \d+ of epoch 1 were rebuilt from the peers/)
     // The node reclaims no more than its peers have, because a lagging voter may still need the later slots.
     expect(cluster.disks('n2').log.pieces(1, reclaimedThrough)).toMatchObject([{ from: 1, keptBytes: expect.any(Number) as number }])
     await cluster.crash('n2')
@@ -200,6 +198,21 @@ test.for(['is running', 'has ended'])(
     expect(await partOf('n2', 4)).toEqual(right)
   },
 )
+
+test('one repair of the last piece covers all the adjacent pieces that a peer has reclaimed', async () => {
+  await filled({ pieceBytes: (id) => (id === 'n2' ? 1024 * 1024 : 256) })
+  const reclaimSecond = async (id: string): Promise<number> => {
+    const { space } = cluster.node(id).log
+    const second = space.pieces(space.reclaimableThrough())[1]!
+    await cluster.wait(space.reclaim(second, (async function* () {})()))
+    return second.to
+  }
+  for (const id of ['n1', 'n3']) await reclaim(id)
+  const last = Math.max(await reclaimSecond('n1'), await reclaimSecond('n3'))
+  damage('n2', [1, last])
+  await partOf('n2', 1)
+  expect(cluster.disks('n2').log.pieces(1, 100)).toMatchObject([{ from: 1, to: last }])
+})
 
 test('a damaged piece can be reclaimed without an error if the peers have already reclaimed it', async () => {
   await filled({ pieceBytes: 1024 })

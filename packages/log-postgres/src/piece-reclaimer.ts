@@ -226,9 +226,8 @@ export class PieceReclaimer {
       const unnamed = await findUnnamedTables(client, this.#owned)
       if (unnamed.length === 0) return
       // A running write may have committed a table that is not in the directory yet, so wait for that write. If the
-      // store has failed, the directory may never learn of the table.
+      // store has failed, the directory may never learn of the table, but then `alone` rejects.
       await commits.alone(() => Promise.resolve())
-      if (commits.failure !== undefined) return
       const named = new Set(this.#owned.directory.tables)
       const unused = unnamed.filter((name) => !named.has(name))
       await dropTables(client, this.#owned.settings.schema, unused, 2000)

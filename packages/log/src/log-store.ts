@@ -132,8 +132,8 @@ export interface LogStore {
    * keep less.
    *
    * `piece` may also be the beginning of a piece that has not been reclaimed, including the last piece of the epoch.
-   * The remaining slots then become a piece of their own. This may delay writes, so it is used only for repairs. The
-   * write that decides a slot after `piece` must have completed before the call.
+   * The remaining slots then become a piece of their own. This may delay writes, so it is used only for repairs. A
+   * slot after `piece` must already be durably decided.
    *
    * Atomic: if the promise rejects, the piece is either unchanged or reclaimed. Rejects with a StoreError: `reclaimed`
    * if a part to be kept was already reclaimed, `damaged` or `missing` if its slot has to be repaired first,

@@ -57,7 +57,7 @@ async function withoutHelp() {
   const store: LogStore = memoryLogStore(disk)
   const source = {
     fetch: vi.fn<SlotSource['fetch']>(async () => undefined),
-    page: vi.fn<SlotSource['page']>(async () => undefined),
+    reclaimedThrough: vi.fn<SlotSource['reclaimedThrough']>(async () => undefined),
     kept: vi.fn<SlotSource['kept']>(async function* () {
       yield await Promise.reject(new LogError('unavailable', 'no peer answers'))
     }),
@@ -117,6 +117,26 @@ test.for([2, 3])('a slot that the peers have reclaimed is irreparable only if th
   const error = await repairing.slices(firstByteOf(3)).catch((thrown: unknown) => thrown)
   expect(error).toMatchObject({ code: 'damaged' })
   expect(error instanceof IrreparableError).toBe(last < 3)
+})
+
+test.for([
+  { keeps: 'the slots that it needs for a restart', reclaimableThrough: 5, seal: 9, last: 5 },
+  { keeps: 'the seal of the epoch', reclaimableThrough: 20, seal: 8, last: 7 },
+])('a node that repairs its last piece keeps $keeps, even if the peers have reclaimed more', async ({ reclaimableThrough, seal, last }) => {
+  const { disk, store, source, repairing } = await withoutHelp()
+  for (let index = 4; index <= 10; index++)
+    await repairing.write([
+      { op: 'slot', epoch: 1, index, header: new Uint8Array(0), entry: Uint8Array.of(7) },
+      { op: 'decidedThrough', epoch: 1, index },
+    ])
+  const chain = repairing.chain().sealed(seal, { ...genesis.configuration, epoch: 2 })
+  Object.assign(repairing, { chain: () => chain, reclaimableThrough: () => reclaimableThrough })
+  source.fetch.mockResolvedValue('reclaimed')
+  source.reclaimedThrough.mockImplementation(async (_chain, _epoch, { to }) => to)
+  source.kept.mockReturnValue(Readable.from([]))
+  disk.damage(1, 3)
+  expect(await repairing.slices(firstByteOf(3))).toEqual([undefined])
+  expect(store.pieces(1, 10).at(-1)).toEqual({ from: 3, to: last, keptBytes: 0 })
 })
 
 test('a reclaim that misses a kept part starts the repair of its piece', async () => {

@@ -1,11 +1,10 @@
 /**
  * Tests that a snapshot of one read side can be restored into another. Part of the suite in read-side-conformance.ts.
  */
-import type { Bytes } from '@synod/codec'
+import { ByteWriter, type Bytes } from '@synod/codec'
 import type { MachineSnapshot } from '@synod/log'
 import { describe, expect, test } from 'vitest'
 import type { Cell, SlotRow } from '../read-side/read-side.ts'
-import { readSnapshotHeader, snapshotHeader } from '../read-side/snapshot-header.ts'
 import { positionsOf, SampleFlushes, sampleName, sampleSettings, SideUnderTest, type ReadSideUnderTest } from './side-under-test.ts'
 
 interface Taken {
@@ -140,8 +139,8 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       await fill()
       await to.flush([[1]])
       const { snapshot } = await take()
-      const check = (header: Bytes, settings: string) => () => to.side.checkSnapshot(header, settings)
-      const newer = snapshotHeader({ ...readSnapshotHeader(snapshot.header), form: 'newer' })
+      const check = (header: Bytes, settings: string) => () => to.another().checkSnapshot(header, settings)
+      const newer = new ByteWriter().string('a newer form, with other fields').finish()
       expect(check(snapshot.header, sampleSettings)).not.toThrow()
       expect(check(snapshot.header, 'idWindow=11 keysMax=10')).toThrow(expect.objectContaining({ code: 'other_settings' }))
       expect(check(newer, sampleSettings)).toThrow(expect.objectContaining({ code: 'unknown_version' }))

@@ -220,8 +220,8 @@ export interface ReadSide {
    */
   takeSnapshot(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot>
   /**
-   * Throws the error with which `restore` would refuse this header (`checkSnapshotHeader` in snapshot-header.ts). Does
-   * not access the storage.
+   * Throws the error with which `restore` would refuse this header (`checkSnapshotHeader` in snapshot-header.ts). This
+   * method is called before `open`, and must not access the storage.
    */
   checkSnapshot(header: Bytes, settings: string): void
   /**

@@ -2,7 +2,7 @@
  * The header of a read side's snapshot. It says which kind of read side can restore the pages, and which settings were
  * in use when the snapshot was taken.
  */
-import { ByteReader, ByteWriter, MalformedError, type Bytes } from '@synod/codec'
+import { ByteReader, ByteWriter, MalformedError, unlessMalformed, type Bytes } from '@synod/codec'
 import { ReadSideError, type ReadSideMark } from './read-side.ts'
 
 interface SnapshotHeader {
@@ -21,12 +21,14 @@ export function snapshotHeader({ form, settings, mark }: SnapshotHeader): Bytes 
  * read side. Returns the snapshot's mark, or throws a ReadSideError.
  */
 export function checkSnapshotHeader(header: Bytes, form: string, settings: string): ReadSideMark {
-  const found = readSnapshotHeader(header)
-  if (found.form !== form)
+  // Compare the form first, because the header of another form may have other fields.
+  const foundForm = unlessMalformed(() => new ByteReader(header).string())
+  if (foundForm !== undefined && foundForm !== form)
     throw new ReadSideError(
       'unknown_version',
-      `a peer's snapshot has the format "${found.form}", but this read side needs "${form}": run the same build and kind of read side on both nodes`,
+      `a peer's snapshot has the format "${foundForm}", but this read side needs "${form}": run the same build and kind of read side on both nodes`,
     )
+  const found = readSnapshotHeader(header)
   if (found.settings !== settings)
     throw new ReadSideError(
       'other_settings',

@@ -64,7 +64,7 @@ export class Repairer {
 
   /** Resolves when the kept parts of a reclaimed piece can be read again. Throws `why` if they cannot be repaired. */
   repairPiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
-    return this.#enqueue(keptPart(epoch, piece), async () => {
+    return this.#enqueue(piecePart(epoch, piece), async () => {
       const isIntact = await readThrough(this.#options.store.readKept(epoch, piece.from, piece.to)).then(
         () => true,
         () => false,
@@ -112,12 +112,13 @@ export class Repairer {
     const isIntact = (): Promise<boolean> => this.#isIntact(epoch, index)
     if (index > decidedThrough(epoch)) throw why
     if (await isIntact()) return
-    const fetched = await source.fetch(chain(), epoch, index, isIntact, this.#slowWarning(slotPart(epoch, index), why))
+    const onSlow = this.#slowWarning(slotPart(epoch, index), why)
+    const fetched = await source.fetch(chain(), epoch, index, isIntact, onSlow)
     if (typeof fetched === 'object') return this.#replaceSlots(epoch, index, fetched, why)
     if (await isIntact()) return
     // If the peers have reclaimed the slot, this node can only repair it by reclaiming it too.
     const mayReclaim = index <= this.#lastReclaimable(epoch)
-    const piece = fetched === 'reclaimed' && mayReclaim ? await this.#rangeToReplace(epoch, index) : undefined
+    const piece = fetched === 'reclaimed' && mayReclaim ? await this.#rangeToReplace(epoch, index, onSlow) : undefined
     if (piece !== undefined) return this.#replacePiece(epoch, piece, why)
     this.#reportLost(slotPart(epoch, index), why)
     throw fetched === 'reclaimed' && !mayReclaim ? new IrreparableError((chain().of(epoch)?.base ?? 0) + index, why) : why
@@ -156,19 +157,18 @@ export class Repairer {
       const { code, cause } = error as StoreError
       if (code === 'closed') throw error
       // If fetching from the peers failed, the store may have wrapped that error in one of its own.
-      const ofPeers = [error, cause].find((each) => each instanceof LogError)
-      if (ofPeers !== undefined) this.#reportLost(keptPart(epoch, piece), ofPeers)
-      else this.#reportLost(keptPart(epoch, piece), error as Error, 'the store cannot write the copy from the peers')
+      const peerError = [error, cause].find((each) => each instanceof LogError)
+      if (peerError !== undefined) this.#reportLost(piecePart(epoch, piece), peerError)
+      else this.#reportLost(piecePart(epoch, piece), error as Error, 'the store cannot write the copy from the peers')
       throw why
     }
     damage.onPieceReplaced(epoch, piece)
-    const range = describeRange(epoch, piece)
-    warn?.(`${range} had damage, and were replaced with the parts that the peers have kept: check the disk (${why.message})`)
+    warn?.(`${describeRange(epoch, piece)} were rebuilt from the peers to repair damage: check the disk (${why.message})`)
   }
 
   async *#keptByPeers(epoch: Epoch, piece: Piece, why: StoreError): AsyncIterable<readonly KeptSlot[]> {
     const { source, chain, onReplacing } = this.#options
-    yield* source.kept(chain(), epoch, piece, this.#slowWarning(keptPart(epoch, piece), why))
+    yield* source.kept(chain(), epoch, piece, this.#slowWarning(piecePart(epoch, piece), why))
     onReplacing()
   }
 
@@ -201,16 +201,16 @@ export class Repairer {
    * the beginning of the piece if this node may not reclaim all of it. Returns undefined if no peer sends the slot's
    * kept parts.
    */
-  async #rangeToReplace(epoch: Epoch, index: Index): Promise<Piece | undefined> {
+  async #rangeToReplace(epoch: Epoch, index: Index, onSlow: () => void): Promise<Piece | undefined> {
     const { store, source, chain } = this.#options
     const last = this.#lastReclaimable(epoch)
     const piece = pieceAt(store, epoch, index)
+    // Prefer to replace the entire piece, because that works even if the store can no longer read any of it.
     if (piece !== undefined && piece.to <= last) return piece
-    // Reclaim no further than a peer has, because a lagging voter may still need the later slots.
-    const page = await source.page(chain(), epoch, { from: index, to: last })
-    if (page?.kind !== 'reclaimed') return undefined
+    // Otherwise, reclaim no further than a peer has, because a lagging voter may still need the newest slots.
+    const to = await source.reclaimedThrough(chain(), epoch, { from: index, to: last }, onSlow)
     const before = store.pieces(epoch, index - 1).at(-1)
-    return { from: (before?.to ?? 0) + 1, to: page.to }
+    return to === undefined ? undefined : { from: (before?.to ?? 0) + 1, to }
   }
 
   async #isIntact(epoch: Epoch, index: Index): Promise<boolean> {
@@ -235,8 +235,8 @@ function slotPart(epoch: Epoch, index: Index): DamagedPart {
   return { name: `slot ${index} of epoch ${epoch}`, epoch, index }
 }
 
-function keptPart(epoch: Epoch, piece: Piece): DamagedPart {
-  return { name: `a kept part of ${describeRange(epoch, piece)}`, epoch, index: piece.from }
+function piecePart(epoch: Epoch, piece: Piece): DamagedPart {
+  return { name: `a part of ${describeRange(epoch, piece)}`, epoch, index: piece.from }
 }
 
 function describeRange(epoch: Epoch, { from, to }: IndexRange): string {

@@ -76,7 +76,7 @@ export class SlotSource {
    */
   async *kept(chain: EpochChain, epoch: Epoch, { from, to }: Piece, onSlow?: () => void): AsyncIterable<readonly KeptSlot[]> {
     for (let next = from; next <= to;) {
-      const page = await this.page(chain, epoch, { from: next, to }, onSlow)
+      const page = await this.#page(chain, epoch, { from: next, to }, onSlow)
       if (page === undefined)
         throw new LogError('unavailable', `no peer has the kept parts of slots ${next} to ${to} of epoch ${epoch} at the moment`)
       const slots = keptOf(page)
@@ -86,10 +86,21 @@ export class SlotSource {
   }
 
   /**
-   * Fetches the first page of these slots from a peer. The peer has reclaimed either all slots of the page or none.
-   * Resolves with undefined if no peer sends a page within half a minute.
+   * Finds out how far the peers have reclaimed these slots without a gap, and resolves with the last such index.
+   * Resolves with undefined if no peer answers that it has reclaimed the first slot.
    */
-  async page(chain: EpochChain, epoch: Epoch, { from, to }: IndexRange, onSlow?: () => void): Promise<LogPage | undefined> {
+  async reclaimedThrough(chain: EpochChain, epoch: Epoch, { from, to }: IndexRange, onSlow?: () => void): Promise<Index | undefined> {
+    let last: Index | undefined
+    for (let next = from; next <= to; next = last + 1) {
+      const page = await this.#page(chain, epoch, { from: next, to }, onSlow)
+      if (page?.kind !== 'reclaimed') break
+      last = page.to
+    }
+    return last
+  }
+
+  /** Fetches the first page of these slots. Resolves with undefined if no peer sends it within half a minute. */
+  async #page(chain: EpochChain, epoch: Epoch, { from, to }: IndexRange, onSlow?: () => void): Promise<LogPage | undefined> {
     const question = encode(keptShape, { epoch, epochHash: branchHash(chain, epoch), from, to })
     const decode = (answer: Bytes): LogPage | undefined => {
       const page = decodeLogPage(answer)

@@ -16,7 +16,8 @@ export interface MachineSnapshots {
   take(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot>
   /**
    * Throws if `restore` would refuse this header. The log calls this before it changes anything. If the error's `code`
-   * is `unknown_version`, the log asks another peer. Without this method, the node fails after it has copied the log.
+   * is `unknown_version`, the log asks another peer. Without this method, an unreadable header is noticed only after
+   * the log has been copied.
    */
   checkHeader?(header: Bytes): void
   /**
