@@ -52,7 +52,8 @@ export abstract class Reader<Options extends ClientOptions> {
   }
 
   /** Resolves when the connection has ended. */
-  async #connect({ serving }: SimNode): Promise<void> {
+  async #connect(node: SimNode): Promise<void> {
+    const { serving } = node
     if (serving?.events === undefined || !serving.simProcess.isAlive) return
     const { simProcess, events } = serving
     const { world, name, onViolation } = this.options
@@ -75,7 +76,7 @@ export abstract class Reader<Options extends ClientOptions> {
     }
     world.defer(() => {
       read().then(end, (error: unknown) => {
-        if (simProcess.isAlive && !this.expectedCodes.includes(codeOf(error)))
+        if (simProcess.isAlive && !this.expectedCodes.includes(codeOf(error)) && !node.lacksHiddenEvent(error))
           onViolation({ kind: this.violationKind, message: `${name} at ${simProcess.name}: ${String(error)}` })
         end()
       })

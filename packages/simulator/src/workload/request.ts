@@ -12,7 +12,7 @@ export type Reply<T> =
   /** `session` identifies the process that answered. */
   | { readonly kind: 'answer'; readonly value: T; readonly session: string }
   | { readonly kind: 'error'; readonly error: unknown; readonly session: string }
-  /** There is no answer: the node was down, the connection broke, or time ran out. */
+  /** There is no answer: the node was down, the connection broke, or time ran out. See also `lacksHiddenEvent`. */
   | { readonly kind: 'none' }
 
 /** The part of a request that runs in the node's process. */
@@ -83,7 +83,7 @@ export function request<T>(options: RequestOptions, work: Work<T>): Promise<Repl
       world.defer(() => {
         work(events, aborting.signal).then(
           (value) => back({ kind: 'answer', value, session: simProcess.name }),
-          (error: unknown) => back({ kind: 'error', error, session: simProcess.name }),
+          (error: unknown) => back(node.lacksHiddenEvent(error) ? { kind: 'none' } : { kind: 'error', error, session: simProcess.name }),
         )
       }, simProcess)
     })

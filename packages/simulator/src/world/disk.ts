@@ -55,7 +55,7 @@ export class Disk {
   readonly keys: KeyDisk
   #disk: MemoryDisk
   /** Called with the original contents of the slots that were just reclaimed. */
-  onReclaim: (slots: readonly StoredSlot[]) => void = () => {}
+  onReclaim: (slots: readonly StoredSlot[], mayBeRepair: boolean) => void = () => {}
   /** The reclaimed slots, by epoch and index. */
   #reclaimed = new Set<string>()
   #genesis: Genesis | undefined
@@ -121,13 +121,13 @@ export class Disk {
       onChain: (chain) => void (this.#chain = EpochChain.decode(chain)),
       onIncarnation: (incarnation) =>
         void (this.#incarnation = incarnation.length === 0 ? undefined : bytesToHex(incarnation.subarray(0, 16))),
-      onReclaim: (epoch, ofEpoch) => {
+      onReclaim: (epoch, ofEpoch, mayBeRepair) => {
         const base = this.chain?.of(epoch)?.base ?? 0
         const slots = ofEpoch.map((slot) => ({ ...slot, index: base + slot.index }))
         this.#tally.add('pieces given back')
         this.#tally.add('slots given back', slots.length)
         for (const { index } of ofEpoch) this.#reclaimed.add(`${epoch}/${index}`)
-        this.onReclaim(slots)
+        this.onReclaim(slots, mayBeRepair)
       },
       onKept: (epoch, { from, to }) => {
         for (let index = from; index <= to; index++) this.#reclaimed.add(`${epoch}/${index}`)

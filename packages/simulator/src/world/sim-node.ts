@@ -3,7 +3,15 @@
  * a real process, but the disk, the network and the clock are simulated. Anything that would end a real process, such
  * as a failed store or a broken invariant, also ends the simulated one.
  */
-import { createEventMachine, openEventStore, type EventMachine, type EventStore, type ReadSideError, type Verdict } from '@synod/events'
+import {
+  createEventMachine,
+  EventStoreError,
+  openEventStore,
+  type EventMachine,
+  type EventStore,
+  type ReadSideError,
+  type Verdict,
+} from '@synod/events'
 import { openVirtualLog, type LogError, type OrderedLog, type StateMachine, type StoreError } from '@synod/log'
 import { messageOf, type NodeId } from '@synod/codec'
 import { verdictText } from '../checkers/log-model.ts'
@@ -52,6 +60,8 @@ export class SimNode {
   #isUpgraded = false
   /** True if the node's current process runs the next version of Synod. */
   #runsNextVersion = false
+  /** The highest slot that any node had applied when this node last rebuilt a piece of its log from its peers. */
+  #rebuiltAsOf = 0
   /** True if the node is to be restarted automatically, shortly after it ends. */
   isKeptUp = false
 
@@ -64,7 +74,10 @@ export class SimNode {
     this.#clock = { offsetMs: random.between(0, 1e6), rate: 1 + random.between(-plan.driftMax, plan.driftMax) }
     const hasRetention = plan.workload.retentionClients > 0
     this.disk = new Disk(world, random.named('disk'), plan.disk, tally, hasRetention ? plan.retention.pieceBytes : undefined)
-    this.disk.onReclaim = (slots) => environment.archive.add(id, slots)
+    this.disk.onReclaim = (slots, mayBeRepair) => {
+      environment.archive.add(id, slots)
+      if (mayBeRepair) this.#rebuiltAsOf = environment.agreement.slots
+    }
     this.readDisk = new ReadDisk(random.named('read side'), plan.readDisk, tally, hasRetention)
     this.#wall = drawWall(environment, { rate: this.#clock.rate, at: members.indexOf(id), random: random.named('wall clock') })
   }
@@ -95,6 +108,15 @@ export class SimNode {
   get hasVote(): boolean {
     const { voters } = this.#environment.latest.configuration
     return voters.some(({ node, incarnation }) => node === this.id && incarnation === this.disk.incarnation)
+  }
+
+  /**
+   * Whether a read has failed because a repair has removed an event that the peers had already hidden. This is allowed
+   * until the node has applied as much as its peers had at the time of the repair (decision 0043).
+   */
+  lacksHiddenEvent(error: unknown): boolean {
+    const isMissing = error instanceof EventStoreError && error.message.includes("is missing from this node's log")
+    return isMissing && (this.#serving?.log.status().applied ?? Infinity) < this.#rebuiltAsOf
   }
 
   start(): void {
