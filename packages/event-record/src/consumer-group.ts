@@ -1,7 +1,7 @@
 /** The definition and the status of a consumer group. `N` is the type of positions, as in vocabulary.ts. */
 import type { EventFilter, StoredRecord } from './vocabulary.ts'
 
-/** The highest values in a group's definition. Changing them requires a new command version. */
+/** Upper limits for the settings of a group. Changing these limits requires a new command version. */
 export const groupDefinitionMax = { partitions: 1024, attemptsMax: 1_000_000, parkedMax: 10_000 } as const
 
 export interface GroupDefinition<N extends number | bigint = number> {

@@ -161,8 +161,8 @@ export interface EventStore {
   /**
    * Lists the streams that have visible events. When sorted by `lastChange`, all pages describe the streams as they
    * were when the first page was read. So no stream is missed or listed twice, even if streams change in the meantime.
-   * There is one exception: a stream may be missing if retention hides the event that was the stream's last event when
-   * the first page was read.
+   * There is one exception. Each stream is found through its last event as of the first page. If retention later hides
+   * that event, the stream may be missing.
    */
   listStreams(options: ListStreamsOptions): Promise<StreamPage>
   /** Reads and changes stream metadata, which determines how long events are kept. Also deletes streams. */

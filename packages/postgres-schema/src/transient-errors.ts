@@ -17,7 +17,7 @@ export function isTransient(error: unknown): boolean {
   return error instanceof pg.DatabaseError ? transientCodes.test(error.code ?? '') : true
 }
 
-/** Whether a statement gave up because it had waited for a lock for `lock_timeout`. */
+/** Whether a statement failed because it could not get a lock within `lock_timeout`. */
 export function isLockTimeout(error: unknown): boolean {
   return error instanceof pg.DatabaseError && error.code === '55P03'
 }

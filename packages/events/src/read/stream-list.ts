@@ -3,8 +3,9 @@
  * limited.
  *
  * When the list is ordered by last change, all pages describe the streams as they were when the first page was read. So
- * a stream that changes while the caller goes through the pages is neither missed nor listed twice. A stream can be
- * missed in only one case: retention hides the event that was the stream's last event when the first page was read.
+ * a stream that changes while the caller goes through the pages is neither missed nor listed twice. There is one
+ * exception. Each stream is found through its last event as of the first page. If retention later hides that event, the
+ * stream may be missed.
  */
 import { unlessMalformed } from '@synod/codec'
 import { prefixMatcher, recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'

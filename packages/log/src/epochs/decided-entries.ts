@@ -92,8 +92,8 @@ export function encodeProbe(asked: RequestedEpoch): Bytes {
 }
 
 /**
- * Answers a question about any epoch, from any node. The answer contains only entries that this node has applied, never
- * ones that it has merely accepted.
+ * Answers a peer's request for decided entries. Any node may ask about any epoch. The answer contains only entries that
+ * this node has applied, never ones that it has merely accepted.
  */
 export async function answerEntries(
   store: Pick<LogStore, 'read'>,

@@ -89,8 +89,8 @@ export class SimProcess implements Scheduler {
   }
 
   /**
-   * Like `dieAfterCalls`, but the count begins with the next write. This targets the moment when that write is not
-   * synced yet, but messages may already refer to it.
+   * Like `dieAfterCalls`, but the count begins with the next write. This lets the process die before that write is
+   * synced, possibly after it has sent messages that refer to the write.
    */
   dieAfterWrite(calls: number, die: () => void): void {
     this.#callsAfterWrite = calls

@@ -6,8 +6,8 @@ import type { Certificates, Credentials } from '../transport.ts'
 import { issuerProblem, nameProblem } from './certificate-problems.ts'
 
 /**
- * Checks that a connection has proven that it comes from the node `from`. Returns undefined if it has, and otherwise
- * a text that says why the check failed and what to do.
+ * Checks that the peer's certificate is trusted and belongs to the given node. Returns undefined on success, or a
+ * message that explains the problem and how to fix it.
  */
 export type IdentityCheck = (from: NodeId) => string | undefined
 
