@@ -352,6 +352,18 @@ test('the scrub finds damage in slots that nobody reads', async () => {
   expect(cluster.node('n2').log.counters()).toMatchObject({ scrubPasses: 1, scrubbedBytes })
 })
 
+test('the scrub reports no failure if it has repaired a slot by reclaiming its piece', async () => {
+  await filled({ scrubBytesPerSecond: 1024, pieceBytes: 1024 })
+  for (const id of ['n1', 'n3']) await reclaim(id)
+  const { log } = cluster.node('n2')
+  expect(log.counters()['scrubbedThrough']).toBe(0)
+  damage('n2', [4])
+  await cluster.until(() => log.counters()['repairedSlots'] === 1)
+  await cluster.scheduler.run(1_000)
+  expect(log.counters()['scrubFailures']).toBe(0)
+  await cluster.until(() => log.counters()['scrubPasses'] === 1)
+})
+
 test('a scrub pass ends even if the log keeps growing', async () => {
   await filled({ scrubBytesPerSecond: 1024 * 1024 })
   const { log } = cluster.node('n2')

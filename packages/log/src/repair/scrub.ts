@@ -6,7 +6,7 @@
 import { ByteReader, ByteWriter } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import type { EpochChain, EpochRange } from '../epochs/epoch-chain.ts'
-import { pieceAt, StoreError, type OpenedStore, type Recovered } from '../log-store.ts'
+import { isReclaimed, pieceAt, StoreError, type OpenedStore, type Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { repeat } from '../waiting.ts'
@@ -91,6 +91,8 @@ export class Scrub {
       // A store error needs no report here. If the repair has failed, the operator has already been warned. If the
       // store has failed, its next write reports the error.
       if (!(error instanceof StoreError)) throw error
+      // The slots were reclaimed during the read, perhaps in order to repair them. The next step reads what was kept.
+      if (isReclaimed(error)) return pauseMsMin
       this.#counters.scrubFailures++
       // The repair of an irreparable slot fails quickly, because the peers refuse at once. So the scrub can afford to
       // try the next slot soon, instead of skipping ahead.

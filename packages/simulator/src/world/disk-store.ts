@@ -36,7 +36,7 @@ interface DiskStoreOptions {
   /** `onChain` and `onIncarnation` are called when a new value of the meta key `chain` or `life` has become durable. */
   readonly onChain: (chain: Bytes) => void
   readonly onIncarnation: (incarnation: Bytes) => void
-  /** `mayBeRepair` is true if the disk was damaged, so that the kept parts may have come from the peers. */
+  /** `mayBeRepair` is true if the piece may have been rebuilt from the peers. */
   readonly onReclaim: (epoch: number, slots: readonly StoredSlot[], mayBeRepair: boolean) => void
   /**
    * Called when this store receives slots that a peer has reclaimed. Only the parts that the peer kept arrive, so the
@@ -135,7 +135,8 @@ export class DiskStore implements LogStore {
     // If the piece was reclaimed before, it contains only parts of its slots, and the archive already has the complete
     // slots.
     const whole = piece.keptBytes === undefined ? withoutDamage(disk).slots(epoch, piece.from, piece.to, Number.MAX_SAFE_INTEGER) : []
-    const mayBeRepair = disk.isDamaged
+    // Only parts from a peer come with their bytes. But if the peers have kept nothing, a repair has no parts.
+    const mayBeRepair = kept.length === 0 ? disk.isDamaged : kept.some(({ parts }) => parts[0]?.bytes !== undefined)
     disk.reclaim(this.#boot, epoch, piece, kept)
     onReclaim(epoch, whole, mayBeRepair)
   }

@@ -151,6 +151,7 @@ export class SimNode {
   wipe(): void {
     this.crash('wiped')
     this.#isWiped = true
+    this.#rebuiltAsOf = 0
     this.disk.wipe()
     // @fault wiped-node-votes
     this.readDisk.wipe()
