@@ -70,6 +70,8 @@ export class FencedWriter {
   readonly #statement: (sequence: number, rowCounts: string, merged: Merged) => WriteStatement
   readonly #filler: PieceFiller
   #connection: PostgresClient | undefined
+  /** True if the connection was closed after an error, and not as a routine replacement. */
+  #isConnectionLost = false
   #sequence: number
   readonly commits: GroupCommit<StoreOperation>
   readonly #counters = {
@@ -247,9 +249,11 @@ export class FencedWriter {
       const isNewConnection = this.#connection === undefined
       try {
         this.#connection ??= await connectForWriting(settings)
-        if (isNewConnection) this.#counters.reconnects++
+        if (this.#isConnectionLost) this.#counters.reconnects++
+        this.#isConnectionLost = false
         await run(this.#connection, isNewConnection)
       } catch (error) {
+        this.#isConnectionLost = true
         this.#cut()
         throw error
       }

@@ -254,6 +254,15 @@ it('a repair that cannot open its own connection leaves the writer connected', a
   expect(store.counters()).toMatchObject({ reconnects: 0 })
 })
 
+it('the routine replacement of the write connection is not counted as a lost connection', async () => {
+  await using database = await testDatabase()
+  const store = postgresLogStore({ connectionString: database.connectionString, pieceBytes: 1000 })
+  onTestFinished(() => store.close())
+  await store.open('n1')
+  for (let index = 1; index <= 70; index++) await store.write([slot(index, 'x'.repeat(1000))])
+  expect(store.counters()).toMatchObject({ pieces_added: 70, reconnects: 0 })
+})
+
 describe('a failover to a standby that lacks the last commit', () => {
   it.each([
     ['a write', (store: LogStore) => store.write([slot(4, 'another vote')]), 4],

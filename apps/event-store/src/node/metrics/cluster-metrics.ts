@@ -33,10 +33,10 @@ export const clusterMetrics: readonly SampledMetric[] = [
     '1 if this node knows that the log has two branches, otherwise 0.',
     single(({ status }) => Number(status.split !== undefined)),
   ),
-  counter('synod_elections_total', 'How often this node stood for election.', fromCounter('log', 'elections')),
+  counter('synod_elections_total', 'How often this node became a candidate for leader.', fromCounter('log', 'elections')),
   gauge(
     'synod_epoch',
-    'The number of the current configuration. 0 if the node takes no part.',
+    'The number of the current configuration. 0 if the node has none.',
     single(({ status }) => status.epoch),
   ),
   gauge(

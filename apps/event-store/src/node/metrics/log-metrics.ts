@@ -25,7 +25,7 @@ export const logMetrics: readonly SampledMetric[] = [
   counter('synod_commands_proposed_total', 'Commands that this node proposed to the log.', fromCounter('log', 'proposed')),
   counter(
     'synod_commands_offered_again_total',
-    'Commands that were offered again, because the leader was lost or because it refused them.',
+    'Commands that were offered again, for example because the leader was lost or refused them.',
     fromCounter('log', 'offeredAgain'),
   ),
   counter('synod_reads_total', 'Linearizable reads that asked a quorum for the length of the log.', fromCounter('log', 'reads')),
@@ -38,7 +38,7 @@ export const logMetrics: readonly SampledMetric[] = [
   gauge('synod_streams', 'Streams that were ever created, including deleted ones.', fromCounter('machine', 'streams')),
   counter(
     'synod_catch_up_requests_total',
-    'Requests for missed slots: sent by this node, served to others, or failed because this node could not read its store.',
+    'Requests for missed slots: sent by this node, served to other voters, or failed because this node could not read its store.',
     byLabel('what', [
       ['sent', 'log', 'fetchesSent'],
       ['served', 'log', 'fetchesServed'],

@@ -34,7 +34,7 @@ export class NodeMetrics {
   readonly #observers = new Map<string, { observe(value: number): void }>()
   readonly #appends = new Histogram({
     name: 'synod_append_seconds',
-    help: 'Seconds from an append’s arrival at the store until its answer. outcome is appended or the error code.',
+    help: 'Seconds from an append’s arrival at the store until its answer. outcome is appended, aborted or the error code.',
     labelNames: ['outcome'],
     buckets: answerSeconds,
     registers: [this.#registry],

@@ -5,7 +5,7 @@ export const operationMetrics: readonly SampledMetric[] = [
   gauge('synod_groups', 'Consumer groups in the cluster.', fromCounter('events', 'groups')),
   gauge(
     'synod_group_lag_events',
-    'Positions that the group has not settled yet, whether or not their events match. This metric and the next two show the first hundred groups by name.',
+    'Events from the oldest one that the group has not settled to the end of the log, whether or not they match. This metric and the next two show the first hundred groups by name.',
     byGroup('lag'),
   ),
   gauge(

@@ -64,7 +64,11 @@ export const storeMetrics: readonly SampledMetric[] = [
     'Bytes of the log that were reread in the background to find damage.',
     fromCounter('log', 'scrubbedBytes'),
   ),
-  gauge('synod_scrubbed_slot', 'The slot that the current background check of the log has reached.', fromCounter('log', 'scrubbedThrough')),
+  gauge(
+    'synod_scrubbed_slot',
+    'The slot that the current background check of the log has reached, or 0 between checks.',
+    fromCounter('log', 'scrubbedThrough'),
+  ),
   gauge('synod_missing_keys', '1 while this node lacks the keys for personal data, otherwise 0.', fromCounter('machine', 'missingKeys')),
   gauge(
     'synod_read_side_lag_events',
@@ -73,7 +77,7 @@ export const storeMetrics: readonly SampledMetric[] = [
   ),
   gauge(
     'synod_read_side_lag_bytes',
-    'Bytes of the events that are applied but not yet in the read side.',
+    'Bytes of the entries that are applied but not yet in the read side.',
     fromCounter('machine', 'unflushedBytes'),
   ),
   counter(

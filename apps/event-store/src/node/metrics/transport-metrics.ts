@@ -9,7 +9,7 @@ export const transportMetrics: readonly SampledMetric[] = [
     '1 if this node can send to the peer, and the peer has proven with a certificate who it is.',
     byPeer('proven'),
   ),
-  trafficCounter('synod_transport_frames_sent_total', 'Frames handed to the transport and not dropped there.', 'framesSent'),
+  trafficCounter('synod_transport_frames_sent_total', 'Frames that the transport accepted for sending.', 'framesSent'),
   trafficCounter('synod_transport_frames_received_total', 'Frames received from the peer.', 'framesReceived'),
   trafficCounter('synod_transport_sent_bytes_total', 'Bytes sent to the peer, including those of the transport itself.', 'bytesSent'),
   trafficCounter('synod_transport_received_bytes_total', 'Bytes received from the peer.', 'bytesReceived'),
@@ -26,7 +26,7 @@ export const transportMetrics: readonly SampledMetric[] = [
   ),
   counter(
     'synod_frames_refused_total',
-    'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. The reason "transport" counts the greetings and messages of strangers that the transport has refused.',
+    'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. The reason "transport" means that the transport itself refused a greeting or a message, for example from an unknown sender.',
     labelled(['reason'], ({ counters }) => refusedFrames(counters)),
   ),
 ]
