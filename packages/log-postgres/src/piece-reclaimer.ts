@@ -14,7 +14,7 @@
  * new table, and all writes wait for it.
  */
 import { StoreError, type Epoch, type Index, type KeptSlot, type Piece } from '@synod/log'
-import { checkKept, reclaimedError } from '@synod/log/store-parts'
+import { checkKept, noPieceError, reclaimedError } from '@synod/log/store-parts'
 import { splitIntoBatches, type Bytes } from '@synod/codec'
 import { dropUnlessLocked, type PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
@@ -90,8 +90,7 @@ export class PieceReclaimer {
     const at = pieces.findIndex((piece) => piece.from === from)
     const [below, piece] = [pieces[at - 1], pieces[at]]
     const isWhole = piece?.slots !== undefined
-    if (piece === undefined || (isWhole ? to > piece.to : to !== piece.to))
-      throw new RangeError(`there is no piece from ${from} to ${to} in epoch ${epoch}`)
+    if (piece === undefined || (isWhole ? to > piece.to : to !== piece.to)) throw noPieceError(epoch, { from, to })
     const joined = isWhole && below !== undefined && below.slots === undefined && below.keptBytes < settings.pieceBytes ? below : undefined
     await withConnection(settings, async (client) => {
       // Limit how long a transaction may be idle. If the connection is lost and Postgres does not notice, the open

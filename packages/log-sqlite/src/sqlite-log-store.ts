@@ -22,6 +22,7 @@ import {
 } from '@synod/log'
 import {
   checkKept,
+  noPieceError,
   fencedError,
   GroupCommit,
   KeptSizeChecker,
@@ -129,8 +130,7 @@ class SqliteLogStore implements LogStore {
     }
     await this.#alone(({ file }) => {
       const entries = kept.map(({ index, parts }) => ({ index, parts: cut(file, epoch, index, parts) }))
-      if (!file.pieces.reclaim(epoch, piece, sizeOf(entries)))
-        throw new RangeError(`there is no piece from ${piece.from} to ${piece.to} in epoch ${epoch}`)
+      if (!file.pieces.reclaim(epoch, piece, sizeOf(entries))) throw noPieceError(epoch, piece)
       file.writeKept(epoch, piece.from, piece.to, entries)
     })
   }

@@ -17,7 +17,7 @@ import {
 } from '../log-store.ts'
 import { MemoryPieces } from './memory-pieces.ts'
 import type { Epoch, Index, IndexRange } from '../slot.ts'
-import { checkKept } from '../store/store-operation-checker.ts'
+import { checkKept, noPieceError } from '../store/store-operation-checker.ts'
 
 interface EpochRecords {
   readonly meta: Map<string, Bytes>
@@ -185,7 +185,7 @@ export class MemoryDisk {
       keep.filter(({ parts }) => parts.length > 0).map(({ index, parts }) => [index, parts.map((part) => cut(index, part))]),
     )
     const before = records.pieces.keptBytes
-    if (!records.pieces.reclaim(piece, kept)) throw new RangeError(`there is no piece from ${piece.from} to ${piece.to} in epoch ${epoch}`)
+    if (!records.pieces.reclaim(piece, kept)) throw noPieceError(epoch, piece)
     this.#bytes += records.pieces.keptBytes - before
     for (const [index] of kept) this.#damaged.delete(`${epoch}/${index}`)
     this.#drop(epoch, piece.from, piece.to)

@@ -22,7 +22,7 @@ export class StoreOperationChecker {
    * slots of the piece must not be written again.
    */
   beginReclaim(epoch: Epoch, { from, to }: Piece): void {
-    if (!Number.isSafeInteger(to) || to < from) throw new RangeError(`there is no piece from ${from} to ${to} in epoch ${epoch}`)
+    if (!Number.isSafeInteger(to) || to < from) throw noPieceError(epoch, { from, to })
     const decided = this.#decided.get(epoch) ?? 0
     if (to >= decided)
       throw new RangeError(`slots up to ${to} of epoch ${epoch} cannot be reclaimed: the epoch is only decided up to ${decided}`)
@@ -82,6 +82,11 @@ export class StoreOperationChecker {
     }
     for (const [epoch, index] of raised) this.#decided.set(epoch, index)
   }
+}
+
+/** The error that `reclaim` throws for a range that it cannot treat as a piece. */
+export function noPieceError(epoch: Epoch, { from, to }: IndexRange): RangeError {
+  return new RangeError(`there is no piece from ${from} to ${to} in epoch ${epoch}`)
 }
 
 function wholeNumber(operation: StoreOperation, name: string, value: number, min: number): void {
