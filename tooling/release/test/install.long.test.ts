@@ -30,11 +30,15 @@ let registry: LocalRegistry
 let user: UserMachine
 let cluster: RunningCluster | undefined
 
+// Each step has its own time limit, because each downloads or builds a lot if the caches are empty, as they are in CI.
+const setupMillisecondsMax = 600_000
 beforeAll(async () => {
   registry = await LocalRegistry.start(join(root, 'registry'))
-  await registry.publishAll()
+}, setupMillisecondsMax)
+beforeAll(() => registry.publishAll(), setupMillisecondsMax)
+beforeAll(async () => {
   user = await UserMachine.create(root, registry.url)
-}, 400_000)
+}, setupMillisecondsMax)
 
 afterAll(async () => {
   await cluster?.interrupt()

@@ -16,6 +16,8 @@ const run = promisify(execFile)
  * packages that everyone has to install.
  */
 const program = 'verdaccio@6.10.4'
+/** The time limit for the download of about 280 packages. On a busy machine, it has taken more than two minutes. */
+const downloadMillisecondsMax = 480_000
 const startMillisecondsMax = 90_000
 
 export class LocalRegistry implements AsyncDisposable {
@@ -29,8 +31,9 @@ export class LocalRegistry implements AsyncDisposable {
     this.#end = end
   }
 
-  /** Starts a registry that keeps its packages in `folder`. */
+  /** Starts a registry that keeps its packages in `folder`. The server is downloaded first, unless npx has cached it. */
   static async start(folder: string): Promise<LocalRegistry> {
+    await run('npx', ['--yes', program, '--version'], { timeout: downloadMillisecondsMax })
     const { stdout } = await run('npm', ['config', 'get', 'registry'])
     const everybody = { access: '$all', publish: '$all' }
     const config = {
@@ -53,15 +56,17 @@ export class LocalRegistry implements AsyncDisposable {
     const group = processGroup(child)
     let printed = ''
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: Buffer) => (printed += text.toString()))
-    const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()))
+    const ended = new Promise<void>((resolve) => child.once('close', () => resolve()))
     const end = async (): Promise<void> => {
       group.signal('SIGTERM')
       await ended
     }
     for (const deadline = performance.now() + startMillisecondsMax; !(await answers(url)); await sleep(100)) {
-      if (child.exitCode === null && performance.now() < deadline) continue
+      const exit = child.exitCode ?? child.signalCode
+      if (exit === null && performance.now() < deadline) continue
       await end()
-      throw new Error(`the registry did not start: ${printed}`)
+      const reason = exit === null ? `did not answer within ${startMillisecondsMax} ms` : `exited with ${exit}`
+      throw new Error(`the registry ${reason}. It printed:\n${printed}`)
     }
     return new LocalRegistry(url, folder, end)
   }
