@@ -237,8 +237,8 @@ importers:
         specifier: 15.1.0
         version: 15.1.0
       fastify:
-        specifier: 5.12.10
-        version: 5.12.10
+        specifier: 5.12.13
+        version: 5.12.13
       find-my-way:
         specifier: 9.11.0
         version: 9.11.0
@@ -479,8 +479,8 @@ importers:
         specifier: workspace:*
         version: link:../../packages/projections
       fastify:
-        specifier: 5.12.10
-        version: 5.12.10
+        specifier: 5.12.13
+        version: 5.12.13
       pg:
         specifier: 8.23.1
         version: 8.23.1
@@ -3203,8 +3203,8 @@ packages:
   fast-wrap-ansi@0.2.4:
     resolution: {integrity: sha512-JOeD2reFcbgF7Qz7OXH6wZ+BQUGGJYvMBjYl6wGJHhAe2sLahOawXXMYdoV37pGZnjp/RY5d5XFijOgO20CWMw==}
 
-  fastify@5.12.10:
-    resolution: {integrity: sha512-ieKIElsU4FcDj/7IQ9y3WivB9MKY7z5c7g3MkKysqb+kW2aG5cQ9SPTY8DD7sM8uqWq1/PidFT/6GczhUZaaMg==}
+  fastify@5.12.13:
+    resolution: {integrity: sha512-gt/qzS5LOray8QPB0H5ijyJaQCTHonIZVhY+e3Z7f9qjpPNWOVDeBf/ZzZ7uaTrDDUtrqYJrYvCUD8wCveOZ2w==}
 
   fastq@1.20.5:
     resolution: {integrity: sha512-+dv5giXJKX0KDuv811PTv40wzmuwvan6gane0VJdtiThfHRFUzPIKp+Q9e1kT/oanUDCgj7ppIp8X2E2JWt8KQ==}
@@ -5441,7 +5441,7 @@ snapshots:
     dependencies:
       fast-string-width: 3.0.2
 
-  fastify@5.12.10:
+  fastify@5.12.13:
     dependencies:
       '@fastify/ajv-compiler': 4.0.9
       '@fastify/error': 4.3.0
