@@ -275,6 +275,39 @@ test.each([2, 64])('a handler that hangs blocks only its own partition, one of %
   expect(status.partitions.filter(({ oldest }) => oldest !== undefined).map(({ partition }) => partition)).toEqual([hanging])
 })
 
+test('a handler that has hung since an earlier generation blocks only its own partition', async () => {
+  const world = await World.open({ partitions: 4, ackDeadlineMs: 1000, attemptsMax: 1 }, ['hangs'])
+  let hanging: number | undefined
+  consume(world, ({ position, partition }, generation, consumer) => {
+    if (partition === hanging) return
+    hanging ??= partition
+    consumer.begin(generation, [position])
+    if (partition !== hanging) consumer.acknowledge(generation, [position])
+  })
+  await world.scheduler.run(2000)
+  // The event is parked, so the next generation does not deliver it again, and no deadline reveals the hung handler.
+  expect(await world.parked()).toEqual([[1, 'not answered within 1000 ms']])
+  const other = consume(world, () => {})
+  await world.scheduler.run(100)
+  other.abort()
+  await world.scheduler.run(100)
+  await world.append(...streams(700))
+  await world.scheduler.run(6000)
+  const status = await world.ask(world.groups.get('g'))
+  expect(status.partitions.filter(({ oldest }) => oldest !== undefined).map(({ partition }) => partition)).toEqual([hanging])
+})
+
+test('the window applies again when an overdue handler has failed', async () => {
+  const world = await World.open({ partitions: 64, ackDeadlineMs: 1000, attemptsMax: 1 }, ['late'])
+  const { consumer, told } = new SlowConsumer(world, () => new Promise(() => {}))
+  await world.scheduler.run(1500)
+  consumer.reject((await world.ask(world.groups.get('g'))).generation, 1, 'retry', 'failed')
+  await world.append(...streams(100))
+  await world.scheduler.run(500)
+  // The missed deadline has halved the window of 8.
+  expect(told.length).toBe(1 + 4)
+})
+
 test('a handler that has failed after its deadline is no longer reported as running', async () => {
   const world = await World.open({ ackDeadlineMs: 100 }, ['a'])
   const { consumer, told } = new SlowConsumer(world, () => new Promise(() => {}))

@@ -268,6 +268,8 @@ export class GroupDispatcher {
       this.#isProgressDue = true
       // The scan may be idle for a long time, so tell it periodically to check for events that have become hidden.
       this.#scan.settleHidden()
+      const deadlineMs = this.#local?.view.definition.ackDeadlineMs ?? 0
+      for (const consumer of this.#consumers) consumer.checkWaiting(scheduler.now() - deadlineMs)
       this.#pump()
       this.#armProgress()
     })

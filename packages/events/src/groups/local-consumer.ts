@@ -59,6 +59,8 @@ export class LocalConsumer {
   window: number
   readonly #windowMax: number
   #lateAt: number | undefined
+  /** True if an event has waited too long for its handler to begin (`checkWaiting`). */
+  #isStuck = false
   readonly #room: () => number | Promise<number>
   readonly #releaseRoom: ConsumeOptions['releaseRoom']
   #notices: GroupNotice[] = []
@@ -115,6 +117,7 @@ export class LocalConsumer {
   clear(): void {
     this.inFlight.clear()
     this.late.clear()
+    this.#isStuck = false
   }
 
   /**
@@ -142,13 +145,24 @@ export class LocalConsumer {
 
   /**
    * Whether the consumer may get another event of this partition. If a handler hangs, the events that wait behind it
-   * can fill the whole window and block all partitions. So while an answer is overdue, each partition may have one
+   * can fill the whole window and block all partitions. So while a handler seems to hang, each partition may have one
    * unanswered event even if the window is full.
    */
   mayGet(feed: PartitionFeed): boolean {
     if (this.#hasWindow) return true
-    if (this.late.size === 0 || this.inFlight.size >= 2 * this.#windowMax) return false
+    const seemsToHang = this.#isStuck || this.late.values().some(({ isRunning }) => isRunning)
+    if (!seemsToHang || this.inFlight.size >= 2 * this.#windowMax) return false
     return !this.inFlight.values().some((event) => event.feed === feed)
+  }
+
+  /**
+   * Checks whether an event that was delivered before `time` is still waiting for its handler to begin. That is the
+   * only sign of a hung handler that began in an earlier generation or through another node. Retries are ignored,
+   * because the consumer may delay them on purpose.
+   */
+  checkWaiting(time: number): void {
+    this.#isStuck = this.inFlight.values().some(({ at, isRetry, begunAt }) => at < time && !isRetry && begunAt === undefined)
+    if (this.#isStuck) this.wake()
   }
 
   /**
