@@ -26,8 +26,8 @@ export interface LongRequestOptions {
  */
 const notServingTicksMax = 3000 / tickMilliseconds
 /**
- * A request counts as accepted if its node has not refused it within this time. The client cannot wait for a first
- * message instead, because a node with nothing to deliver may stay silent for a long time.
+ * A request counts as accepted if its node is alive and has not refused it within this time. The client cannot wait for
+ * a first answer instead, because a node with nothing to deliver may not answer for a long time.
  */
 const refusalTicks = 1000 / tickMilliseconds
 
@@ -146,7 +146,10 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
     }
     const age = this.dispatcher.ticker.now - this.#placedAt
     if (age >= refusalTicks) {
-      this.#wasAccepted = true
+      // A node that has sent nothing at all may hang, or its first answer may be crossing a slow link. So the timeout
+      // starts again when the client gives up on the connection. It then expires only if no node can be reached.
+      if (connection.silentTicks < age) this.#wasAccepted = true
+      else this.#dueTick = this.dispatcher.ticker.after(this.dispatcher.settings.readTimeout)
       // The backoff is reset only after `refusalTicks` without a refusal. An answer does not reset it, because a node
       // may accept a consumer and then refuse it at once, for example if it cannot read the group's next event.
       this.#backoffs = 0

@@ -89,6 +89,8 @@ export class NodeConnection {
   idleTicks = 0
   /** How many ticks the node has been reporting that it is not serving. */
   notServingTicks = 0
+  /** How many ticks have passed since the node last sent a frame, or since the attempt to connect began. */
+  silentTicks = 0
   readonly #owner: ClusterConnections
   readonly #counters: ClientCounters
   /** Undefined while the client waits for its token. */
@@ -96,7 +98,6 @@ export class NodeConnection {
   #requests = new Map<number, ConnectionRequest>()
   readonly #writer = clientFrameWriter()
   #isClosed = false
-  #silentTicks = 0
   #lastNumber = 0
   #isFlushing = false
   /** The frame's length when `#flushWhenQuiet` last looked at it. */
@@ -156,20 +157,20 @@ export class NodeConnection {
   /** `failures` is the number of attempts in a row that have failed to connect to this address. */
   tick(failures: number): void {
     if (this.#isClosed) return
-    this.#silentTicks++
+    this.silentTicks++
     if (this.isOpen && this.#requests.size === 0) this.idleTicks++
     if (this.topology?.isServing === false) this.notServingTicks++
     if (this.#socket === undefined) {
-      if (this.#silentTicks > tokenTicksMax) this.#end('the token function takes too long')
+      if (this.silentTicks > tokenTicksMax) this.#end('the token function takes too long')
       return
     }
     const ticksMax = silenceTicksMax << Math.min(failures, handshakeDoublingsMax)
-    if (this.#silentTicks > ticksMax && [...this.#requests.values()].every(({ graceTicks }) => this.#silentTicks > graceTicks)) {
-      for (const request of this.#requests.values()) request.graceTicks = Math.min(2 * this.#silentTicks, graceTicksMax)
-      this.#end(`it was silent for ${(this.#silentTicks * tickMilliseconds) / 1000} s`)
+    if (this.silentTicks > ticksMax && [...this.#requests.values()].every(({ graceTicks }) => this.silentTicks > graceTicks)) {
+      for (const request of this.#requests.values()) request.graceTicks = Math.min(2 * this.silentTicks, graceTicksMax)
+      this.#end(`it was silent for ${(this.silentTicks * tickMilliseconds) / 1000} s`)
     } else if (this.notServingTicks > balancedTicksMax && !this.topology?.members.some(({ url }) => toReportedNode(url) === this.url)) {
       this.#end('it is not serving')
-    } else if (this.isOpen && this.#silentTicks % pingTicks === 0) this.send({ kind: 'ping' })
+    } else if (this.isOpen && this.silentTicks % pingTicks === 0) this.send({ kind: 'ping' })
   }
 
   /** Closes a connection that is no longer needed. Requests that are still open are notified. */
@@ -200,7 +201,7 @@ export class NodeConnection {
       return this.#end(`the token function failed: ${messageOf(error)}`)
     }
     if (this.#isClosed) return
-    this.#silentTicks = 0
+    this.silentTicks = 0
     try {
       this.#open(token === undefined ? [subprotocol] : [subprotocol, tokenSubprotocol + token])
     } catch (error) {
@@ -232,7 +233,7 @@ export class NodeConnection {
 
   #onFrame(data: unknown): void {
     if (this.#isClosed) return
-    this.#silentTicks = 0
+    this.silentTicks = 0
     if (!(data instanceof ArrayBuffer)) return this.#end('it sent a text frame')
     this.#counters.framesReceived++
     this.#counters.bytesReceived += data.byteLength

@@ -1,6 +1,7 @@
 /** Checks that requests make progress if some node can serve them. The tests advance the client's clock themselves. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
+import type { ScriptedNode } from './scripted/scripted-node.ts'
 import { it, takeEvents, until } from './with-client.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }))
@@ -28,11 +29,8 @@ async function settled<T>(promise: Promise<T>): Promise<T> {
   return promise
 }
 
-it.for(['read', 'subscribe'] as const)('an event that takes five seconds to arrive is delivered: %s', async (kind, { world }) => {
-  const [node] = await world.nodes(1)
-  const client = world.client([node])
-  await client.append('a', event)
-  // Pongs queue behind the event, so the client hears nothing until the event has arrived.
+/** Makes the node's events take five seconds to arrive. Pongs queue behind them, so the client hears nothing until then. */
+function sendSlowly(node: ScriptedNode, kind: 'read' | 'subscribe'): void {
   node.intercept = (message, connection) => {
     if (message.kind !== kind) return true
     const transfer = setInterval(() => {
@@ -41,6 +39,30 @@ it.for(['read', 'subscribe'] as const)('an event that takes five seconds to arri
     }, 5000)
     return true
   }
+}
+
+it('a new subscription fails if its node hangs, although the connection was open', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  const client = world.client([node], { readTimeout: 2000 })
+  await client.append('a', event)
+  node.hang()
+  node.greets = false
+  await expect(settled(takeEvents(client.subscribe(), 1))).rejects.toThrow('no node accepted a subscription within 2000 ms')
+})
+
+it('a new subscription does not fail if its first event needs longer than readTimeout to arrive', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  const client = world.client([node], { readTimeout: 2000 })
+  await client.append('a', event)
+  sendSlowly(node, 'subscribe')
+  expect(await settled(takeEvents(client.subscribe(), 1))).toHaveLength(1)
+})
+
+it.for(['read', 'subscribe'] as const)('an event that takes five seconds to arrive is delivered: %s', async (kind, { world }) => {
+  const [node] = await world.nodes(1)
+  const client = world.client([node])
+  await client.append('a', event)
+  sendSlowly(node, kind)
   const source = kind === 'read' ? client.readAll({ limit: 1 }) : client.subscribe()
   expect(await settled<unknown>(source[Symbol.asyncIterator]().next())).toMatchObject({ done: false })
   // After the answer, the client gives up on a silent node as quickly as before.
