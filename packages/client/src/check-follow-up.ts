@@ -5,6 +5,15 @@ import { EventCodec } from './event-codec.ts'
 import type { NewEvent } from './event-types.ts'
 import { toJson } from './json.ts'
 
+/** When to append a follow-up: `at` a point in time, or `after` a delay in ms from the handled event's `recordedAt`. */
+export type FollowUpOptions = ({ readonly at: Date } | { readonly after: number }) & {
+  /**
+   * Distinguishes this follow-up from the others that the handler schedules for the same event. Only the first one with
+   * a given name is scheduled. Use names if the order of the calls can differ between attempts.
+   */
+  readonly name?: string
+}
+
 /**
  * Checks a reactor's follow-up before it is scheduled. A malformed one would otherwise fail forever once it is due.
  * `@synod/projections` and `@synod/testing` share this check, so that a test refuses what a real reactor refuses.

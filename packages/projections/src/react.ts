@@ -4,7 +4,7 @@ import { BackgroundWork, toReporter } from './background-work.ts'
 import { FollowUps, isBookkeeping } from './follow-ups.ts'
 import { idempotencyKey } from './idempotency-key.ts'
 import { LagMetric } from './lag-metric.ts'
-import type { FollowUpTime, Reaction, Reactor, ReactorOptions, ReactorProgress } from './reactor.ts'
+import type { FollowUpOptions, Reaction, Reactor, ReactorOptions, ReactorProgress } from './reactor.ts'
 
 /** With this default and the retry delays below, an event is retried for about 45 minutes before it is parked. */
 const attemptsMaxDefault = 20
@@ -92,9 +92,10 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
     return {
       key: idempotencyKey(id, name, stream),
       attempt,
-      followUp: (to: string, event: NewEvent<In>, time: FollowUpTime) => {
-        const due = 'at' in time ? time.at : new Date(recordedAt.getTime() + time.after)
-        return this.#followUps.schedule(idempotencyKey(id, name, stream, `follow-up ${++count}`), due, to, event as NewEvent)
+      followUp: (to: string, event: NewEvent<In>, options: FollowUpOptions) => {
+        const due = 'at' in options ? options.at : new Date(recordedAt.getTime() + options.after)
+        const which = options.name === undefined ? [`follow-up ${++count}`] : ['follow-up', options.name]
+        return this.#followUps.schedule(idempotencyKey(id, name, stream, ...which), due, to, event as NewEvent)
       },
     }
   }

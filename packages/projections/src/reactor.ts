@@ -5,9 +5,9 @@
  * attempted more than once. An idempotency key lets the receiver recognise repeated attempts.
  */
 import type { Client, EventFilter, EventType, FilterOf, GroupDefinition, NewEvent, OnlyTypes, RecordedEvent, Selected } from '@synod/client'
+import type { FollowUpOptions } from '@synod/client/internal'
 
-/** When to append a follow-up: `at` a point in time, or `after` a delay in ms from the handled event's `recordedAt`. */
-export type FollowUpTime = { readonly at: Date } | { readonly after: number }
+export type { FollowUpOptions }
 
 export interface Reaction<In extends EventType = EventType> {
   /**
@@ -20,9 +20,10 @@ export interface Reaction<In extends EventType = EventType> {
   readonly attempt: number
   /**
    * Schedules an event to be appended to a stream later. The schedule is itself stored as an event, so it survives
-   * process restarts. If the handler is called again for the same event, its follow-ups are not scheduled twice.
+   * process restarts. If the handler is called again for the same event, its follow-ups are not scheduled twice. They
+   * are recognised by their `name`, or else by the order of the calls.
    */
-  readonly followUp: (stream: string, event: NewEvent<In>, time: FollowUpTime) => Promise<void>
+  readonly followUp: (stream: string, event: NewEvent<In>, options: FollowUpOptions) => Promise<void>
 }
 
 /**

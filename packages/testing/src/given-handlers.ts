@@ -1,6 +1,6 @@
 /** Runs the handlers of projections and reactors with given events, without a store. */
 import type { EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
-import { checkFollowUp, projectionKeys, reactorKeys, toFilter, toStrictObject } from '@synod/client/internal'
+import { checkFollowUp, projectionKeys, reactorKeys, toFilter, toStrictObject, type FollowUpOptions } from '@synod/client/internal'
 import { contentMatches, streamMatches } from '@synod/event-record'
 
 /** Where a projection writes: the database, and the name of the projection's table. */
@@ -19,14 +19,12 @@ export interface TestedProjection<E extends EventType, Db> {
 }
 
 /** An event that a reactor has scheduled for later. */
-export type FollowUp<E extends EventType = EventType> = { readonly stream: string; readonly event: NewEvent<E> } & FollowUpTime
-
-type FollowUpTime = { readonly at: Date } | { readonly after: number }
+export type FollowUp<E extends EventType = EventType> = { readonly stream: string; readonly event: NewEvent<E> } & FollowUpOptions
 
 interface TestedReaction<E extends EventType> {
   readonly key: string
   readonly attempt: number
-  readonly followUp: (stream: string, event: NewEvent<E>, time: FollowUpTime) => Promise<void>
+  readonly followUp: (stream: string, event: NewEvent<E>, options: FollowUpOptions) => Promise<void>
 }
 
 /** The options of `react` in `@synod/projections`, except that the client is not needed. */
@@ -56,10 +54,15 @@ export async function reactToEvents<E extends EventType>(
   const { filter, handle } = reactor
   const followUps: FollowUp<E>[] = []
   for (const event of matching(events, filter)) {
-    const followUp: TestedReaction<E>['followUp'] = async (stream, next, time) => {
-      checkFollowUp(stream, next, 'at' in time ? time.at : new Date(time.after))
+    const names = new Set<string>()
+    const followUp: TestedReaction<E>['followUp'] = async (stream, next, options) => {
+      checkFollowUp(stream, next, 'at' in options ? options.at : new Date(options.after))
+      if (options.name !== undefined) {
+        if (names.has(options.name)) return
+        names.add(options.name)
+      }
       // A real reactor stores the follow-up as JSON at once, so later changes to the event have no effect.
-      followUps.push({ stream, event: JSON.parse(JSON.stringify(next)) as NewEvent<E>, ...structuredClone(time) })
+      followUps.push({ stream, event: JSON.parse(JSON.stringify(next)) as NewEvent<E>, ...structuredClone(options) })
     }
     await handle(event, { key: event.id, attempt: 1, followUp })
   }

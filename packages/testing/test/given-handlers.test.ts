@@ -128,6 +128,16 @@ test('a follow-up keeps its data and time if the handler reuses them, as it does
   expect(followUps).toMatchObject([1, 2].map((reminder) => ({ event: { data: { reminder } }, at: new Date(reminder) })))
 })
 
+test('only the first follow-up with a name is scheduled for an event, as in a real reactor', async () => {
+  const event = { type: 'T', data: 1 }
+  const followUps = await given(event, event).react({
+    async handle(_, { followUp }) {
+      for (const [after, name] of ['a', 'b', 'a'].entries()) await followUp('s', event, { after, name })
+    },
+  })
+  expect(followUps).toMatchObject([{ after: 0 }, { after: 1 }, { after: 0 }, { after: 1 }])
+})
+
 test('a follow-up without a stream is refused, as it is by a real reactor', async () => {
   const event = { type: 'T', data: 1 }
   await expect(given(event).react({ handle: (_, { followUp }) => followUp('', event, { after: 0 }) })).rejects.toThrow('must not be empty')

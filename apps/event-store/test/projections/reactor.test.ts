@@ -104,6 +104,23 @@ test('an attemptsMax of undefined means the default of reactors, not the lower d
   await expect.poll(() => client.groups.get(options.name)).toMatchObject({ definition: { attemptsMax: 20 } })
 })
 
+test('named follow-ups are each scheduled once, even if a retry schedules them in another order', async () => {
+  const options = orders(async ({ stream }, { followUp, attempt }) => {
+    const remind = (amount: number) => followUp(stream, { type: 'PaymentOverdue', data: { amount } }, { after: 0, name: String(amount) })
+    if (attempt > 1) await remind(2)
+    await followUp(stream, { type: 'PaymentOverdue', data: { amount: 0 } }, { after: 0 })
+    await remind(1)
+    if (attempt === 1) throw new Error('it fails after scheduling')
+  })
+  await using reactor = react(options)
+  reactor.start()
+  await client.append(`${options.name}-1`, placed(1))
+  const overdue = () => client.query({ categories: [options.name], items: [{ types: ['PaymentOverdue'] }] })
+  await expect.poll(async () => (await overdue()).events.map(({ data }) => data.amount).toSorted((a, b) => a - b)).toEqual([0, 1, 2])
+  const { events } = await client.query({ prefixes: [`follow-ups-${options.name}`] })
+  expect(events.filter(({ type }) => String(type) === 'FollowUpScheduled')).toHaveLength(3)
+})
+
 test('a follow-up is appended once, when it is due, even if the handler is called again', async () => {
   const day = 24 * 60 * 60 * 1000
   const options = orders(async ({ stream, data }, { followUp, attempt }) => {
