@@ -187,7 +187,7 @@ async function openListeners(
     log.event(
       'fewOpenFiles',
       { filesMax, connectionsMax: clients },
-      `this node accepts only ${clients} connections from clients, because it may open only ${filesMax} files: raise that limit (ulimit -n) to ${filesNeeded}, or lower limits.connectionsMax`,
+      `this node accepts only ${clients} connections from clients, because it may open only ${filesMax} files: raise that limit (ulimit -Hn) to ${filesNeeded}, or lower limits.connectionsMax`,
     )
   // Suppress the HTTP server's `info` lines, because the node logs its own named events instead.
   const logger = log.logger.child({}, log.logger.level === 'info' ? { level: 'warn' } : {})
