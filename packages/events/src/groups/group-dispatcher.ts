@@ -153,13 +153,13 @@ export class GroupDispatcher {
     if (rejection === 'skip') return this.acknowledge(consumer, generation, [position])
     // After the deadline, a request to retry only shows that the handler has finished. The missed deadline has already
     // counted as a failed attempt, and the event will be delivered again.
-    const late = consumer.late.get(position)
-    if (rejection === 'retry' && generation === this.#local?.generation && late !== undefined) {
-      late.isRunning = false
+    if (rejection === 'retry' && generation === this.#local?.generation && consumer.late.has(position)) {
+      consumer.overdue.delete(position)
       return
     }
+    const isOverdue = consumer.overdue.has(position)
     const feed = this.#take(consumer, generation, position)
-    const isTaken = feed?.reject(position, rejection === 'park', reason, late?.isRunning) === true
+    const isTaken = feed?.reject(position, rejection === 'park', reason, isOverdue) === true
     this.#answered(consumer, generation, isTaken ? [] : [position], isTaken)
   }
 

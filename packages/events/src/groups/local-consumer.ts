@@ -48,10 +48,11 @@ export class LocalConsumer {
   readonly inFlight = new Map<number, DeliveredEvent>()
   /**
    * The events of the current generation that the consumer did not answer before their deadline, by position. A late
-   * answer still counts. `isRunning` is true until the consumer asks for a retry, which shows that the event's handler
-   * has ended.
+   * answer still counts.
    */
-  readonly late = new Map<number, { readonly feed: PartitionFeed; isRunning: boolean }>()
+  readonly late = new Map<number, PartitionFeed>()
+  /** The positions in `late` whose handlers are still running. A request for a retry shows that a handler has ended. */
+  readonly overdue = new Set<number>()
   /**
    * How many unanswered events the consumer may have. The window grows by one with each answer, and is halved when an
    * event misses its deadline.
@@ -117,6 +118,7 @@ export class LocalConsumer {
   clear(): void {
     this.inFlight.clear()
     this.late.clear()
+    this.overdue.clear()
     this.#isStuck = false
   }
 
@@ -150,7 +152,7 @@ export class LocalConsumer {
    */
   mayGet(feed: PartitionFeed): boolean {
     if (this.#hasWindow) return true
-    const seemsToHang = this.#isStuck || this.late.values().some(({ isRunning }) => isRunning)
+    const seemsToHang = this.#isStuck || this.overdue.size > 0
     if (!seemsToHang || this.inFlight.size >= 2 * this.#windowMax) return false
     return !this.inFlight.values().some((event) => event.feed === feed)
   }
@@ -186,6 +188,7 @@ export class LocalConsumer {
       if (event === undefined || event.begunAt !== undefined) continue
       event.begunAt = now
       this.late.delete(position)
+      this.overdue.delete(position)
       isChanged = true
     }
     return isChanged
@@ -196,10 +199,11 @@ export class LocalConsumer {
    * undefined if no answer was outstanding for the event.
    */
   answer(position: number): PartitionFeed | undefined {
-    const feed = this.inFlight.get(position)?.feed ?? /* @fault late-acknowledgement-lost */ this.late.get(position)?.feed
+    const feed = this.inFlight.get(position)?.feed ?? /* @fault late-acknowledgement-lost */ this.late.get(position)
     if (feed === undefined) return undefined
     this.inFlight.delete(position)
     this.late.delete(position)
+    this.overdue.delete(position)
     this.window = Math.min(this.#windowMax, this.window + 1)
     return feed
   }
@@ -212,7 +216,8 @@ export class LocalConsumer {
     const feed = this.inFlight.get(position)?.feed
     if (feed === undefined) return undefined
     this.inFlight.delete(position)
-    this.late.set(position, { feed, isRunning: true })
+    this.late.set(position, feed)
+    this.overdue.add(position)
     if (this.#lateAt !== now) this.window = Math.max(1, this.window / 2)
     this.#lateAt = now
     return feed

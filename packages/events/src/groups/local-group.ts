@@ -125,7 +125,7 @@ export class LocalGroup {
     if (feed === undefined || consumer === undefined) return undefined
     const inFlight = [...consumer.inFlight].filter(([, event]) => event.feed === feed)
     const oldest = feed.oldest?.event.position
-    const isLate = oldest !== undefined && consumer.late.get(oldest)?.isRunning === true
+    const isLate = oldest !== undefined && consumer.overdue.has(oldest)
     return { feed, inFlight: inFlight.length, oldest: inFlight.find(([position]) => position === oldest)?.[1], isLate }
   }
 
