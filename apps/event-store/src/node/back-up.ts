@@ -2,6 +2,7 @@ import { dirname, join } from 'node:path'
 import { mkdirSync } from 'node:fs'
 import { readSnapshotHeader } from '@synod/events'
 import { lockFolder } from '@synod/local-servers'
+import { SnapshotError } from '@synod/log'
 import { BackupFolder, takeBackup, type Manifest } from '@synod/log/backup'
 
 /** The timeout for one request during a backup. To answer, a node has to read and hash a page of a few megabytes. */
@@ -76,9 +77,19 @@ async function addToFolder({ path, keep, signal }: BackUpOptions, attempts: Back
   }
   try {
     const taken = await attempts(take).catch(cleanUp)
-    return { ...taken, deleted: keep === undefined ? 0 : (await folder.keepNewest(keep, taken.file)).backups }
+    return { ...taken, deleted: keep === undefined ? 0 : await deleteOld(folder, keep, taken.file) }
   } finally {
     lock.release()
+  }
+}
+
+/** Returns how many backups were deleted. */
+async function deleteOld(folder: BackupFolder, keep: number, justTaken: string): Promise<number> {
+  try {
+    return (await folder.keepNewest(keep, justTaken)).backups
+  } catch (error) {
+    if (!(error instanceof SnapshotError)) throw error
+    throw new SnapshotError(error.code, `the backup was written, but old ones were not deleted: ${error.message}`, { cause: error })
   }
 }
 

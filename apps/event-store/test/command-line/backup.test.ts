@@ -63,7 +63,7 @@ async function threeNodes() {
     await solo[Symbol.asyncDispose]()
     rmSync(folder, { recursive: true })
   })
-  return { solo, folder, unable, garbling, backUp: (to = folder) => runSynodHere(['backup', to], [url]) }
+  return { solo, folder, unable, garbling, backUp: (to = folder, ...more: string[]) => runSynodHere(['backup', to, ...more], [url]) }
 }
 
 test('a backup comes from another node if the node of the last backup cannot send a snapshot', async () => {
@@ -110,6 +110,16 @@ test('a backup leaves a file named lock alone, which may belong to another progr
   writeFileSync(join(folder, 'lock'), '')
   expect(await backUp()).toMatchObject({ code: 0 })
   expect(readFileSync(join(folder, 'lock'), 'utf8')).toBe('')
+})
+
+test('a renamed backup does not prevent new backups, but --keep fails with an exit code that does not invite a retry', async () => {
+  const { folder, backUp } = await threeNodes()
+  writeFileSync(join(folder, 'good.backup'), '')
+  expect(await backUp()).toMatchObject({ code: 0 })
+  expect(await backUp(folder, '--keep', '1')).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/\nerror: the backup was written, but .*good\.backup .* was it renamed\?\n$/) as string,
+  })
 })
 
 test.for([1, 20])('an archive of %i files reports why its output has failed', async (files) => {

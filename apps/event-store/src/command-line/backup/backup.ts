@@ -41,7 +41,7 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
   if (/\.(tgz|tar(\.\w+)?)$/.test(path) && !existsSync(path))
     throw new UsageError(`${path} would be a folder, not an archive: to get an archive, redirect the output of "synod backup -"`)
   return runCommand(options, async (run) => {
-    const last = isStream ? undefined : (await new BackupFolder(path).backups()).at(-1)?.node
+    const last = isStream ? undefined : (await new BackupFolder(path).backups({ skipsRenamed: true })).at(-1)?.node
     const nodes = await nodesToAsk(options, last, run)
     setPriority(constants.priority.PRIORITY_LOW) // so that the backup does not slow down local nodes
     const attempts: BackupAttempts = (take) => takeFromAnyNode(nodes, limit * mebibyte, take, run)
@@ -126,5 +126,6 @@ function described(error: unknown): unknown {
   if (error instanceof OutputClosedError)
     return new CommandError(error.code, exitCodes.failure, 'the output was closed before the backup was complete')
   if (!(error instanceof SnapshotError || error instanceof ServerError)) return error
-  return new CommandError(error.code, exitCodes.unavailable, error.message, { cause: error })
+  const isTemporary = error.code === 'unavailable' || error.code === 'data_folder_in_use'
+  return new CommandError(error.code, isTemporary ? exitCodes.unavailable : exitCodes.failure, error.message, { cause: error })
 }
