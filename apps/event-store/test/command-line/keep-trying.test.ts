@@ -51,6 +51,13 @@ test.each([401, 502])('a command reports status %i from a proxy', async (status)
   expect(err).toContain(`(the response has status ${status})`)
 })
 
+test('status tries again if its second reading fails', async () => {
+  let requests = 0
+  using proxy = await openProxy(node.port, () => (++requests === 2 ? 502 : undefined))
+  expect(await runSynodHere(['status', '--once', '--timeout', '40'], [proxy.url])).toMatchObject({ code: 0 })
+  expect(requests).toBe(3)
+})
+
 test('compare tries again if a proxy cannot reach its node', async () => {
   const statuses = [502]
   using proxy = await openProxy(node.port, () => statuses.pop())

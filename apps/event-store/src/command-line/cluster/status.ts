@@ -26,9 +26,10 @@ export function status(options: StatusCommandOptions): Promise<number> {
     const isOnce = options.once === true || (options.interval === undefined && !isTable)
     const cluster = new ClusterStatus(options.nodes, run)
     if (!isOnce) return follow(cluster, (options.interval ?? 1) * 1000, options.json === true, isTable, run)
-    await keepTrying(options.timeout, run, () => cluster.fetch())
+    const fetchStatus = (): Promise<ClusterStatusJson> => keepTrying(options.timeout, run, () => cluster.fetch())
+    await fetchStatus()
     await sleepUnlessAborted(rateMilliseconds, run.signal)
-    const seen = await cluster.fetch()
+    const seen = await fetchStatus()
     await run.output.line(statusLines(seen, options.json === true).join('\n'))
     return seen.nodes.some(({ state }) => state === 'serving') ? exitCodes.ok : exitCodes.unavailable
   })
