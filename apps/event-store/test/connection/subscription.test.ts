@@ -112,6 +112,12 @@ describe('a subscription', () => {
     expect(served.store.subscriptions).toEqual([])
   })
 
+  test.each(['log', 'fingerprint'])('with an empty %s is refused, instead of being told that its events are lost', async (field) => {
+    client.send(subscribe(1, { start: { kind: 'afterPosition', position: 0, [field]: '' } }))
+    const messages = await client.until(({ kind }) => kind === 'caughtUp' || kind === 'refused')
+    expect(messages.at(-1)).toMatchObject({ code: 'invalid_argument' })
+  })
+
   test('passes its filter to the store', async () => {
     const filter = { items: [{ types: ['A'] }], categories: ['order'] }
     client.send({ kind: 'subscribe', request: 1, filter, start: { kind: 'afterPosition', position: 9 }, creditBytes: 1_000_000 })

@@ -163,8 +163,8 @@ function toNodeMessage(request: RequestNumber, message: SubscriptionMessage | Gr
  * @throws HttpError 400 or 409
  */
 function checkCheckpoint(checkpoint: Checkpoint, log: string): void {
-  if (parseCheckpoint(checkpointText(checkpoint)) === undefined)
-    throw invalidArgument('log must be at most 64 lower-case hexadecimal digits, and fingerprint at most 8')
+  if (checkpoint.log === '' || checkpoint.fingerprint === '' || parseCheckpoint(checkpointText(checkpoint)) === undefined)
+    throw invalidArgument('if they are present, log must have 1 to 64 lower-case hexadecimal digits, and fingerprint 1 to 8')
   requireLog(checkpoint.log, log)
 }
 
