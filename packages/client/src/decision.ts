@@ -105,6 +105,7 @@ export interface DecisionStore {
   readonly appends: { appendAndRead(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents> }
   readonly reads: { read(source: string | EventQuery, sink: EventSink, signal: AbortSignal | undefined): Promise<bigint | undefined> }
   readonly streams: Pick<Client, 'streamInfo'>
+  readonly upcasting: { widen(query: EventQuery): EventQuery }
 }
 
 const backoffMillisecondsMin = 10
@@ -136,7 +137,7 @@ export async function runDecision<S>(
     if (decided.length === 0) return { state: folding.state, events: [], appended: undefined, attempts }
     const request = isStream
       ? { writes: [{ stream: source, events: ids?.assign(decided) ?? decided, expected: last ?? ('noStream' as const) }] }
-      : { writes: withIds(decided, ids, source), condition: { failIfEventsMatch: source, after: last! } }
+      : { writes: withIds(decided, ids, store.upcasting.widen(source)), condition: { failIfEventsMatch: source, after: last! } }
     // Catch conflicts around this append only. The caller's own functions may throw a conflict error too, and that must
     // end the decision instead of causing a retry.
     const result = await store.appends.appendAndRead({ ...request, visible: folding.visible }, signal).catch((error: unknown) => {
@@ -164,6 +165,7 @@ export function checkDecider(decider: object): void {
   }
 }
 
+/** `query` has to name the stored types, because the new events have not been upcast. */
 function withIds(writes: readonly StreamWrite[], ids: DecisionIds | undefined, query: EventQuery): readonly StreamWrite[] {
   if (ids === undefined) return writes
   const identified = writes.map((write) => ({ ...write, events: ids.assign(toList(write.events)) }))

@@ -57,7 +57,8 @@ export class EventStoreClient extends StreamCalls implements Client {
     options: DecideOptions = {},
   ): Promise<Decided<S>> {
     const { signal } = toOptions(options, 'id', 'attemptsMax')
-    const store = { timeoutMs: this.#dispatcher.settings.appendTimeout, appends: this.#appends, reads: this.#reads, streams: this }
+    const timeoutMs = this.#dispatcher.settings.appendTimeout
+    const store = { timeoutMs, appends: this.#appends, reads: this.#reads, streams: this, upcasting: this.codec.upcasting }
     // `toQuery` makes a copy. The caller may reuse its query while this decision still needs it for the condition.
     const checked = typeof source === 'string' ? toStream(source) : toQuery(source)
     return withCorrelation(() => abortable(runDecision(store, checked, decider, options), signal))

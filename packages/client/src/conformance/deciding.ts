@@ -113,6 +113,15 @@ export function decidingConformance(test: ClientTest): void {
       expect(again).toMatchObject({ appended, events: [{ type: 'Left' }, { type: 'Counted' }] })
     })
 
+    test('with an id may append an old type that is upcast to the type in its query', async ({ open, own }) => {
+      const client = open({ upcast: { Moved: { Entered: (data: string) => data } } })
+      const write = { stream: own, events: { type: 'Moved', data: 'in', tags: [own] } }
+      const once = { ...count, decide: (events: number) => (events > 0 ? refuse() : write) }
+      const [id, query] = [randomUUID(), { items: [{ types: ['Entered'], tags: [own] }] }]
+      const { appended } = await client.decide(query, once, { id })
+      expect(await client.decide(query, once, { id })).toMatchObject({ appended, state: 1 })
+    })
+
     test('refuses an id that is not a UUID, and events with their own ids if it has an id', async ({ client, own }) => {
       const decide = () => ({ ...counted, id: randomUUID() })
       for (const [id, reason] of [
