@@ -151,7 +151,8 @@ export class StreamFollower {
   }
 
   /**
-   * Stops at the first bad message. The messages before it must still be returned, because `order` has counted them.
+   * Passes the messages to `order`, and stops at the first one that `order` refuses. The earlier messages must still be
+   * returned, because `order` has already processed them and will not return them again.
    */
   #take(messages: readonly SequencedMessage[]): { readonly taken: OrderedMessage[]; readonly isIntact: boolean } {
     const taken: OrderedMessage[] = []

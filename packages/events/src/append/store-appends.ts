@@ -127,7 +127,7 @@ function appendAnswer(verdict: Verdict, request: AppendRequest): Appended {
     case 'eventIdConflict':
       throw new EventStoreError(
         'event_id_conflict',
-        `event id ${formatUuid(verdict.id)} is already in its stream, and this request is not a retry of the append that used it: nothing was written; use new ids`,
+        `event id ${formatUuid(verdict.id)} is already in its stream, and this request is not a retry of the append that used it: nothing was written. Use new ids for new events. A retry is recognised only if every event has an id, or if the request has an idempotency key`,
       )
     case 'keyReused':
       throw new EventStoreError(

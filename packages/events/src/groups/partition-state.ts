@@ -51,8 +51,8 @@ export interface PartitionView {
   /** How many deliveries of an open event have failed, by position. */
   readonly attempts: ReadonlyMap<number, number>
   /**
-   * The replayed events that are still open, sorted by position. Each replay starts a new generation, and each position
-   * maps to the generation of its replay.
+   * Maps the position of each replayed event that is still open to the generation that began with its replay. The map
+   * is sorted by position.
    */
   readonly replayed: ReadonlyMap<number, number>
   /** The parked events by position, in no particular order. */

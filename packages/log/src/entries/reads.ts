@@ -78,8 +78,9 @@ export class Reads {
   }
 
   /**
-   * Whether the epoch ended at or before this slot. If so, the next epoch may have acknowledged entries before the
-   * barrier was requested, and a read that only waits for this slot would miss them. Implements `IsVoid` in Epochs.tla.
+   * Whether the barrier is unusable because its epoch ended at or before its slot. The next epoch may already have
+   * acknowledged entries by the time the barrier was requested. A read that waited only for the barrier's slot would
+   * miss them. Implements `IsVoid` in Epochs.tla.
    */
   #isVoid({ epoch, slot }: BarrierResult): boolean {
     const end = this.#parts.epochs.chain.endOf(epoch)

@@ -22,8 +22,8 @@ interface PartRequest<Part extends SnapshotPart> {
 export type SnapshotRequest =
   | { readonly kind: 'latest' }
   /**
-   * Begins a backup. It works like `latest`, except that from now on, backups only get a snapshot that was begun after
-   * this request. While a node is still installing an older snapshot, backups have to wait.
+   * Begins a backup by asking for a new snapshot. From now on, no backup gets a snapshot that was begun before this
+   * request. If a peer is still fetching such an old snapshot, the backup has to wait.
    */
   | { readonly kind: 'fresh' }
   /** Ends a backup, which no longer needs this snapshot. The reply is `gone`. */
