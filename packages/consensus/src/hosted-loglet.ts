@@ -57,6 +57,8 @@ export class HostedLoglet<M> implements Loglet {
   readonly #traced = new Map<string, number>()
   #operations: StoreOperation[] = []
   #lastToken: Token = 0
+  /** True if the core has emitted a `persist` since the last write. Even an empty one has to be reported as durable. */
+  #isWriteDue = false
   #durableToken: Token = 0
   #unwrittenBytes = 0
   #turnScheduled = false
@@ -233,6 +235,7 @@ export class HostedLoglet<M> implements Loglet {
       case 'persist':
         this.#counters.persists++
         this.#lastToken = effect.token
+        this.#isWriteDue = true
         this.#operations.push(...effect.operations)
         // @fault reads-what-is-not-decided
         this.#delivery.onPersist(effect.token, effect.operations)
@@ -297,7 +300,7 @@ export class HostedLoglet<M> implements Loglet {
     if (this.#closed) return
     // Send first, so that peers write at the same time as this node.
     this.#sendQueue.release(this.#durableToken)
-    if (this.#operations.length > 0) this.#write()
+    if (this.#isWriteDue) this.#write()
     this.#delivery.release(this.#durableToken)
     this.#catchUp.onDurable(this.#durableToken)
   }
@@ -305,6 +308,7 @@ export class HostedLoglet<M> implements Loglet {
   #write(): void {
     const operations = this.#operations
     const token = this.#lastToken
+    this.#isWriteDue = false
     this.#operations = []
     this.#counters.writes++
     const bytes = operations.reduce((sum, one) => sum + (one.op === 'slot' ? one.header.length + one.entry.length : 0), 0)

@@ -137,6 +137,17 @@ describe('the runtime', () => {
     expect(rig.inputs.filter(({ kind }) => kind === 'durable')).toEqual([{ kind: 'durable', token: 1 }])
   })
 
+  it('reports a persist without operations as durable, and sends the messages that wait for it', async () => {
+    const rig = new Rig()
+    const loglet = await rig.open((input) => (input.kind === 'offer' ? [{ kind: 'persist', token: 1, operations: [] }, send('hello')] : []))
+    void loglet.offer(text('x'))
+    await rig.scheduler.run(500)
+    for (const write of rig.writes) write.finish()
+    await rig.scheduler.run(500)
+    expect(rig.heard).toEqual(['hello'])
+    expect(rig.inputs.filter(({ kind }) => kind === 'durable')).toEqual([{ kind: 'durable', token: 1 }])
+  })
+
   it('counts an election once, even if the candidate reports its role again', async () => {
     const rig = new Rig()
     const roles: readonly Effect<Bytes>[] = [
