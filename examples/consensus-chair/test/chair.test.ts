@@ -65,6 +65,13 @@ test('random runs agree on one order, lose nothing, and continue after the fault
   expect(decided).toBeGreaterThan(1_000)
 }, 120_000)
 
+test('a failed random run names its seed, even if the error comes from an oracle', () => {
+  const oracle = (): never => {
+    throw new Error('the nodes disagree')
+  }
+  expect(() => randomRuns(41, 3, { definition, tiny: definition, oracle })).toThrow('seed 41: the nodes disagree')
+})
+
 test('the chair has no options, and says so', () => {
   expect(() => protocol({ chair: 'n2' })).toThrow(RangeError)
 })

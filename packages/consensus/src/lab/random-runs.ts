@@ -1,4 +1,4 @@
-import { drawRandom, hexToBytes, type NodeId, type RandomState } from '@synod/codec'
+import { drawRandom, hexToBytes, messageOf, type NodeId, type RandomState } from '@synod/codec'
 import type { ProtocolDefinition } from '../protocol.ts'
 import type { Quorums } from '../quorums.ts'
 import type { LabNode } from './lab-node.ts'
@@ -17,14 +17,18 @@ export interface RandomRunsOptions<M> {
 
 /**
  * Runs `count` seeds, and returns how many entries were decided and how many reads were answered in total. Only the
- * reads of each node's last boot are counted.
+ * reads of each node's last boot are counted. If a run fails, the error names its seed.
  */
 export function randomRuns<M>(first: number, count: number, options: RandomRunsOptions<M>): { decided: number; reads: number } {
   const sum = { decided: 0, reads: 0 }
   for (let seed = first; seed < first + count; seed++) {
-    const { decided, reads } = randomRun(seed, options)
-    sum.decided += decided
-    sum.reads += reads
+    try {
+      const { decided, reads } = randomRun(seed, options)
+      sum.decided += decided
+      sum.reads += reads
+    } catch (error) {
+      throw new Error(`seed ${seed}: ${messageOf(error)}`, { cause: error })
+    }
   }
   return sum
 }
@@ -90,13 +94,13 @@ function randomRun<M>(seed: number, { definition, tiny, oracle }: RandomRunsOpti
     const others = world.members.filter((id) => id !== fixed)
     const away = others[Math.floor(draw() * others.length)]!
     world.crash(away)
-    checkProgress(world, seed)
+    checkProgress(world)
     world.start(away)
   }
-  checkProgress(world, seed)
+  checkProgress(world)
   const values = [...world.oracle.decided.values()].map((hex) => decoder.decode(hexToBytes(hex)))
   for (const { name, id, outcomes } of offers)
-    if (outcomes.get(id) === 'offered' && !values.includes(name)) throw new Error(`seed ${seed}: ${name} was offered and is not decided`)
+    if (outcomes.get(id) === 'offered' && !values.includes(name)) throw new Error(`${name} was offered and is not decided`)
   const reads = [...world.nodes.values()].reduce(
     (sum, node) => sum + [...node.reads.values()].filter(({ index }) => index !== undefined).length,
     0,
@@ -131,10 +135,9 @@ function drawFaults<M>(world: World<M>, rates: Rates, isIsolated: boolean): void
  * Checks that every running node can get an offered entry decided and a read answered, and that these nodes reach the
  * same index (bugs 1 and 21 in packages/consensus-paxos/test/known-bugs.test.ts).
  */
-function checkProgress<M>(world: World<M>, seed: number): void {
+function checkProgress<M>(world: World<M>): void {
   for (const node of world.up) {
-    const where = (): string =>
-      `seed ${seed}: ${[...world.nodes.values()].map((each) => `${each.id} ${each.role?.role} ${each.delivered}`).join(', ')}`
+    const where = (): string => [...world.nodes.values()].map((each) => `${each.id} ${each.role?.role} ${each.delivered}`).join(', ')
     let offer = 0
     const isOffered = (): boolean => {
       const outcome = node.offers.get(offer)
@@ -142,18 +145,16 @@ function checkProgress<M>(world: World<M>, seed: number): void {
         offer = node.offer(encoder.encode(`last of ${node.id} ${world.now}`))
       return node.offers.get(offer) === 'offered'
     }
-    if (!world.run(12_000, isOffered)) throw new Error(`no offer of ${node.id} is decided, ${where()}`)
+    if (!world.run(12_000, isOffered)) throw new Error(`no offer of ${node.id} is decided: ${where()}`)
     let read = 0
     const isRead = (): boolean => {
       if (!node.reads.has(read)) read = node.barrier()
       return (node.reads.get(read)?.index ?? Number.POSITIVE_INFINITY) <= node.delivered
     }
-    if (!world.run(8_000, isRead)) throw new Error(`no read of ${node.id} is answered, ${where()}`)
+    if (!world.run(8_000, isRead)) throw new Error(`no read of ${node.id} is answered: ${where()}`)
   }
   const nodes = world.up
   const same = (): boolean => nodes.every((node) => node.delivered === world.oracle.deliveredHigh)
   if (!world.run(8_000, same))
-    throw new Error(
-      `seed ${seed}: the nodes do not reach the same index: ${nodes.map((node) => `${node.id} ${node.delivered}`).join(', ')}`,
-    )
+    throw new Error(`the nodes do not reach the same index: ${nodes.map((node) => `${node.id} ${node.delivered}`).join(', ')}`)
 }
