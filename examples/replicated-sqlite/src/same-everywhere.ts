@@ -103,6 +103,8 @@ export function refuseText(sql: string): void {
   // The statement shares its transaction with other statements. So it must not end the transaction, or make its commit
   // fail.
   if (/\b(rollback|deferred)\b/i.test(sql)) throw new Error('ROLLBACK and DEFERRED are not supported')
+  // Such a foreign key would make the machine's own updates of that table fail.
+  if (/\breferences\b/i.test(sql) && /synod_applied/i.test(sql)) throw new Error('a foreign key must not refer to synod_applied')
   if (/\b(limit|(insert|replace\s+into|create\s+table)\b.*\bselect)\b/is.test(sql) && !/\border\s+by\b/i.test(sql))
     throw new Error('add ORDER BY: without it, the order of the rows may differ between nodes')
 }

@@ -81,6 +81,7 @@ it.each([
   ['UPDATE synod_applied SET slot = 0', /not authorized/],
   ['DROP TABLE synod_applied', /not authorized/],
   ['ALTER TABLE synod_applied ADD COLUMN mine', /not authorized/],
+  ['CREATE TABLE child (x REFERENCES synod_applied (slot))', /foreign key/],
   ['INSERT INTO refused SELECT pageno FROM dbstat ORDER BY 1', /prohibited/],
   ['SELECT 1; SELECT 2', /one statement/],
   ['INSERT INTO refused VALUES (1), (NULL)', /NOT NULL/],
