@@ -63,6 +63,7 @@ export interface JournalOptions {
    */
   readonly lock?: (file: string) => { release(): void }
   readonly onCommit?: LogStoreOptions['onCommit']
+  readonly warn?: LogStoreOptions['warn']
   /** Lets a test use files that fail. */
   readonly openFile?: (path: string) => SegmentFile
 }
@@ -264,9 +265,10 @@ class JournaledLogStore implements LogStore {
       await this.#commits.idle()
       if (this.#opened !== undefined && this.#commits.failure === undefined) await this.#copyAll()
     } catch {
-      // The error can be ignored: the callers of `write` know about the failure, and the journal has everything that
-      // was acknowledged.
+      // The journal has everything that was acknowledged, so the warning below is enough.
     }
+    if (this.#unsaved.bytes > 0)
+      this.#options.warn?.('some acknowledged writes are only in the journal: keep the journal, so that the next start can copy them')
     clearTimeout(this.#copyTimer)
     await this.#inner.close()
     await Promise.allSettled([this.#opening])

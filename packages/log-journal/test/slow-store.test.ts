@@ -37,7 +37,8 @@ async function copyBacklog(onCopy: (bytes: number, store: LogStore) => Promise<v
   onTestFinished(() => void vi.useRealTimers())
   const disk = new MemoryDisk()
   const inner = memoryLogStore(disk)
-  const store = journaledLogStore(inner, { folder })
+  const warnings: string[] = []
+  const store = journaledLogStore(inner, { folder, warn: (message) => warnings.push(message) })
   await store.open('n1')
   await store.write([slot(1, 0, 1)])
   const write = inner.write.bind(inner)
@@ -50,7 +51,7 @@ async function copyBacklog(onCopy: (bytes: number, store: LogStore) => Promise<v
   // A repair first copies everything. Its error is ignored, because the disk's contents show whether a copy failed.
   await store.repair(1, []).catch(() => {})
   await store.close()
-  return { disk, folder }
+  return { disk, folder, warnings }
 }
 
 test('a backlog is copied in writes of at most 8 MiB, and reads between them return the latest slots', async () => {
@@ -60,6 +61,14 @@ test('a backlog is copied in writes of at most 8 MiB, and reads between them ret
   })
   expect(copies).toEqual([6, 6, 3].map((size) => ({ MiB: size, contents: expected })))
   expect(disk.slots(1, 1, 10, Infinity).map(({ index, entry }) => `${index}: ${entry[0]}`)).toEqual(expected)
+})
+
+test('closing warns if the inner store lacks acknowledged writes, and only then', async () => {
+  expect((await copyBacklog(() => {})).warnings).toEqual([])
+  const { warnings } = await copyBacklog(() => {
+    throw new StoreError('unavailable', 'the database has stalled')
+  })
+  expect(warnings).toEqual([expect.stringMatching(/only in the journal/)])
 })
 
 test('if the inner store fails in the middle of a backlog, the next start restores the rest from the journal', async () => {

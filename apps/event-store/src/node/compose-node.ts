@@ -225,6 +225,7 @@ async function createJournaledStore(
   return journaledLogStore(await createStore(config, configFile, storeCallbacks), {
     folder,
     lock: lockFolder,
+    warn: callbacks.warn,
     ...(onCommit !== undefined && { onCommit }),
   })
 }
