@@ -29,3 +29,11 @@ test('neither a lagging node nor a read that fails halfway leaves a gap in the l
   await feed.readOlder()
   expect([feed.events.length, feed.events.isComplete]).toEqual([300, true])
 })
+
+test('a list that is paused before its first page has arrived shows that page', async () => {
+  const feed = new EventFeed({ types: [], tags: [], prefixes: [], categories: [], text: '', before: 20n }, () => undefined)
+  feed.start()
+  feed.hold()
+  await expect.poll(() => feed.isLoaded).toBe(true)
+  expect([feed.events.length, feed.isStill]).toEqual([20, true])
+})

@@ -149,6 +149,7 @@ export class EventFeed {
     live.isComplete = end < this.#firstPlace
     if (!live.isComplete) await this.#readBackward(live, before === undefined || before > end ? end : before)
     this.#live = live
+    if (!this.isLoaded && this.isStill) this.#still = live.copy()
     this.isLoaded = true
     this.problem = undefined
     this.isFollowing = before === undefined
