@@ -115,7 +115,7 @@ test('a backup leaves a file named lock alone, which may belong to another progr
 test('a renamed backup does not prevent new backups, but --keep fails with an exit code that does not invite a retry', async () => {
   const { folder, backUp } = await threeNodes()
   writeFileSync(join(folder, 'good.backup'), '')
-  expect(await backUp()).toMatchObject({ code: 0 })
+  expect(await backUp()).toMatchObject({ code: 0, err: expect.stringMatching(/^warning: good\.backup .*restore/) as string })
   expect(await backUp(folder, '--keep', '1')).toMatchObject({
     code: 1,
     err: expect.stringMatching(/\nerror: the backup was written, but .*good\.backup .* was it renamed\?\n$/) as string,

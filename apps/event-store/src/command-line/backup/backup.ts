@@ -41,7 +41,7 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
   if (/\.(tgz|tar(\.\w+)?)$/.test(path) && !existsSync(path))
     throw new UsageError(`${path} would be a folder, not an archive: to get an archive, redirect the output of "synod backup -"`)
   return runCommand(options, async (run) => {
-    const last = isStream ? undefined : (await new BackupFolder(path).backups({ skipsRenamed: true })).at(-1)?.node
+    const last = isStream ? undefined : await nodeOfLastBackup(new BackupFolder(path), run)
     const nodes = await nodesToAsk(options, last, run)
     setPriority(constants.priority.PRIORITY_LOW) // so that the backup does not slow down local nodes
     const attempts: BackupAttempts = (take) => takeFromAnyNode(nodes, limit * mebibyte, take, run)
@@ -54,6 +54,16 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
     if (isStream) process.stderr.write(`${line}\n`)
     else await run.output.line(line)
   })
+}
+
+/** Also warns if a backup was renamed. Such a file does not prevent new backups, but it does prevent a restore. */
+async function nodeOfLastBackup(folder: BackupFolder, run: CommandRun): Promise<string | undefined> {
+  const backups = await folder.backups().catch((error: unknown) => {
+    if (!(error instanceof SnapshotError)) throw error
+    run.warn(`${error.message} Move it out of the folder, because restore refuses a folder with such a file`)
+    return folder.backups({ skipsRenamed: true })
+  })
+  return backups.at(-1)?.node
 }
 
 /** Takes the backup from the first node that is able to send it. `nodes` must not be empty. */
