@@ -23,7 +23,7 @@ export const proposedEventShape = z
         .refine((id) => /[^0-]/.test(id), 'must not be all zeros: give each event its own UUID, or leave the id out')
         .exactOptional()
         .describe(
-          'Retry an append with the same ids in the same order, and it is written only once. The node generates an id if there is none.',
+          'If every event has an id, you can retry the append, and it is written only once. The node generates an id if there is none.',
         ),
       type: textShape,
       ...payload,
