@@ -29,7 +29,7 @@ async function settled<T>(promise: Promise<T>): Promise<T> {
   return promise
 }
 
-/** Makes the node's events take five seconds to arrive. Pongs queue behind them, so the client hears nothing until then. */
+/** Delays the node's events by five seconds. Pongs queue behind them, so the client hears nothing until then. */
 function sendSlowly(node: ScriptedNode, kind: 'read' | 'subscribe'): void {
   node.intercept = (message, connection) => {
     if (message.kind !== kind) return true

@@ -31,7 +31,7 @@ export class LocalRegistry implements AsyncDisposable {
     this.#end = end
   }
 
-  /** Starts a registry that keeps its packages in `folder`. The server is downloaded first, unless npx has cached it. */
+  /** Starts a registry that keeps its packages in `folder`. Downloads the server, unless npx has cached it. */
   static async start(folder: string): Promise<LocalRegistry> {
     await run('npx', ['--yes', program, '--version'], { timeout: downloadMillisecondsMax })
     const { stdout } = await run('npm', ['config', 'get', 'registry'])
