@@ -83,7 +83,7 @@ export class GroupDispatcher {
     this.#deadlines = new DeliveryDeadlines({
       scheduler,
       consumers: this.#consumers,
-      deadlineMs: () => this.#local?.view.definition.ackDeadlineMs ?? 0,
+      deadlineMs: () => this.#deadlineMs,
       onLate: (consumer, position, now) => this.#onLate(consumer, position, now),
     })
     this.#scan = new GroupScan({
@@ -178,8 +178,12 @@ export class GroupDispatcher {
     if (isAnyTaken) this.#pump()
   }
 
+  get #deadlineMs(): number {
+    return this.#local?.view.definition.ackDeadlineMs ?? 0
+  }
+
   #onLate(consumer: LocalConsumer, position: number, now: number): void {
-    consumer.expire(position, now)?.reject(position, false, `not answered within ${this.#local?.view.definition.ackDeadlineMs} ms`)
+    consumer.expire(position, now)?.reject(position, false, `not answered within ${this.#deadlineMs} ms`)
     consumer.wake()
     this.#pump()
   }
@@ -268,8 +272,7 @@ export class GroupDispatcher {
       this.#isProgressDue = true
       // The scan may be idle for a long time, so tell it periodically to check for events that have become hidden.
       this.#scan.settleHidden()
-      const deadlineMs = this.#local?.view.definition.ackDeadlineMs ?? 0
-      for (const consumer of this.#consumers) consumer.checkWaiting(scheduler.now() - deadlineMs)
+      for (const consumer of this.#consumers) consumer.checkWaiting(scheduler.now() - this.#deadlineMs)
       this.#pump()
       this.#armProgress()
     })
