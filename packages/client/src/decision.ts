@@ -137,7 +137,10 @@ export async function runDecision<S>(
     if (decided.length === 0) return { state: folding.state, events: [], appended: undefined, attempts }
     const request = isStream
       ? { writes: [{ stream: source, events: ids?.assign(decided) ?? decided, expected: last ?? ('noStream' as const) }] }
-      : { writes: withIds(decided, ids, store.upcasting.widen(source)), condition: { failIfEventsMatch: source, after: last! } }
+      : {
+          writes: ids === undefined ? decided : withIds(decided, ids, store.upcasting.widen(source)),
+          condition: { failIfEventsMatch: source, after: last! },
+        }
     // Catch conflicts around this append only. The caller's own functions may throw a conflict error too, and that must
     // end the decision instead of causing a retry.
     const result = await store.appends.appendAndRead({ ...request, visible: folding.visible }, signal).catch((error: unknown) => {
@@ -166,8 +169,7 @@ export function checkDecider(decider: object): void {
 }
 
 /** `query` has to name the stored types, because the new events have not been upcast. */
-function withIds(writes: readonly StreamWrite[], ids: DecisionIds | undefined, query: EventQuery): readonly StreamWrite[] {
-  if (ids === undefined) return writes
+function withIds(writes: readonly StreamWrite[], ids: DecisionIds, query: EventQuery): readonly StreamWrite[] {
   const identified = writes.map((write) => ({ ...write, events: ids.assign(toList(write.events)) }))
   const isFound = identified.some(({ events }) =>
     events.some(({ type, tags = [], subject }) => contentMatches(query, { type, tags: subject === undefined ? tags : [subject, ...tags] })),
