@@ -103,6 +103,18 @@ describe('switching the protocol', () => {
     expect(await change('n1', to('basic'))).toMatchObject({ epoch: 2 })
   })
 
+  test.for([
+    { reason: 'it is blocked while it loads the package', faults: { delayMsMin: 2500 } },
+    { reason: 'its first answer is lost', faults: { cut: true } },
+  ])('is refused by a member that is silent at first, because $reason', async ({ faults }) => {
+    cluster = await LogCluster.open()
+    cluster.withoutPackages.add('n3')
+    cluster.faults.set({ from: 'n3' }, faults)
+    cluster.scheduler.at(cluster.scheduler.now() + 500, () => cluster.faults.reconnect('n3'))
+    await expect(cluster.wait(cluster.node('n1').log.reconfigure(to('basic')))).rejects.toThrow('n3 cannot run paxos')
+    expect(cluster.node('n1').log.configuration()).toMatchObject({ epoch: 1 })
+  })
+
   test('to the one that already runs changes nothing', async () => {
     cluster = await LogCluster.open()
     expect(await change('n1', { kind: 'switch', protocol: 'paxos' })).toMatchObject({ epoch: 1 })

@@ -1,8 +1,6 @@
 // Tests that a change to a cluster on JetStream is not made if the next epoch could not serve.
 import { once } from 'node:events'
-import { createRequire } from 'node:module'
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
-import { pathToFileURL } from 'node:url'
 import { freePort, startNats } from '@synod/local-servers'
 import { expect, test } from 'vitest'
 import { main, ThreeMachines } from './three-machines.ts'
@@ -10,14 +8,8 @@ import { main, ThreeMachines } from './three-machines.ts'
 const toJetstream = ['switch', '--consensus', '@synod/consensus-jetstream', '--options']
 const forSlowLinks = '{"replicas":1,"answerMsMax":20000,"offerMsMax":60000}'
 
-/**
- * The nodes load this package when they start. On a busy machine, loading it during a switch blocks a node for over a
- * second. The node then counts as down, and the switch does not wait for its refusal (docs/known-problems.md).
- */
-const jetstreamPackage = pathToFileURL(createRequire(main).resolve('@synod/consensus-jetstream')).href
-
 function setNatsUrl(machines: ThreeMachines, id: string, url: string): void {
-  machines.install(id, '--import', `data:text/javascript,process.env.NATS_URL=${JSON.stringify(url)}`, '--import', jetstreamPackage, main)
+  machines.install(id, '--import', `data:text/javascript,process.env.NATS_URL=${JSON.stringify(url)}`, main)
 }
 
 /** Starts a cluster in which each node has its own `NATS_URL`. */

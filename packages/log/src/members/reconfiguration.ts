@@ -24,6 +24,11 @@ const epochsMax = 524_288
 type ReconfigurationOptions = Omit<ForcedEndOptions, 'prepareEpoch'> & AdmissionOptions
 
 const pauseMs = 50
+/**
+ * How long a switch waits for a member that has not answered its first request. A node can send nothing while it loads
+ * a consensus package, and on a busy machine, loading takes longer than `answerMs`.
+ */
+const loadingMs = 3000
 
 export class Reconfiguration {
   readonly #options: ReconfigurationOptions
@@ -209,12 +214,22 @@ export class Reconfiguration {
 
   /** Ensures that a majority of the members can run the new protocol, and that no member has refused it. */
   async #checkSwitch(next: Configuration): Promise<void> {
-    const { self, exchange } = this.#options
+    const others = next.voters.flatMap(({ node }) => (node === this.#options.self ? [] : node))
+    const silent = await this.#askToPrepare(others, next, answerMs)
+    // Members that are silent again count as down, and the switch goes ahead without them.
+    if (silent.length > 0) await this.#askToPrepare(silent, next, loadingMs)
+  }
+
+  /**
+   * Asks the nodes whether they can run the new protocol, and returns those that did not answer. Throws if a node
+   * refuses or is still checking, or if the members that remain are not a majority.
+   */
+  async #askToPrepare(nodes: readonly NodeId[], next: Configuration, timeoutMs: number): Promise<NodeId[]> {
+    const { exchange } = this.#options
     const question = encode(configurationShape, next)
-    const others = next.voters.filter(({ node }) => node !== self)
     const failures = new Map<NodeId, LogError>()
     await Promise.all(
-      others.map(({ node }) => exchange.ask(node, 'prepare', question, answerMs).catch((error: LogError) => failures.set(node, error))),
+      nodes.map((node) => exchange.ask(node, 'prepare', question, timeoutMs).catch((error: LogError) => failures.set(node, error))),
     )
     for (const [node, { code, message }] of failures)
       if (code === 'refused') throw new LogError('refused', `${node} cannot run ${next.protocol}: ${message}`)
@@ -227,6 +242,7 @@ export class Reconfiguration {
     // that a service is unreachable.
     for (const [node, error] of failures)
       if (error instanceof SlowPeerError) throw new LogError('unavailable', `${node} is still checking whether it can run ${next.protocol}`)
+    return [...failures.keys()]
   }
 }
 
