@@ -31,7 +31,7 @@ const deleteMsMax = 5_000
 
 export async function checkRun(run: Run): Promise<void> {
   const { world, onViolation } = run
-  if (hasLostKeys(run)) return run.tally.add('clusters without keys')
+  if (hasLostKeys(run)) return run.tally.mark('clusters without keys')
   let isDone = false
   let failure: Error | undefined
   check(run)
@@ -80,9 +80,9 @@ async function check(run: Run): Promise<void> {
   if (groupEnd !== undefined) checkConsumers(run, groupEnd, events)
   const changesOf = (stream: string): readonly StreamChange[] => model.changesOf(stream)
   const operations = [...history, ...retention.operations]
-  for (const violation of checkRetention(retention.changes, operations, changesOf)) onViolation(violation)
-  const subscriptions = subscribers.flatMap(({ connections }) => connections)
   const { appends: boundary, queries } = boundaries
+  for (const violation of checkRetention(retention.changes, [...operations, ...queries], changesOf)) onViolation(violation)
+  const subscriptions = subscribers.flatMap(({ connections }) => connections)
   const refusals = [...boundaries.refusals, ...retention.refusals]
   for (const violation of checkHistory({ operations, boundary, queries, refusals, subscriptions }, events)) onViolation(violation)
   await checkKeys(run, model)

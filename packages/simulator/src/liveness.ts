@@ -72,8 +72,8 @@ export async function requireServing(run: Run, nodes: readonly SimNode[], when: 
   const isMissing = (node: SimNode): boolean => !done.includes(node) && isMember(run, node.id)
   const served = await world.runUntil(() => violations.length > 0 || !nodes.some(isMissing), msMax)
   if (served) return violations.length === 0
-  if (isBeyondRepair(run, nodes)) tally.add('clusters without a quorum of disks')
-  else if (hasLostKeys(run)) tally.add('clusters without keys')
+  if (isBeyondRepair(run, nodes)) tally.mark('clusters without a quorum of disks')
+  else if (hasLostKeys(run)) tally.mark('clusters without keys')
   else onViolation({ kind: 'liveness', message: `${msMax} ms ${when}: ${nodes.filter(isMissing).map(describe).join('; ')}` })
   return false
 }

@@ -71,9 +71,11 @@ function problemOf(
     return `${direction} from ${from ?? 'its end'}, considered ${considered}: it has [${seen}], but should have [${should}]`
   const [misplaced] = checkSeen('it', events, witness)
   if (misplaced !== undefined) return misplaced.message
-  const comesBack = events.find(({ position }) => (all[position - 1]?.hiddenAfter ?? Infinity) < reached)
+  // A page shows the log at a single moment, so the node had also reached the newest event of the page.
+  const moment = Math.max(reached, ...shown)
+  const comesBack = events.find(({ position }) => witness.isHiddenAt(position, moment))
   if (comesBack !== undefined)
-    return `it shows position ${comesBack.position}, which is hidden at ${reached}, and its node must have been that far`
+    return `it shows position ${comesBack.position}, which is hidden at ${moment}, and its node must have been that far`
   if (!isForward) return isEnd && considered > 1 ? `it ended at ${considered}, but the log begins at 1` : undefined
   if (considered > all.length) return `it considered ${considered}, but the log ends at ${all.length}`
   const mayEnd = !isEnd || considered >= reached || (from ?? 1) > reached

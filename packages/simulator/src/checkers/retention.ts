@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Consistency } from '@synod/event-record'
 import type { HistoryOperation } from './history.ts'
+import type { QueryOperation } from './queries.ts'
 import type { StreamChange } from './retention-model.ts'
 import type { Violation } from './violation.ts'
 
@@ -22,12 +23,12 @@ export interface RetentionOperation {
 }
 
 /**
- * Checks retention operations and stream reads against the changes in the model. Each of the `operations` must have an
- * answer that includes a version number.
+ * Checks retention operations, reads and queries against the changes in the model. Each of the `operations` must have
+ * an answer that includes a version number.
  */
 export function checkRetention(
   operations: readonly RetentionOperation[],
-  reads: readonly HistoryOperation[],
+  reads: readonly (HistoryOperation | QueryOperation)[],
   changesOf: (stream: string) => readonly StreamChange[],
 ): Violation[] {
   const violations: Violation[] = []
@@ -46,12 +47,12 @@ export function checkRetention(
     if (version < known) addViolation(`${who} was answered with version ${version}, but version ${known} was acknowledged before`)
   }
   for (const read of reads) {
-    if (read.kind !== 'readStream' || read.consistency !== 'linearizable' || read.events === undefined) continue
-    const change = changesOf(read.stream)[versionBefore(operations, read.stream, read.call) - 1]
-    const early = read.events.find(({ revision }) => revision < (change?.first ?? 0))
+    if (!('events' in read) || read.consistency !== 'linearizable') continue
+    const firstVisible = (stream: string): number => changesOf(stream)[versionBefore(operations, stream, read.call) - 1]?.first ?? 0
+    const early = read.events?.find(({ stream, revision }) => revision < firstVisible(stream))
     if (early !== undefined)
       addViolation(
-        `readStream of ${read.stream} by ${read.client} at ${read.call} shows revision ${early.revision}, but ${change?.first} was the first visible one`,
+        `the read by ${read.client} at ${read.call} shows revision ${early.revision} of ${early.stream}, but ${firstVisible(early.stream)} was the first visible one`,
       )
   }
   return violations

@@ -1,7 +1,8 @@
 /**
  * Checks that a subscription delivered the matching events of the log in order, beginning at its starting point. No
- * event may arrive twice on one connection. An event may be missing only if it is hidden by the end of the run. The
- * subscription's progress reports (caught up, checkpoint) must be true.
+ * event may arrive twice on one connection. An event may be missing only if it is hidden by the end of the run. It must
+ * be missing if the node had hidden it before the subscription began. The subscription's progress reports (caught up,
+ * checkpoint) must be true.
  */
 import { checkSeen } from './exactly-once.ts'
 import type { SeenEvent } from './history.ts'
@@ -21,6 +22,8 @@ export interface SubscriptionHistory {
   readonly from: number
   /** Events up to and including this position are skipped, even if `from` is earlier. */
   readonly afterPosition?: number
+  /** The node's last position when the subscription began. Absent if it is unknown. */
+  readonly reached?: number
   readonly messages: readonly SeenMessage[]
 }
 
@@ -31,7 +34,7 @@ export type SeenMessage =
   | { readonly kind: 'fellBehind'; readonly position: number; readonly lag: number }
 
 export function checkSubscription(subscription: SubscriptionHistory, witness: Witness): Violation[] {
-  const { subscriber, stream, filter = {}, from, afterPosition = 0 } = subscription
+  const { subscriber, stream, filter = {}, from, afterPosition = 0, reached = 0 } = subscription
   const wanted = witness.events
     .map((event, at) => ({ ...event, position: at + 1 }))
     .filter((event) =>
@@ -54,6 +57,8 @@ export function checkSubscription(subscription: SubscriptionHistory, witness: Wi
         return addViolation(
           `position ${event.position} (${event.identity} in ${event.stream}) was delivered, but position ${expected.position} (${expected.identity} in ${expected.stream}) was next`,
         )
+      if (witness.isHiddenAt(event.position, reached))
+        return addViolation(`position ${event.position} was delivered, but it is hidden at ${reached}, and the node was already that far`)
       const [wrong] = checkSeen('it', [event], witness)
       if (wrong !== undefined) return addViolation(wrong.message)
       next++

@@ -94,6 +94,11 @@ export class Witness {
     return hiddenAfter !== undefined && hiddenSince < by
   }
 
+  /** True if a node that has reached the position `reached` must omit the event. */
+  isHiddenAt(position: number, reached: number): boolean {
+    return (this.events[position - 1]?.hiddenAfter ?? Infinity) < reached
+  }
+
   /**
    * Returns the position of the first event, starting at `position`, that no node had hidden before the time `by`. A
    * read is not allowed to omit that event. Returns Infinity if there is no such event.

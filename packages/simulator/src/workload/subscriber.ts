@@ -57,6 +57,7 @@ export class Subscriber extends Reader<SubscriberOptions> {
       ...(filter === undefined ? {} : { filter }),
       from: 0,
       afterPosition: after.position,
+      reached: events.position(),
       messages,
     })
     tally.add('subscriptions')

@@ -6,6 +6,11 @@ export class Tally {
     this.#counts.set(name, (this.#counts.get(name) ?? 0) + count)
   }
 
+  /** Counts something only once, however often it happens. */
+  mark(name: string): void {
+    this.#counts.set(name, 1)
+  }
+
   counts(): Readonly<Record<string, number>> {
     return Object.fromEntries(this.#counts)
   }

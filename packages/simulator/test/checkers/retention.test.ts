@@ -4,6 +4,7 @@ import {
   checkGroup,
   checkHistory,
   checkRetention,
+  checkSubscription,
   type AllRead,
   type BoundaryAppend,
   type GroupEnd,
@@ -58,6 +59,11 @@ function ofGone(call: number, positions: number[], from = 0): StreamRead {
   const page = { consistency: 'linearizable', direction: 'forward', limit: 100, from } as const
   const common = { client: 'r', session: 'n1/1', call, returned: call + 1, consistency: 'linearizable' } as const
   return { kind: 'readStream', stream: 'gone', ...common, revision: { atLeast: -1 }, events: at(...positions), page }
+}
+
+function query(call: number, positions: number[]): QueryOperation {
+  const page = { consistency: 'linearizable', direction: 'forward', filter: {}, limit: 100, considered: 10, isEnd: true } as const
+  return { client: 'r', call, ...page, events: at(...positions) }
 }
 
 function kinds(...reads: readonly HistoryOperation[]): string[] {
@@ -164,10 +170,6 @@ describe('a refusal', () => {
 })
 
 describe('queries, subscriptions, groups', () => {
-  const query = (call: number, positions: number[]): QueryOperation => {
-    const page = { consistency: 'linearizable', direction: 'forward', filter: {}, limit: 100, considered: 10, isEnd: true } as const
-    return { client: 'r', call, ...page, events: at(...positions) }
-  }
   const checkQuery = (asked: QueryOperation): number =>
     checkHistory({ operations: appends, queries: [asked], subscriptions: [] }, events).length
   const follow = (positions: number[], ...more: SeenMessage[]): number => {
@@ -179,6 +181,13 @@ describe('queries, subscriptions, groups', () => {
     expect(checkQuery(query(1_000, [1, 3, 5, 6, 7, 8, 9, 10]))).toBe(0)
     expect(checkQuery(query(1_000, [1, 3, 5, 7, 8, 9, 10]))).toBe(1)
     expect(checkQuery(query(1_000, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))).toBe(1)
+  })
+
+  test('a local query does not show an event together with one that was appended after it was hidden', () => {
+    const local = { consistency: 'local', isEnd: false } as const
+    expect(checkQuery({ ...query(1_000, [1, 2, 3, 4, 5, 6]), ...local, considered: 6 })).toBe(0)
+    expect(checkQuery({ ...query(1_000, [1, 2, 3, 4, 5, 6, 7]), ...local, considered: 7 })).toBe(1)
+    expect(checkQuery({ ...query(1_000, [7, 6, 5, 4]), ...local, direction: 'backward', considered: 4 })).toBe(1)
   })
 
   test('a query reports correctly how far it has searched, and which stream each event is in', () => {
@@ -195,6 +204,13 @@ describe('queries, subscriptions, groups', () => {
     expect(follow([1], { kind: 'checkpoint', position: 2 })).toBe(0)
     expect(follow([1], { kind: 'checkpoint', position: 3 })).toBe(1)
     expect(follow([1, 2, 3, 4, 5, 7, 8])).toBe(1)
+  })
+
+  test('a subscription delivers no event that its node had hidden before the subscription began', () => {
+    const messages = at(1, 2, 3).map((event) => ({ kind: 'event', event }) as const)
+    const subscription = { subscriber: 'u', from: 0, messages }
+    expect(checkSubscription({ ...subscription, reached: 6 }, witness)).toEqual([])
+    expect(checkSubscription({ ...subscription, reached: 7 }, witness)).toHaveLength(1)
   })
 
   test('a group omits only hidden events', () => {
@@ -255,21 +271,24 @@ describe('changes', () => {
   const first: RetentionOperation = { ...set, call: 70, returned: 71, version: 1, state: 'open' }
   const deleted: RetentionOperation = { ...first, op: 'delete', metadata: {}, call: 80, returned: 81, version: 2, state: 'deleted' }
   const told: RetentionOperation = { ...first, op: 'metadata', consistency: 'linearizable', call: 90, returned: 91 }
-  const check = (operations: readonly RetentionOperation[], reads: readonly HistoryOperation[] = []): number =>
+  const check = (operations: readonly RetentionOperation[], reads: readonly (HistoryOperation | QueryOperation)[] = []): number =>
     checkRetention(operations, reads, changesOf).length
 
   test('no violation is reported before any is planted', () => {
     expect(check([first, deleted, { ...told, metadata: {}, version: 2, state: 'deleted' }], [ofGone(72, [6])])).toBe(0)
+    expect(check([first], [all(70, [3, 4]), all(72, [1, 3, 5, 6]), all(72, [3, 4], { consistency: 'local' })])).toBe(0)
     expect(check([{ ...told, stream: 'other', metadata: {}, version: 0, state: 'absent' }])).toBe(0)
   })
 
-  test.each<[string, readonly RetentionOperation[], readonly HistoryOperation[]]>([
+  test.each<[string, readonly RetentionOperation[], readonly (HistoryOperation | QueryOperation)[]]>([
     ['an acknowledged change that is not in the log is a violation', [{ ...first, version: 3 }], []],
     ['a change that differs from the request is a violation', [{ ...first, metadata: { maxCount: 4 } }], []],
     ['a change of the wrong kind is a violation', [{ ...deleted, op: 'tombstone', state: 'tombstoned' }], []],
     ['metadata older than an acknowledged change is a violation', [deleted, told], []],
     ['metadata of a version that does not exist is a violation', [{ ...told, version: 0 }], []],
     ['a read that shows an already hidden event is a violation', [first], [ofGone(72, [4, 6])]],
+    ['a read of all events that shows an already hidden event is a violation', [first], [all(72, [3, 4, 5])]],
+    ['a query that shows an already hidden event is a violation', [first], [query(72, [3, 4, 5])]],
   ])('%s', (_, operations, reads) => {
     expect(check(operations, reads)).toBe(1)
   })
