@@ -15,7 +15,7 @@ import {
   toVisible,
 } from './arguments.ts'
 import type { AppendOptions, AppendRequest } from './client.ts'
-import { ClientClosedError, ConditionFailedError, InvalidArgumentError } from './client-error.ts'
+import { BusyError, ClientClosedError, ConditionFailedError, InvalidArgumentError } from './client-error.ts'
 import { ClientReads } from './client-reads.ts'
 import type { AppendedEvents } from './decision.ts'
 import type { Dispatcher } from './dispatcher.ts'
@@ -92,7 +92,8 @@ export class ClientAppends {
    * Submits an append, and applies its condition to the upcast events. A node knows only the stored event types, so it
    * may refuse the append because of an event that would no longer match after upcasting. So when the condition fails,
    * the client runs the query itself. If no event matches after upcasting, the client sends the append again, with
-   * `after` moved past the events that it has just checked.
+   * `after` moved past the events that it has just checked. It does not start another check once `appendTimeout` has
+   * passed.
    */
   async #submitUpcast(message: AppendMessage, signal: AbortSignal | undefined): Promise<Appended> {
     const { condition } = message
@@ -100,12 +101,18 @@ export class ClientAppends {
     const { failIfEventsMatch: query } = condition
     this.#codec.upcasting.requireCurrentTypes(query)
     const failIfEventsMatch = this.#codec.upcasting.widen(query)
+    const { ticker, settings } = this.#dispatcher
+    const deadline = ticker.after(settings.appendTimeout)
     for (let { after } = condition; ;) {
       try {
         return await this.#submit({ ...message, condition: { failIfEventsMatch, after } }, signal)
       } catch (error) {
         if (!(error instanceof ConditionFailedError)) throw error
       }
+      if (ticker.now >= deadline)
+        throw new BusyError(
+          'nothing was written, because other appends kept adding events that the client had to upcast to check the condition: try again, or make the query narrower',
+        )
       // Use the unchecked codec, because a condition applies to all events, including those for which this client has
       // no schema.
       const reads = new ClientReads(this.#codec.unchecked, this.#dispatcher)

@@ -157,3 +157,18 @@ test('a condition also fails for an event whose type the client does not declare
     await expect(strict.append({ writes, condition })).rejects.toMatchObject({ code: 'condition_failed', position })
   }
 })
+
+test('an append gives up if old events keep arriving while the client checks its condition', async () => {
+  const event = { type: 'StatusChanged', data: null, tags: ['seat-1'] }
+  const appends: Promise<unknown>[] = []
+  // Whenever the client examines an old event, it appends another one, which the node then finds first.
+  const StudentEnrolled = (): undefined => void appends.push(racing.append('seat-1', event))
+  await using racing: Client = connect({ nodes: node.urls, appendTimeout: 2000, upcast: { StatusChanged: { StudentEnrolled } } })
+  await old.append('seat-1', event)
+  const append = racing.append({
+    writes: [{ stream: 'seat-2', events: { type: 'StudentEnrolled', data: null } }],
+    condition: { failIfEventsMatch: { items: [{ types: ['StudentEnrolled'], tags: ['seat-1'] }] } },
+  })
+  await expect(append).rejects.toMatchObject({ code: 'busy', message: expect.stringContaining('upcast') as string })
+  await Promise.all(appends)
+})
