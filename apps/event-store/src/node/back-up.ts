@@ -2,7 +2,6 @@ import { dirname, join } from 'node:path'
 import { mkdirSync } from 'node:fs'
 import { readSnapshotHeader } from '@synod/events'
 import { lockFolder } from '@synod/local-servers'
-import { SnapshotError } from '@synod/log'
 import { BackupFolder, takeBackup, type Manifest } from '@synod/log/backup'
 
 /** The timeout for one request during a backup. To answer, a node has to read and hash a page of a few megabytes. */
@@ -88,8 +87,9 @@ async function deleteOld(folder: BackupFolder, keep: number, justTaken: string):
   try {
     return (await folder.keepNewest(keep, justTaken)).backups
   } catch (error) {
-    if (!(error instanceof SnapshotError)) throw error
-    throw new SnapshotError(error.code, `the backup was written, but old ones were not deleted: ${error.message}`, { cause: error })
+    // Keep the error itself, because its class and its code determine the exit code.
+    if (error instanceof Error) error.message = `the backup was written, but old ones were not deleted: ${error.message}`
+    throw error
   }
 }
 

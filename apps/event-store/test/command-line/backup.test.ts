@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { open, type FileHandle } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { syncBuiltinESMExports } from 'node:module'
@@ -119,6 +119,16 @@ test('a renamed backup does not prevent new backups, but --keep fails with an ex
   expect(await backUp(folder, '--keep', '1')).toMatchObject({
     code: 1,
     err: expect.stringMatching(/\nerror: the backup was written, but .*good\.backup .* was it renamed\?\n$/) as string,
+  })
+})
+
+test('--keep says that the backup was written, even if the file system prevents the deletion of old ones', async () => {
+  const { folder, backUp } = await threeNodes()
+  const [file = ''] = (await backUp()).out.split(' ')
+  symlinkSync('nowhere', join(folder, file.replace(/\d{4}/, '2001')))
+  expect(await backUp(folder, '--keep', '1')).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/\nerror: the backup was written, but .*ENOENT/) as string,
   })
 })
 
