@@ -38,6 +38,12 @@ test('all documented commands and their options exist', () => {
   expect(problems).toEqual([])
 })
 
+test('the dependencies are installed before packages are built, because pnpm does that by itself only for scripts', () => {
+  const building = blocks.filter(({ code }) => / (pack --pack-destination|--recursive publish) /.test(code))
+  expect(building).not.toEqual([])
+  expect(building.filter(({ code }) => !code.includes('npx -y pnpm@12 install\n')).map(({ page }) => page)).toEqual([])
+})
+
 test('JSON is valid, and the configuration of a node is accepted', () => {
   const json = blocks.filter(({ language }) => language === 'json')
   expect(json.filter(({ code }) => !isJson(code))).toEqual([])

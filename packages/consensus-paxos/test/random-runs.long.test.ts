@@ -6,6 +6,7 @@ import { Oracle } from './oracle.ts'
 
 const first = Number(process.env['SYNOD_PAXOS_SEED'] ?? 1)
 const count = Number(process.env['SYNOD_PAXOS_SEEDS'] ?? 1_000)
+const timeoutMs = Math.max(300_000, count * 300)
 
 test.each(['multi', 'basic'] as const)(
   '%s: random runs agree, break no promise, read everything delivered, and continue after the faults',
@@ -20,5 +21,5 @@ test.each(['multi', 'basic'] as const)(
     expect(decided).toBeGreaterThan(count * 10)
     expect(reads).toBeGreaterThan(count * 4)
   },
-  300_000,
+  timeoutMs,
 )
