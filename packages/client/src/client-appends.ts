@@ -111,7 +111,7 @@ export class ClientAppends {
       }
       if (ticker.now >= deadline)
         throw new BusyError(
-          'nothing was written, because other appends kept adding events that the client had to upcast to check the condition: try again, or make the query narrower',
+          'the condition could not be checked against the upcast events within appendTimeout, so nothing was written: try again, or make its query narrower',
         )
       // Use the unchecked codec, because a condition applies to all events, including those for which this client has
       // no schema.

@@ -195,7 +195,8 @@ export class UnavailableError extends ClientError {
 
 /**
  * Too many requests are in progress, in this client or at the nodes. Nothing was written. Try again a little later,
- * with fewer requests at a time.
+ * with fewer requests at a time. An append also fails with this error if checking its condition against upcast events
+ * takes longer than `appendTimeout`.
  */
 export class BusyError extends ClientError {
   readonly code = 'busy'

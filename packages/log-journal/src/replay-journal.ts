@@ -51,7 +51,10 @@ class Replay {
   #bytes = 0
   /** The number of the last record that the store has, or that was replayed. */
   #reached: number
-  /** True if the journal ends before the store does. It may then be an old copy, and the real one may be elsewhere. */
+  /**
+   * True if the store has newer records than the journal. This journal may then be an old copy, and the current journal
+   * may be elsewhere.
+   */
   isOutdated = false
 
   constructor(store: LogStore, state: RecoveredState, link: JournalLink) {

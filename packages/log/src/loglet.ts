@@ -106,7 +106,7 @@ export interface LogletFactory {
   /** The mode of the protocol as operators see it, for example `multi`. */
   readonly mode: string
   readonly capabilities: Capabilities
-  /** The rules that determine which entries may have been chosen if a quorum is lost. */
+  /** After a quorum is lost, these rules work out from the surviving nodes which entries may have been chosen. */
   readonly survivors: SurvivorRules
   /**
    * Ensures that an epoch can begin with this configuration: the loglet must support these voters, and all external

@@ -253,7 +253,8 @@ export class LocalConsumer {
     const events = dispatcher.hasEvents(this) ? dispatcher.takeEvents(this, this.#credit) : []
     this.#credit = undefined
     if (events.length > 0) return { kind: 'events', generation: this.assignedGeneration ?? 0, events }
-    // The events may have gone to another consumer while this one was waiting for room.
+    // There is nothing to deliver, so release the reserved room. Another consumer may have taken the pending events
+    // while this one was waiting.
     this.#releaseRoom?.()
     return undefined
   }

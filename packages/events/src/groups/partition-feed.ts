@@ -253,9 +253,9 @@ export class PartitionFeed {
     const held = this.#held.get(position)
     if (held === undefined) return false
     if (held.isHidden) return this.settle(position)
-    // A missed deadline counts as a failed attempt too. So if the rejection comes after the deadline, `attempts` may
-    // already include this attempt. If `isLate` is true, the event may have been delivered again, but that attempt has
-    // not begun and does not count.
+    // Do not count an attempt twice. A missed deadline already counts as a failure, so `attempts` may include the
+    // attempt that a late handler is now rejecting. The event may have been redelivered in the meantime, but its new
+    // handler has not started, so the redelivery does not count.
     const attempt = (held.stage === 'atConsumer' && !isLate) || held.isRejected ? held.attempts + 1 : held.attempts
     held.isRejected = true
     this.#fail(held, attempt, parks, reason)

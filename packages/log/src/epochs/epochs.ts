@@ -319,8 +319,8 @@ export class Epochs {
         `${this.#options.self} has voted since epoch ${record.configuration.epoch} was ended by force: it will restart, and stay in that epoch`,
       )
     this.#options.router.close(record.configuration.epoch)
-    // Pass 0 as the flushed slot. `open` uses that slot only if this node takes part in the epoch. In that case, the
-    // epoch is new, so the state machine has flushed none of the epoch's slots.
+    // It is safe to pass 0 for `flushed`. If this node takes part in the epoch, the epoch is new, and none of its slots
+    // have been flushed. Otherwise, `open` ignores the argument.
     await this.open(0)
   }
 
