@@ -5,7 +5,7 @@
  * requested and were told. Each write has its own identity: `c1.7/0` is the first write of append `c1.7`.
  */
 import type { AppendRequest } from '@synod/events'
-import { isAsExpected, type AppendOperation, type WitnessEvents } from './history.ts'
+import { isAsExpected, type AppendOperation } from './history.ts'
 import { matchesItem } from './matching.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
@@ -41,7 +41,7 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
     if (outcome.kind === 'refused' && isThere && !mayFollowRefusal)
       violations.push({ kind: 'verdict', message: `append ${identity} was refused, but is in the log` })
     const written = witness.appends[first]
-    const why = written && reasonToRefuse(operation, witness.events, written.position - written.count)
+    const why = written && reasonToRefuse(operation, witness, written.position - written.count)
     if (why !== undefined) violations.push({ kind: 'verdict', message: `append ${identity} is in the log, although ${why}` })
     if (outcome.kind !== 'appended') continue
     const last = witness.appends[appendIndexes.at(-1) ?? -1]
@@ -61,14 +61,15 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
  * hidden while the log ended at exactly `head`, we cannot tell whether that happened before or after the append. So
  * both orders are accepted.
  */
-function reasonToRefuse({ checks = [], condition, visible = [] }: BoundaryAppend, events: WitnessEvents, head: number): string | undefined {
+function reasonToRefuse({ checks = [], condition, visible = [] }: BoundaryAppend, witness: Witness, head: number): string | undefined {
+  const { events } = witness
   for (const { stream, expected } of checks) {
     const { revision = -1, hiddenAfter = Infinity } = events.findLast((event, at) => at < head && event.stream === stream) ?? {}
     const mayBeDeleted = hiddenAfter <= head
     if (!isAsExpected(expected, revision) && !isAsExpected(expected, revision, mayBeDeleted))
       return `it expected ${expected} of ${stream}, which was at revision ${revision}`
   }
-  const hidden = visible.find(({ position }) => (events[position - 1]?.hiddenAfter ?? Infinity) < head)
+  const hidden = visible.find(({ position }) => witness.isHiddenAt(position, head))
   if (hidden !== undefined) return `it depends on position ${hidden.position}, which was hidden`
   if (condition === undefined) return undefined
   const { after = 0, failIfEventsMatch } = condition
