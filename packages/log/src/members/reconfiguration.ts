@@ -25,8 +25,8 @@ type ReconfigurationOptions = Omit<ForcedEndOptions, 'prepareEpoch'> & Admission
 
 const pauseMs = 50
 /**
- * How long a switch waits for a member that has not answered its first request. A node can send nothing while it loads
- * a consensus package, and on a busy machine, loading takes longer than `answerMs`.
+ * How long a switch waits for a member that has not answered its first request. A node is blocked while it loads a
+ * consensus package, and on a busy machine, loading takes longer than `answerMs`.
  */
 const loadingMs = 3000
 
