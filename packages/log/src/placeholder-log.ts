@@ -13,6 +13,7 @@
  * `founding`, such nodes can also found a new cluster (found-together.ts).
  */
 import { asError, bytesEqual, type Bytes, decode, encode } from '@synod/codec'
+import { repeat } from '@synod/scheduler'
 import type { Change } from './members/change.ts'
 import { configurationShape, hasVote, type Configuration } from './members/configuration.ts'
 import { firstFormats, knownFormats } from './formats.ts'
@@ -25,7 +26,6 @@ import { answerPrepare } from './members/protocol-check.ts'
 import type { Slot } from './slot.ts'
 import { drawIncarnation } from './members/incarnation.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
-import { repeat } from './waiting.ts'
 
 /**
  * The delay between writing the genesis record and restarting. It gives the node time to send its answer to the `join`

@@ -1,7 +1,6 @@
-import { within } from '@synod/scheduler'
+import { repeat, within } from '@synod/scheduler'
 import { firstFormats, isKnown } from '../formats.ts'
 import { LogError } from '../ordered-log.ts'
-import { repeat } from '../waiting.ts'
 import type { LogParts } from '../log-parts.ts'
 
 const pauseMs = 2000

@@ -6,12 +6,12 @@
  * lost, so that they need not answer. Entries that only those voters have are then lost too.
  */
 import { type NodeId, unlessMalformed, decode, encode } from '@synod/codec'
+import { pollUntil } from '@synod/scheduler'
 import { withProtocol, type Change, type WantedProtocol } from '../members/change.ts'
 import type { Configuration, Voter } from '../members/configuration.ts'
 import { answerMs, SlowPeerError } from '../peers/log-exchange.ts'
 import { LogError } from '../ordered-log.ts'
 import { answerHeld, readSurvivingLog, slotsFromShape } from './surviving-log.ts'
-import { until } from '../waiting.ts'
 import { storedHeaders, voterStateShape, type VoterState } from './voter-state.ts'
 import type { LogParts } from '../log-parts.ts'
 
@@ -62,7 +62,7 @@ export class ForcedEnd {
       throw new LogError('refused', `${self} cannot remove itself by force: send this request to a member that will remain`)
     // If an election is under way, wait for its result. It may make a forced end unnecessary, because a new leader
     // recovers every acknowledged entry from the voters' stores.
-    await until(scheduler, () => epochs.running.loglet.status().available || isUnavailable(), electionMs)
+    await pollUntil(scheduler, () => epochs.running.loglet.status().available || isUnavailable(), electionMs)
     if (this.#isForcing) throw new LogError('unavailable', 'the epoch is already being ended by force: try again')
     const isNeeded = isUnavailable()
     if (isNeeded) {
@@ -72,7 +72,7 @@ export class ForcedEnd {
       } finally {
         this.#isForcing = false
       }
-      await until(scheduler, () => epochs.running.loglet.status().available, electionMs)
+      await pollUntil(scheduler, () => epochs.running.loglet.status().available, electionMs)
     }
     await read(signal)
     // Fail if the running epoch does not match the request. Reporting success would lead the operator to empty the
@@ -127,7 +127,7 @@ export class ForcedEnd {
     await epochs.force(next, log)
     // Wait without a timeout, no matter how slow the disk is. With a timeout, `#isForcing` could be reset too early,
     // and another node could end the epoch too.
-    await until(scheduler, () => epochs.running.record.configuration.epoch >= next.epoch || hasEnded(), Infinity)
+    await pollUntil(scheduler, () => epochs.running.record.configuration.epoch >= next.epoch || hasEnded(), Infinity)
   }
 
   /** Returns the state of this node, including its stored slots from the index `from` onwards. */

@@ -7,6 +7,7 @@
  * Before a node becomes a voter, it catches up as a learner (admission.ts), so that it does not hold up the next epoch.
  */
 import { unlessMalformed, type NodeId, decode, encode } from '@synod/codec'
+import { pollUntil } from '@synod/scheduler'
 import { admit, type AdmissionOptions } from './admission.ts'
 import { incompleteChangeError, readAnswer, removedError, withProtocol, type Change, type WantedProtocol } from './change.ts'
 import { configurationShape, votersMax, type Configuration, type Voter } from './configuration.ts'
@@ -16,7 +17,6 @@ import { ForcedEnd, type ForcedEndOptions } from '../forced-end/forced-end.ts'
 import { answerMs, SlowPeerError } from '../peers/log-exchange.ts'
 import type { LogletFactory } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
-import { until } from '../waiting.ts'
 
 /** The highest epoch number that changes may reach. This is enough for a change every minute for almost a year. */
 const epochsMax = 524_288
@@ -169,7 +169,7 @@ export class Reconfiguration {
     // The offer may have been refused because there is no leader. Or it may have been abandoned, in which case the seal
     // may still be decided. In both cases, the seal can be offered again, because only the first seal of an epoch
     // counts.
-    await until(
+    await pollUntil(
       scheduler,
       () => epochs.chain.endOf(next.epoch - 1) !== undefined && epochs.running.record.configuration.epoch >= next.epoch,
       outcome === 'offered' ? answerMs : pauseMs,

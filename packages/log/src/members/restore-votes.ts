@@ -1,6 +1,5 @@
 import type { NodeId } from '@synod/codec'
-import { within } from '@synod/scheduler'
-import { repeat } from '../waiting.ts'
+import { repeat, within } from '@synod/scheduler'
 import type { LogParts } from '../log-parts.ts'
 import { LogError } from '../ordered-log.ts'
 

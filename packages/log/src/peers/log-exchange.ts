@@ -24,9 +24,8 @@
  *   notice   = id u53
  */
 import { ByteReader, ByteWriter, decode, encode, messageOf, u53, type Bytes, type NodeId } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { repeat, type Scheduler } from '@synod/scheduler'
 import { LogError } from '../ordered-log.ts'
-import { repeat } from '../waiting.ts'
 import type { PeerNetwork } from './peer-network.ts'
 
 /** The topics that a question can have, each with the number that identifies it on the wire. */

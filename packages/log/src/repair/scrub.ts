@@ -4,12 +4,11 @@
  * (repairing-log-store.ts). After a restart, the scrub continues where it left off.
  */
 import { ByteReader, ByteWriter } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { repeat, type Scheduler } from '@synod/scheduler'
 import type { EpochChain, EpochRange } from '../epochs/epoch-chain.ts'
 import { isReclaimed, pieceAt, StoreError, type OpenedStore, type Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
-import { repeat } from '../waiting.ts'
 import { IrreparableError } from './repairer.ts'
 
 interface ScrubOptions {

@@ -1,10 +1,9 @@
 import { type Bytes, type NodeId, unlessMalformed } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { repeat, type Scheduler } from '@synod/scheduler'
 import { encodeEntriesQuestion, encodeProbe, entriesAnswerCodec } from '../epochs/decided-entries.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
 import type { Slot } from '../slot.ts'
-import { repeat } from '../waiting.ts'
 
 interface MissingSlotsOptions {
   readonly scheduler: Scheduler

@@ -1,8 +1,7 @@
-import type { Scheduler } from '@synod/scheduler'
+import { repeat, type Scheduler } from '@synod/scheduler'
 import { StoreError, type KeptSlot } from '../log-store.ts'
 import type { LogSpace } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
-import { repeat } from '../waiting.ts'
 
 interface OldSlotsOptions {
   readonly scheduler: Scheduler

@@ -1,12 +1,4 @@
-import { pause, type Scheduler } from '@synod/scheduler'
-
-const stepMs = 5
-
-/** Resolves when the condition holds, or after this many milliseconds. */
-export async function until(scheduler: Scheduler, condition: () => boolean, forMs: number): Promise<void> {
-  for (const end = scheduler.now() + forMs; !condition() && scheduler.now() < end;)
-    await pause(scheduler, Math.min(end - scheduler.now(), stepMs))
-}
+import type { Scheduler } from './scheduler.ts'
 
 /**
  * Calls `run` repeatedly. Each call resolves with the number of milliseconds to wait before the next call, or with
