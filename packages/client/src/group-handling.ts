@@ -24,6 +24,8 @@ import type { GroupMembership, WaitingDelivery } from './group-membership.ts'
 
 export type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void
 
+type NackArguments = Parameters<GroupDelivery['nack']>
+
 /**
  * The maximum number of events that have been taken from the group but not handled yet. The value is twice the largest
  * window (the number of unanswered events that a node allows a consumer), because a whole window of events may wait
@@ -190,7 +192,12 @@ export class GroupHandling {
     try {
       await queue[0]!.begin()
       if (queue[0]!.delivery.isCurrent) {
-        isDone = (await this.#handleFirst(queue)) !== 'retry'
+        const rejected = await this.#handleFirst(queue)
+        // Do not await anything between the answer and the removal from the queue. A newer delivery could take the
+        // event's place in between, and would never be answered.
+        if (rejected) queue[0]!.delivery.nack(...rejected)
+        else this.#acknowledge(queue[0]!)
+        isDone = rejected?.[0] !== 'retry'
         // If the handler has missed its deadline, the next attempt is already in the queue.
         if (!isDone && this.#end === undefined && queue[1]?.id === id && this.#delay(queue[1])) {
           this.#unhandled--
@@ -214,15 +221,12 @@ export class GroupHandling {
   }
 
   /**
-   * Handles the first event of the queue. By the time the handler is done, a newer delivery of the same event may have
-   * taken its place in the queue. In that case, the newer delivery is acknowledged or rejected.
-   *
-   * If the handler rejects the event more than once, only the first rejection counts. It is sent when the handler is
-   * done.
+   * Runs the handler for the first event of the queue, and returns the handler's first rejection, if there was one. By
+   * the time the handler is done, a newer delivery of the same event may have taken its place in the queue.
    */
-  async #handleFirst(queue: readonly WaitingDelivery[]): Promise<Rejection | void> {
+  async #handleFirst(queue: readonly WaitingDelivery[]): Promise<NackArguments | undefined> {
     const { parts, problem } = queue[0]!
-    let rejected: Parameters<GroupDelivery['nack']> | undefined
+    let rejected: NackArguments | undefined
     let at = 0
     const currentPart = (): GroupDelivery => {
       const part = queue[0]!.parts[at]!
@@ -247,9 +251,7 @@ export class GroupHandling {
     } catch (error) {
       rejectFailed(error, currentPart(), this.#onFailure, problem !== undefined)
     }
-    if (rejected) queue[0]!.delivery.nack(...rejected)
-    else this.#acknowledge(queue[0]!)
-    return rejected?.[0]
+    return rejected
   }
 
   #acknowledge({ id, delivery }: WaitingDelivery): void {

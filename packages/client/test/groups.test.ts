@@ -808,6 +808,35 @@ describe('handling', { concurrent: true }, () => {
     await expect(handled).rejects.toThrow('enough')
   })
 
+  it('acknowledges a new delivery that arrives just as the handler of the old one finishes', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    let finish = Promise.withResolvers<void>()
+    let hasStarted = false
+    // The events of partition 1 come first in the message. The first of them lets the handler in partition 0 finish.
+    const handle = async ({ position }: { readonly position: bigint }): Promise<void> => {
+      if (position % 100n !== 0n) return finish.resolve()
+      hasStarted = true
+      await finish.promise
+    }
+    const handled = world.client(nodes).groups.handle('g', handle, { concurrencyMax: 2 })
+    void handled.catch(() => undefined)
+    // Each additional event delays the new delivery a little, so the rounds try every timing.
+    for (let round = 1; round <= 20; round++) {
+      const [position, generation] = [100 * round, 2 * round]
+      finish = Promise.withResolvers()
+      hasStarted = false
+      await dispatcher.assign(generation - 1)
+      dispatcher.deliver(generation - 1, [position])
+      await until(() => expect(hasStarted).toBe(true))
+      await dispatcher.assign(generation)
+      const others = Array.from({ length: round }, (_, at) => position - round + at)
+      dispatcher.deliver(generation, [...others, position], (one) => (one === position ? 0 : 1))
+      const acknowledged = () => nodes[0].messages('acknowledge').flatMap((one) => (one.generation === generation ? one.positions : []))
+      await until(() => expect(acknowledged()).toContain(position))
+    }
+  })
+
   it('handles an event only once if its acknowledgement came too late for its generation', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
