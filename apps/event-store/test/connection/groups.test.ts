@@ -167,6 +167,32 @@ describe('a consumer', () => {
   })
 })
 
+test.each([
+  { what: 'was running', pauseMilliseconds: 0, laterMilliseconds: 0, state: 'serving', isFailure: true },
+  { what: 'has just been paused', pauseMilliseconds: 3000, laterMilliseconds: 0, state: 'serving', isFailure: false },
+  { what: 'was paused a while ago', pauseMilliseconds: 3000, laterMilliseconds: 2500, state: 'serving', isFailure: true },
+  { what: 'has lost its quorum', pauseMilliseconds: 0, laterMilliseconds: 0, state: 'unavailable', isFailure: false },
+] as const)('a consumer leaves a node that $what, so its running handlers count as failed: $isFailure', async (given) => {
+  let now = performance.now()
+  using _clock = vi.spyOn(performance, 'now').mockImplementation(() => now)
+  await using own = await serve()
+  own.store.groups.onConsume = endless(0)
+  await using consumer = await FrameClient.connect(own.port)
+  consumer.send(consume(1))
+  await consumer.next('settled')
+  now += given.pauseMilliseconds
+  own.state = given.state
+  for (let passed = 0; passed < given.laterMilliseconds; passed += 250) {
+    // Let the server check its connections.
+    await sleep(150)
+    now += 250
+  }
+  await consumer.close()
+  const { signal } = own.store.groups.consumers[0]!
+  await vi.waitFor(() => expect(signal?.aborted).toBe(true), 10_000)
+  expect(signal?.reason instanceof EventStoreError).toBe(!given.isFailure)
+})
+
 test('when a node stops, its consumers end with the code unavailable', async () => {
   await using own = await serve()
   own.store.groups.onConsume = endless(0)

@@ -159,11 +159,12 @@ export class LocalConsumer {
 
   /**
    * Checks whether an event that was delivered before `time` is still waiting for its handler to begin. That is the
-   * only sign of a hung handler that began in an earlier generation or through another node. Retries are ignored,
-   * because the consumer may delay them on purpose.
+   * only sign of a hung handler that began in an earlier generation or through another node. The consumer may delay
+   * retries on purpose, so they count only once it has `#windowMax` unanswered events and could get no others.
    */
   checkWaiting(time: number): void {
-    this.#isStuck = this.inFlight.values().some(({ at, isRetry, begunAt }) => at < time && !isRetry && begunAt === undefined)
+    const isFull = this.inFlight.size >= this.#windowMax
+    this.#isStuck = this.inFlight.values().some(({ at, isRetry, begunAt }) => at < time && (isFull || !isRetry) && begunAt === undefined)
     if (this.#isStuck) this.wake()
   }
 

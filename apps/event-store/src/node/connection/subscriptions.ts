@@ -10,7 +10,14 @@ import {
   type NodeMessage,
   type RequestNumber,
 } from '@synod/client-protocol'
-import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
+import {
+  EventStoreError,
+  type EventStore,
+  type GroupConsumer,
+  type GroupMessage,
+  type SubscribeOptions,
+  type SubscriptionMessage,
+} from '@synod/events'
 import { busy, invalidArgument, unavailable } from '../http/http-error.ts'
 import { stopMessages, subscriptionEnded } from '../http/open-subscriptions.ts'
 import { requireLog, servingStore, subscribedStore } from '../http/serving.ts'
@@ -100,7 +107,11 @@ class Feed implements OpenRequest {
   }
 
   cancel(): void {
-    this.#controller.abort(subscriptionEnded)
+    const { clock, node } = this.#parts
+    // A client also leaves because this node was paused or has no quorum. An EventStoreError tells the group that the
+    // node is at fault, so the consumer's running handlers do not count as failed attempts.
+    const isAtFault = this.#consumer !== undefined && (clock.hasJustResumed || node.status().state !== 'serving')
+    this.#controller.abort(isAtFault ? new EventStoreError('unavailable', 'this node could not serve the consumer') : subscriptionEnded)
   }
 
   /**
