@@ -1,8 +1,8 @@
 /**
  * Checks that a subscription delivered the matching events of the log in order, beginning at its starting point. No
- * event may arrive twice on one connection. An event may be missing only if it is hidden by the end of the run. It must
- * be missing if the node had hidden it before the subscription began. The subscription's progress reports (caught up,
- * checkpoint) must be true.
+ * event may arrive twice on one connection. The subscription may skip an event only if that event was hidden at some
+ * point in the run. It must skip any event that the node had hidden before the subscription began. The subscription's
+ * progress reports (caught up, checkpoint) must be true.
  */
 import { checkSeen } from './exactly-once.ts'
 import type { SeenEvent } from './history.ts'

@@ -24,7 +24,7 @@ export class UnreadAnswers {
     const { sendBytesMax, subscriberStallMillisecondsMax } = this.#limits
     // Node.js closes the connection if no data is transferred for this long.
     response.setTimeout(subscriberStallMillisecondsMax)
-    // `bytes` is 0 if the answer is exempt from the limit. Close no connections for it, even if the limit is exceeded.
+    // `bytes` is 0 if the answer is exempt from the limit. Do not close other connections to make room for it.
     if (bytes === 0) return
     for (const oldest of this.#sizes.keys()) {
       if (this.#bytes + bytes <= sendBytesMax) break
