@@ -3,7 +3,7 @@ import { ByteReader, ByteWriter } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
 import { clusterLimitsMax, createEventMachine, eventLimits, type ClusterLimits } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
-import { readLimits, writeLimits } from '../src/limits/cluster-limits.ts'
+import { readLimitsCommand, writeLimitsCommand } from '../src/limits/cluster-limits.ts'
 import { appendEvents, event, openNode } from './node.ts'
 
 const defaults = Object.fromEntries(Object.keys(clusterLimitsMax).map((name) => [name, eventLimits[name as keyof ClusterLimits]]))
@@ -26,6 +26,19 @@ test('limits replace the defaults at once, and survive a restart', async () => {
   expect(await rebuilt.store.limits.get()).toMatchObject({ tagsMax: 1 })
   expect(await rebuilt.store.limits.set({ typeBytesMax: 9 })).toEqual({ ...defaults, typeBytesMax: 9 })
   await append(['a', 'b'], rebuilt.store)
+})
+
+test('concurrent updates of different limits all take effect, and survive a restart', async () => {
+  const storage = memoryReadSideStorage()
+  const { store, log, machine } = await openNode({ storage })
+  await store.limits.set({ tagsMax: 1, tagBytesMax: 7 })
+  await Promise.all([store.limits.update({ tagsMax: 2 }), store.limits.update({ typeBytesMax: 9 })])
+  const expected = { ...defaults, tagsMax: 2, tagBytesMax: 7, typeBytesMax: 9 }
+  expect(await store.limits.get()).toEqual(expected)
+  await machine.close()
+
+  const again = await openNode({ storage, slots: await log.crash() })
+  expect(await again.store.limits.update({ eventBytesMax: 5000 })).toEqual({ ...expected, eventBytesMax: 5000 })
 })
 
 test('the size of an event counts the bytes of long tags, not their characters', async () => {
@@ -51,14 +64,10 @@ test('limits are part of a snapshot', async () => {
 })
 
 test('20,000 damaged commands are refused or decoded', () => {
-  const samples = [{}, { tagsMax: 3 }, { eventBytesMax: 2 ** 20, typeBytesMax: 9 }].map((limits) =>
-    writeLimits(new ByteWriter(64), limits).finish(),
+  const samples = [{}, { tagsMax: 3 }, { eventBytesMax: 2 ** 20, typeBytesMax: 9 }].map((limits, at) =>
+    writeLimitsCommand(new ByteWriter(64), { limits, keepsOthers: at > 1 }).finish(),
   )
-  const decode = (bytes: Uint8Array): void => {
-    const reader = new ByteReader(bytes)
-    readLimits(reader)
-    reader.end()
-  }
+  const decode = (bytes: Uint8Array): void => void readLimitsCommand(new ByteReader(bytes))
   const { accepted, refused, grownBytesMax } = fuzzDecoder({ samples, count: 20_000, seed: 61, decode, memory: process.memoryUsage })
   expect(accepted).toBeGreaterThan(500)
   expect(refused).toBeGreaterThan(5_000)

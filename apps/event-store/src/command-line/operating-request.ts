@@ -15,7 +15,7 @@ import type { ClusterOptions, CommandRun } from './run-command.ts'
 
 export interface OperatingRequest {
   /** Defaults to POST. */
-  readonly method?: 'GET' | 'POST' | 'PUT'
+  readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH'
   readonly path: '/cluster/switch' | '/cluster/members' | '/cluster/limits'
   readonly body?: object
   /** The node that is added, replaced or removed. The request is sent to a different node, if there is one. */

@@ -64,7 +64,8 @@ const filter = (random: Random, ofTypes = types): object => ({
   ...(random(3) > 0 && { prefixes: some(random, prefixes) }),
   ...(random(3) === 0 && { categories: some(random, categories) }),
 })
-const expectedIn = (random: Random): unknown => one(random, ['any', 'noStream', 'streamExists', 0, 2])
+/** Half of the draws expect nothing, because otherwise hardly any append would succeed. */
+const expectedIn = (random: Random): unknown => (random(2) === 0 ? 'any' : one(random, ['noStream', 'streamExists', 0, 2]))
 const events = (random: Random): object[] => [{ type: 'Added', data: 1, tags: some(random, tags) }]
 const append = (random: Random): object => ({
   writes: [
@@ -85,6 +86,7 @@ const bodies: Readonly<Record<string, (random: Random) => unknown>> = {
   switchConsensus: () => ({ consensus: '@synod/consensus-raft' }),
   changeMembers: () => ({ remove: 'n1' }),
   setLimits: () => ({}),
+  updateLimits: () => ({}),
 }
 
 export interface Operation {

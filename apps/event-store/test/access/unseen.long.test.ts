@@ -170,7 +170,16 @@ describe('over HTTP', () => {
     }
     expect(seen).toBeGreaterThan(50)
     const denied = operations.map(({ operation }) => operation.operationId).filter((name) => !answered.has(name))
-    const ofOperators = ['changeMembers', 'checkUpNode', 'getLimits', 'getSnapshotPart', 'metrics', 'setLimits', 'switchConsensus']
+    const ofOperators = [
+      'changeMembers',
+      'checkUpNode',
+      'getLimits',
+      'getSnapshotPart',
+      'metrics',
+      'setLimits',
+      'switchConsensus',
+      'updateLimits',
+    ]
     expect(denied.toSorted()).toEqual([...ofOperators, 'audit', 'connect', 'forgetSubject'].toSorted())
   })
 

@@ -389,6 +389,14 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(JSON.parse((await synod(['limits', 'reset', '--json'])).out)).toEqual(usual)
   })
 
+  test('commands that set different limits at the same time do not undo each other', async () => {
+    const wanted = { tagsMax: 32, typeBytesMax: 300, tagBytesMax: 301, requestStreamsMax: 302, requestEventsMax: 303 }
+    await Promise.all(Object.entries(wanted).map(([name, value]) => started(['limits', 'set', `${name}=${value}`]).ended))
+    const { out } = await synod(['limits', '--json'])
+    await synod(['limits', 'reset'])
+    expect(JSON.parse(out)).toMatchObject(wanted)
+  })
+
   testStreamCommands({ folder, url: () => cluster.url('n1'), synod, started })
 
   // Keep this test before those with large events. A backup runs at the lowest priority, so 16 MiB can take a minute on

@@ -97,6 +97,7 @@ test.each([
   ['POST', '/cluster/switch'],
   ['POST', '/cluster/members'],
   ['PUT', '/cluster/limits'],
+  ['PATCH', '/cluster/limits'],
   ['GET', '/metrics'],
 ])('%s %s at the client port is refused with the right address', async (method, path) => {
   const before = served.changes.length

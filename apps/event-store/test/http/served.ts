@@ -55,7 +55,7 @@ export class ScriptedStore implements EventStore {
   onLimits: (this: void) => Promise<ClusterLimits> = async () => clusterLimitsMax
   onForget: (this: void, subject: string) => Promise<ForgottenSubject> = async (subject) => ({ subject, position: 42 })
   readonly subjects = { forget: (subject: string) => this.onForget(subject) }
-  readonly limits = { get: () => this.onLimits(), set: () => this.onLimits() }
+  readonly limits = { get: () => this.onLimits(), set: () => this.onLimits(), update: () => this.onLimits() }
   onQuery: (this: void, options: QueryOptions) => Promise<QueryPage> = async () => ({ events: [stored], considered: 42, isEnd: true })
   onStreamInfo: (this: void, options: StreamInfoOptions) => Promise<StreamInfo> = async () => ({
     stream: stored.stream,

@@ -41,13 +41,7 @@ beforeAll(async () => {
 })
 afterAll(() => served?.close())
 
-type Case = readonly [
-  operation: string,
-  status: number,
-  path: string,
-  init?: RequestInit | 'stalls' | 'stallsPut' | 'upgrades',
-  arrange?: () => void,
-]
+type Case = readonly [operation: string, status: number, path: string, init?: RequestInit | 'stalls' | 'upgrades', arrange?: () => void]
 
 const fails = (error: Error) => () => {
   served.store.onAppend = () => Promise.reject(error)
@@ -83,6 +77,7 @@ const zipped = { headers: { 'content-encoding': 'gzip' } }
 const writes = [{ stream: 'a', events: [{ type: 'A', data: 1 }] }]
 const several = { method: 'POST', body: JSON.stringify({ writes }) }
 const put = { method: 'PUT', body: '{}' }
+const patch = { method: 'PATCH', body: '{}' }
 const destroy = { method: 'DELETE' }
 const switching = { method: 'POST', body: '{"consensus":"@synod/consensus-raft","options":{},"acceptDurability":"external"}' }
 const adding = { method: 'POST', body: '{"add":{"id":"n4","address":"10.0.0.4:7001","url":"http://10.0.0.4:2113"}}' }
@@ -149,7 +144,7 @@ const cases: readonly Case[] = [
   ['get /streams/{stream}/metadata', 503, '/streams/a/metadata', {}, away],
   ['put /streams/{stream}/metadata', 200, '/streams/a/metadata', put],
   ['put /streams/{stream}/metadata', 400, '/streams/a/metadata', { ...put, body: '{"maxCount":0}' }],
-  ['put /streams/{stream}/metadata', 408, '/streams/a/metadata', 'stallsPut'],
+  ['put /streams/{stream}/metadata', 408, '/streams/a/metadata', 'stalls'],
   ['put /streams/{stream}/metadata', 410, '/streams/a/metadata', put, tombstoned],
   ['put /streams/{stream}/metadata', 413, '/streams/a/metadata', put, tooLarge],
   ['put /streams/{stream}/metadata', 415, '/streams/a/metadata', { ...put, ...zipped }],
@@ -175,7 +170,7 @@ const cases: readonly Case[] = [
   ['get /groups/{group}', 503, '/groups/g', {}, gone],
   ['put /groups/{group}', 200, '/groups/g', put],
   ['put /groups/{group}', 400, '/groups/g', { ...put, body: '{"partitions":0}' }],
-  ['put /groups/{group}', 408, '/groups/g', 'stallsPut'],
+  ['put /groups/{group}', 408, '/groups/g', 'stalls'],
   ['put /groups/{group}', 409, '/groups/g', put, fails(new EventStoreError('group_exists', 'with another filter'))],
   ['put /groups/{group}', 409, '/groups/g', put, unknownPosition],
   ['put /groups/{group}', 413, '/groups/g', put, tooLarge],
@@ -242,10 +237,16 @@ const cases: readonly Case[] = [
   ['get /cluster/limits', 503, '/cluster/limits', {}, gone],
   ['put /cluster/limits', 200, '/cluster/limits', put],
   ['put /cluster/limits', 400, '/cluster/limits', { ...put, body: '{"tagsMax":"many"}' }],
-  ['put /cluster/limits', 408, '/cluster/limits', 'stallsPut'],
+  ['put /cluster/limits', 408, '/cluster/limits', 'stalls'],
   ['put /cluster/limits', 413, '/cluster/limits', { ...put, body: ' '.repeat(9_000_000) }],
   ['put /cluster/limits', 415, '/cluster/limits', { ...put, ...zipped }],
   ['put /cluster/limits', 503, '/cluster/limits', put, away],
+  ['patch /cluster/limits', 200, '/cluster/limits', patch],
+  ['patch /cluster/limits', 400, '/cluster/limits', { ...patch, body: '{"tagsMax":"many"}' }],
+  ['patch /cluster/limits', 408, '/cluster/limits', 'stalls'],
+  ['patch /cluster/limits', 413, '/cluster/limits', { ...patch, body: ' '.repeat(9_000_000) }],
+  ['patch /cluster/limits', 415, '/cluster/limits', { ...patch, ...zipped }],
+  ['patch /cluster/limits', 503, '/cluster/limits', patch, away],
   ['get /cluster/snapshot/{request}', 200, '/cluster/snapshot/0101'],
   ['get /cluster/snapshot/{request}', 400, '/cluster/snapshot/xy'],
   ['get /cluster/snapshot/{request}', 503, '/cluster/snapshot/ff'],
@@ -336,14 +337,10 @@ describe('answers match the document', () => {
     served.state = 'serving'
     served.onReconfigure = async () => configuration
     arrange()
-    const answer =
-      how === 'stalls' || how === 'stallsPut'
-        ? await stalled(path, how === 'stalls' ? 'POST' : 'PUT')
-        : how === 'upgrades'
-          ? await upgraded(path)
-          : await asked(path, how)
-    expect(answer.status).toBe(status)
     const [method = '', template = ''] = operation.split(' ')
+    const answer =
+      how === 'stalls' ? await stalled(path, method.toUpperCase()) : how === 'upgrades' ? await upgraded(path) : await asked(path, how)
+    expect(answer.status).toBe(status)
     const described = document.paths[template]?.[method]?.responses[status]?.content
     const [[type, { schema }] = ['', { schema: undefined }]] = Object.entries(described ?? {})
     expect(answer.type.split(';')[0]).toBe(type)
@@ -429,7 +426,7 @@ async function asked(path: string, init: RequestInit): Promise<Answer> {
 }
 
 /** Announces a body of 100 bytes, but sends only the first byte. */
-function stalled(path: string, method: 'POST' | 'PUT'): Promise<Answer> {
+function stalled(path: string, method: string): Promise<Answer> {
   return raw(path, { method, headers: { 'content-length': 100 } }, '[')
 }
 

@@ -1,7 +1,7 @@
 import type { Envelope } from '@synod/log'
 import { readAppendCommand, type AppendCommand } from '../append/append-command.ts'
 import { readGroupCommand, type GroupCommand } from '../groups/group-command.ts'
-import { readLimits, type ClusterLimits } from '../limits/cluster-limits.ts'
+import { readLimitsCommand, type LimitsCommand } from '../limits/cluster-limits.ts'
 import { commandKind, kindReader, type CommandKind } from '../machine/command-kinds.ts'
 import { readRetentionCommand, type RetentionCommand } from '../retention/retention-command.ts'
 import { readTick, type Tick } from '../retention/tick-command.ts'
@@ -13,7 +13,7 @@ export interface CommandBodies {
   readonly retention: RetentionCommand
   readonly tick: Tick
   readonly group: GroupCommand
-  readonly limits: Partial<ClusterLimits>
+  readonly limits: LimitsCommand
   readonly subject: SubjectCommand
 }
 
@@ -37,7 +37,7 @@ export function readCommand(envelope: Envelope): DecodedCommand | undefined {
     case 'group':
       return { kind, body: readGroupCommand(reader) }
     case 'limits':
-      return { kind, body: readLimits(reader) }
+      return { kind, body: readLimitsCommand(reader) }
     case 'subject':
       return { kind, body: readSubjectCommand(reader) }
   }

@@ -3,7 +3,8 @@
  * every node. A node checks a request against them when it receives the request, but not again when it applies the
  * command. So a request that was accepted before the limits changed is still carried out.
  *
- *   limits = count u16 · [name string · value u32]…
+ *   command = keepsOthers bool · limits
+ *   limits  = count u16 · [name string · value u32]…
  */
 import type { ByteReader, ByteWriter } from '@synod/codec'
 import type { Envelope } from '@synod/log'
@@ -27,9 +28,28 @@ export interface ClusterLimitsControl {
   get(options?: Pick<ChangeOptions, 'signal'>): Promise<ClusterLimits>
   /** Replaces all limits that were set before. Any limit that is omitted returns to its default. */
   set(limits: Partial<ClusterLimits>, options?: ChangeOptions): Promise<ClusterLimits>
+  /** Changes only the given limits. Concurrent calls for different limits do not undo each other. */
+  update(limits: Partial<ClusterLimits>, options?: ChangeOptions): Promise<ClusterLimits>
 }
 
-export function writeLimits(writer: ByteWriter, limits: Partial<ClusterLimits>): ByteWriter {
+export interface LimitsCommand {
+  readonly limits: Partial<ClusterLimits>
+  /** If false, every limit that is omitted returns to its default. */
+  readonly keepsOthers: boolean
+}
+
+export function writeLimitsCommand(writer: ByteWriter, { limits, keepsOthers }: LimitsCommand): ByteWriter {
+  return writeLimits(writer.bool(keepsOthers), limits)
+}
+
+/** Decodes a whole command, or throws a MalformedError. */
+export function readLimitsCommand(reader: ByteReader): LimitsCommand {
+  const command = { keepsOthers: reader.bool(), limits: readLimits(reader) }
+  reader.end()
+  return command
+}
+
+function writeLimits(writer: ByteWriter, limits: Partial<ClusterLimits>): ByteWriter {
   const entries = Object.entries(limits)
   writer.u16(entries.length)
   for (const [name, value] of entries) writer.string(name).u32(value)
@@ -41,14 +61,14 @@ export function writeLimits(writer: ByteWriter, limits: Partial<ClusterLimits>):
  * has already done that. Validating them here would also be unsafe: two builds that know different limits could reach
  * different verdicts.
  */
-export function readLimits(reader: ByteReader): Partial<ClusterLimits> {
+function readLimits(reader: ByteReader): Partial<ClusterLimits> {
   const limits: Record<string, number> = {}
   for (let left = reader.u16(); left > 0; left--) limits[reader.string(64)] = reader.u32()
   return limits
 }
 
 /** The part of the state machine that handles the limits. It stores them in a cell. */
-export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
+export class LimitsPart implements CommandPart<LimitsCommand> {
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
   readonly #listeners: (() => void)[] = []
@@ -75,13 +95,12 @@ export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
     this.#update((await readCell(this.#readSide, cell, readLimits)) ?? {})
   }
 
-  decode(reader: ByteReader): Partial<ClusterLimits> {
-    const limits = readLimits(reader)
-    reader.end()
-    return limits
+  decode(reader: ByteReader): LimitsCommand {
+    return readLimitsCommand(reader)
   }
 
-  judge(_envelope: Envelope, limits: Partial<ClusterLimits>): Verdict {
+  judge(_envelope: Envelope, command: LimitsCommand): Verdict {
+    const limits = { ...(command.keepsOthers && this.#set), ...command.limits }
     this.#builder.cell(
       cell,
       encodeCell((writer) => writeLimits(writer, limits)),
@@ -111,9 +130,17 @@ export class StoreLimits implements ClusterLimitsControl {
     return this.#current()
   }
 
-  async set(limits: Partial<ClusterLimits>, options: ChangeOptions = {}): Promise<ClusterLimits> {
-    checkLimits(limits)
-    const verdict = await this.#parts.proposer.change(writeLimits(kindWriter('limits'), limits).finish(), options)
+  set(limits: Partial<ClusterLimits>, options?: ChangeOptions): Promise<ClusterLimits> {
+    return this.#change({ limits, keepsOthers: false }, options)
+  }
+
+  update(limits: Partial<ClusterLimits>, options?: ChangeOptions): Promise<ClusterLimits> {
+    return this.#change({ limits, keepsOthers: true }, options)
+  }
+
+  async #change(command: LimitsCommand, options: ChangeOptions = {}): Promise<ClusterLimits> {
+    checkLimits(command.limits)
+    const verdict = await this.#parts.proposer.change(writeLimitsCommand(kindWriter('limits'), command).finish(), options)
     if (verdict.kind !== 'limitsSet') throw new Error(`a change to the limits was answered with ${verdict.kind}`)
     return this.#current()
   }

@@ -14,11 +14,8 @@ export function showLimits(options: ClusterOptions): Promise<number> {
 
 /** Sets the named limits and keeps the others. */
 export function setLimits(given: readonly string[], options: ClusterOptions): Promise<number> {
-  const wanted = toLimits(given)
-  return runCommand(options, async (run) => {
-    const present = limitsShape.parse(await requestOperation({ method: 'GET', path }, options, run))
-    await print({ method: 'PUT', path, body: { ...present, ...wanted } }, options, run)
-  })
+  const body = toLimits(given)
+  return runCommand(options, (run) => print({ method: 'PATCH', path, body }, options, run))
 }
 
 export function resetLimits(options: ClusterOptions): Promise<number> {

@@ -89,6 +89,10 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
         caller.require('operate')
         return store.limits.set(limits, { ...options, principal: caller.name })
       },
+      async update(limits, options) {
+        caller.require('operate')
+        return store.limits.update(limits, { ...options, principal: caller.name })
+      },
     },
     subjects: {
       async forget(subject, options) {

@@ -6,14 +6,9 @@ import { optionalFields } from './json-shapes.ts'
 const limits = Object.fromEntries(
   Object.entries(clusterLimitsMax).map(([name, max]) => {
     const allowed = `must be an integer from 1 to ${max}`
-    return [
-      name,
-      z
-        .int(allowed)
-        .min(1, allowed)
-        .max(max, allowed)
-        .meta({ default: eventLimits[name as keyof ClusterLimits] }),
-    ]
+    // The default is only described. Tools would send a schema's `default` in a PATCH, and so reset the other limits.
+    const description = `Default: ${eventLimits[name as keyof ClusterLimits]}.`
+    return [name, z.int(allowed).min(1, allowed).max(max, allowed).meta({ description })]
   }),
 ) as Record<keyof ClusterLimits, z.ZodInt>
 

@@ -39,6 +39,20 @@ const changed = {
   refusals: [408, 409, 413, 415, 503],
 }
 const limitsAnswers = { 200: { description: 'The limits that now apply to every node.', json: limitsShape } }
+const limitsChanges = [
+  {
+    method: 'put',
+    call: 'set',
+    operationId: 'setLimits',
+    summary: 'Sets limits on events, requests and names, for all nodes. A limit that is left out gets its default again',
+  },
+  {
+    method: 'patch',
+    call: 'update',
+    operationId: 'updateLimits',
+    summary: 'Changes limits on events, requests and names, for all nodes. A limit that is left out keeps its value',
+  },
+] as const
 
 export function operatingRoutes(app: App, node: NodeView, bodies: BodyReader, metrics: NodeMetrics): void {
   // When the listener closes, it may cut off a request before the cluster change has finished. So as soon as closing
@@ -83,30 +97,30 @@ export function operatingRoutes(app: App, node: NodeView, bodies: BodyReader, me
       },
     },
     ({ caller }, reply) => {
-      // Either `monitor` or `operate` is enough. PUT resets any limit that is left out, so an operator who wants to
-      // change just one limit must read the others first.
+      // Either `monitor` or `operate` is enough, because an operator has to see the limits in order to change them.
       if (caller.rights?.operate !== true) caller.require('monitor')
       const store = servingStore({ node, caller })
       return reply.inTime((signal) => store.limits.get({ signal }))
     },
   )
-  app.put(
-    '/cluster/limits',
-    {
-      schema: {
-        operationId: 'setLimits',
-        right: 'operate',
-        summary: 'Sets limits on events, requests and names, for all nodes. A limit that is left out gets its default again',
-        requestBody: limitsToSetShape,
-        answers: limitsAnswers,
-        refusals: [408, 413, 415, 503],
+  for (const { method, call, operationId, summary } of limitsChanges)
+    app[method](
+      '/cluster/limits',
+      {
+        schema: {
+          operationId,
+          right: 'operate',
+          summary,
+          requestBody: limitsToSetShape,
+          answers: limitsAnswers,
+          refusals: [408, 413, 415, 503],
+        },
       },
-    },
-    ({ raw, caller }, reply) => {
-      const store = servingStore({ node, caller })
-      return bodies.withObject(raw, limitsToSetShape, (wanted) => reply.inTime((signal) => store.limits.set(wanted, { signal })))
-    },
-  )
+      ({ raw, caller }, reply) => {
+        const store = servingStore({ node, caller })
+        return bodies.withObject(raw, limitsToSetShape, (wanted) => reply.inTime((signal) => store.limits[call](wanted, { signal })))
+      },
+    )
   app.get(
     '/cluster/snapshot/:request',
     {
