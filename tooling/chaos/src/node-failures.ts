@@ -3,10 +3,12 @@ import type { Violation } from './judge.ts'
 import type { Machine } from './machines/machine.ts'
 
 /**
- * The exit codes and signals with which a node may end. Exit code 70 does not say why the node failed, so the reason is
- * checked in the node's log.
+ * The exit codes with which a node may end. Exit code 70 does not say why the node failed, so the reason is checked in
+ * the node's log.
  */
-const expectedExits = new Set([0, 70, 'SIGKILL', 'SIGTERM'])
+const expectedExits = new Set<number | string>([0, 70])
+/** The signals that may end a node, but only if the test sent them. The kernel also sends SIGKILL if memory runs out. */
+const sentSignals = new Set<number | string>(['SIGKILL', 'SIGTERM'])
 /** The failures that a node may log, because faults can fill its disk and make its database unavailable. */
 const expectedFailure = /"code":"(disk_full|unavailable)"/
 /**
@@ -21,7 +23,7 @@ const unexpectedError = /"event":"(requestFailed|subscriptionFailed)"|"kind":"un
 export function nodeFailures({ id, exits, logFile, mayHaveLostFlushes }: Machine): Violation[] {
   const isExpected = (line: string): boolean => expectedFailure.test(line) || (mayHaveLostFlushes && expectedAfterCrash.test(line))
   const ended = exits
-    .filter(({ code }) => !expectedExits.has(code))
+    .filter(({ code, wasKilled }) => !expectedExits.has(code) && !(wasKilled && sentSignals.has(code)))
     .map(({ code, at }) => `${id} ended with ${code}, ${(at / 1000).toFixed(0)} s into the chaos test`)
   const logged = readFileSync(logFile, 'utf8')
     .split('\n')

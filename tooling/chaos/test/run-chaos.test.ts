@@ -102,18 +102,19 @@ test.each([
   { what: 'a crash of its database', code: 70, line: { event: 'failed', code: 'flushes_lost' }, mayHaveLostFlushes: true, found: [] },
   { what: 'lost flushes without a crash', code: 70, line: { event: 'failed', code: 'flushes_lost' }, found: ['n1 logged'] },
   { what: 'a takeover of its store', code: 70, line: { event: 'failed', code: 'fenced' }, mayHaveLostFlushes: true, found: ['n1 logged'] },
-  { what: 'a kill', code: 'SIGKILL', line: { event: 'starting' }, found: [] },
+  { what: 'a kill', code: 'SIGKILL', wasKilled: true, line: { event: 'starting' }, found: [] },
+  { what: 'a kill by the kernel', code: 'SIGKILL', line: {}, found: ['n1 ended with SIGKILL'] },
   { what: 'a broken invariant', code: 70, line: { event: 'failed', code: 'internal' }, found: ['n1 logged'] },
   { what: 'an unexpected error in a request', code: 0, line: { event: 'requestFailed' }, found: ['n1 logged'] },
   { what: 'an unexpected error on a connection', code: 0, line: { event: 'clientConnection', kind: 'unforeseen' }, found: ['n1 logged'] },
   { what: 'an unexpected error in a subscription', code: 0, line: { event: 'subscriptionFailed' }, found: ['n1 logged'] },
   { what: 'a refusal to run', code: 78, line: {}, found: ['n1 ended with 78'] },
   { what: 'a lack of memory', code: 'SIGABRT', line: {}, found: ['n1 ended with SIGABRT'] },
-])('a node that recovers from $what causes $found.length violations', async ({ code, line, mayHaveLostFlushes, found }) => {
+])('a node that recovers from $what causes $found.length violations', async ({ code, wasKilled, line, mayHaveLostFlushes, found }) => {
   history.acknowledged.push({ called: Infinity, at: 0 })
   const logFile = join(folder, 'n1.log')
   writeFileSync(logFile, `${JSON.stringify(line)}\nthis is not JSON\n`)
-  cluster.machines.push({ id: 'n1', url: '', exits: [{ code, at: 0 }], logFile, mayHaveLostFlushes })
+  cluster.machines.push({ id: 'n1', url: '', exits: [{ code, at: 0, wasKilled }], logFile, mayHaveLostFlushes })
   vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('the events do not matter here'))
   const messages = (await run([calm])).violations.map(({ message }) => message).filter((message) => message.startsWith('n1'))
   expect(messages).toEqual(found.map((text): unknown => expect.stringContaining(text)))

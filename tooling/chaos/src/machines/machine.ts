@@ -48,7 +48,7 @@ export class Machine {
   /** The path of `main.ts` in the build that the node runs when it starts again. */
   program = ownProgram
   /** How each of the node's processes has ended: its exit code, or the signal that killed it. */
-  readonly exits: { readonly code: number | string; readonly at: number }[] = []
+  readonly exits: { readonly code: number | string; readonly at: number; readonly wasKilled: boolean }[] = []
   /** True if Postgres has exited or may have crashed, and so may have lost data that it had not synced. */
   mayHaveLostFlushes = false
   readonly #options: MachineOptions
@@ -58,6 +58,8 @@ export class Machine {
   #postgres: PostgresServer | undefined
   #starting: Promise<void> | undefined
   #node: ChildProcess | undefined
+  /** True if `killNode` was called for the current process of the node. */
+  #wasKilled = false
   #keeping: Promise<unknown> | undefined
 
   constructor(options: MachineOptions) {
@@ -152,6 +154,7 @@ export class Machine {
     const node = this.#node
     if (node === undefined) return
     const ended = new Promise((resolve) => node.once('exit', resolve))
+    this.#wasKilled = true
     node.kill(signal)
     await ended
   }
@@ -199,7 +202,7 @@ export class Machine {
       if (this.#isHeldDown || this.#postgres === undefined) await sleep(50)
       else {
         const code = await this.#runNode()
-        this.exits.push({ code, at: performance.now() })
+        this.exits.push({ code, at: performance.now(), wasKilled: this.#wasKilled })
         await sleep(restartMilliseconds)
       }
     }
@@ -225,6 +228,7 @@ export class Machine {
     const node = spawn(command, given, { env, stdio: ['ignore', log, log] })
     closeSync(log)
     this.#node = node
+    this.#wasKilled = false
     const code = await new Promise<number | string>((resolve) => node.once('exit', (status, signal) => resolve(status ?? signal!)))
     this.#node = undefined
     return code
