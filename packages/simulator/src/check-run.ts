@@ -152,7 +152,7 @@ function checkConsumers({ group, onViolation }: Run, end: SeenGroupEnd, all: rea
   const { group: name, definition, history } = group!
   const wanted = all
     .filter((event) => matchesFilter(event, definition.filter ?? {}))
-    .map((event) => ({ position: event.position, key: keyOf(definition, event), isHidden: event.hiddenAfter !== undefined }))
+    .map((event) => ({ ...event, key: keyOf(definition, event) }))
   for (const violation of checkGroup(name, history, { ...end, wanted })) onViolation(violation)
   const shown = [...history.deliveries.map(({ event }) => event), ...end.parked]
   for (const violation of checkSeen(`group ${name}`, shown, { events: all })) onViolation(violation)

@@ -36,7 +36,7 @@ export function checkHistory(history: ClientHistory, events: WitnessEvents): Vio
   return [
     ...checkBoundaryAppends(boundary, witness),
     ...revealed.violations,
-    ...checkStaysHidden(operations, witness),
+    ...checkStaysHidden([...operations, ...queries], witness),
     ...checkQueries(queries, acknowledged, witness),
     ...checkExactlyOnce(operations, witness),
     ...checkVerdicts(operations, witness),

@@ -4,10 +4,11 @@
  * - The group may only move past an event that is parked or hidden, or that a consumer has acknowledged or skipped.
  * - Events with the same key must be delivered in order within a generation.
  * - Once an event is settled, it must not be delivered again in the same generation or a later one.
+ * - An event must not be delivered if the node had hidden it before the consumer connected.
  * - An event may only be parked in two cases: a handler started on it but did not acknowledge it, or it follows a
  *   parked event with the same key.
  */
-import type { SeenEvent } from './history.ts'
+import type { SeenEvent, WitnessEvent } from './history.ts'
 import type { Violation } from './violation.ts'
 
 export interface GroupDelivery {
@@ -17,6 +18,8 @@ export interface GroupDelivery {
   readonly partition: number
   readonly attempt: number
   readonly at: number
+  /** The node's last position when the consumer connected. Absent if it is unknown. */
+  readonly reached?: number
 }
 
 export interface GroupHistory {
@@ -36,10 +39,10 @@ export interface GroupHistory {
 
 export interface GroupEnd {
   /**
-   * The positions that the group has to deliver, in ascending order, with their keys. The group may omit an event if it
-   * is hidden by the end of the run.
+   * The positions that the group has to deliver, in ascending order, with their keys. The group may omit an event that
+   * was hidden at some point in the run.
    */
-  readonly wanted: readonly { readonly position: number; readonly key: string; readonly isHidden?: boolean }[]
+  readonly wanted: readonly ({ readonly position: number; readonly key: string } & Pick<WitnessEvent, 'hiddenAfter'>)[]
   /** All events up to this position are settled. */
   readonly settled: number
   readonly parked: readonly { readonly position: number; readonly reason: string }[]
@@ -54,6 +57,7 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
   const keys = new Map(end.wanted.map(({ position, key }) => [position, key]))
   return [
     ...checkCoverage(history, end, keys),
+    ...checkHidden(history, end),
     ...checkOrder(history.deliveries, keys),
     ...checkRedeliveries(history),
     ...checkParked(history, end, keys),
@@ -69,9 +73,17 @@ function* checkCoverage(history: GroupHistory, end: GroupEnd, keys: Keys): Gener
     if (!keys.has(position)) yield `position ${position} was delivered, but is not for the group`
   const skips = history.rejections.filter(({ rejection }) => rejection === 'skip')
   const handled = positionsOf([...history.acknowledgements, ...skips, ...end.parked])
-  for (const { position, key, isHidden = false } of end.wanted)
-    if (!isHidden && position <= end.settled && !handled.has(position))
+  for (const { position, key, hiddenAfter } of end.wanted)
+    if (hiddenAfter === undefined && position <= end.settled && !handled.has(position))
       yield `position ${position} of ${key} is settled, but no consumer has acknowledged or skipped it`
+}
+
+/** Checks that no consumer got an event that its node had hidden before the consumer connected. */
+function* checkHidden({ deliveries }: GroupHistory, { wanted }: GroupEnd): Generator<string> {
+  const hiddenAfter = new Map(wanted.map((event) => [event.position, event.hiddenAfter]))
+  for (const { event, consumer, reached = 0 } of deliveries)
+    if ((hiddenAfter.get(event.position) ?? Infinity) < reached)
+      yield `position ${event.position} was delivered to ${consumer}, but was already hidden when that consumer connected at ${reached}`
 }
 
 /** Checks that, within a generation, events with the same key are delivered in order. Ignores redeliveries. */
@@ -109,8 +121,8 @@ function* checkParked(history: GroupHistory, end: GroupEnd, keys: Keys): Generat
   // the later events with its key stay parked. So also count each hidden event on which a handler started, because it
   // may have been parked.
   const firstParked = new Map<string | undefined, number>()
-  for (const { position, key, isHidden = false } of end.wanted.toReversed())
-    if (parked.has(position) || (isHidden && history.begun.has(position))) firstParked.set(key, position)
+  for (const { position, key, hiddenAfter } of end.wanted.toReversed())
+    if (parked.has(position) || (hiddenAfter !== undefined && history.begun.has(position))) firstParked.set(key, position)
   for (const { position, reason } of end.parked) {
     if (reason !== 'follows' && !history.begun.has(position))
       yield `position ${position} was parked (${reason}), but no handler had received it`

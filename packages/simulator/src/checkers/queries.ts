@@ -16,6 +16,8 @@ export interface QueryOperation {
   readonly call: number
   /** The time at which the query returned. Default: Infinity. */
   readonly returned?: number
+  /** Identifies the process that answered. */
+  readonly session?: string
   readonly consistency: Consistency
   readonly direction: Direction
   readonly filter: EventFilter

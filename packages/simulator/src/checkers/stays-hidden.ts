@@ -3,73 +3,73 @@
  * show it. The hidden events of a stream are always its first ones, so it is enough to track the highest omitted
  * revision.
  */
-import type { AllRead, HistoryOperation, StreamRead } from './history.ts'
+import type { AllRead, HistoryOperation, SeenEvent, StreamRead } from './history.ts'
+import { matchesFilter } from './matching.ts'
+import type { QueryOperation } from './queries.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
 
+type Read = AllRead | StreamRead | QueryOperation
+type Place = Pick<SeenEvent, 'stream' | 'revision'>
+
+/** What one read revealed about one stream. */
 interface Observation {
-  readonly read: AllRead | StreamRead
+  readonly client: string
+  readonly call: number
+  readonly returned: number
   /** The highest revision that the read omitted, or -1. */
-  readonly leftOut: number
+  leftOut: number
   /** The lowest revision that the read showed. */
-  readonly shown: number
+  shown: number
 }
 
-export function checkStaysHidden(operations: readonly HistoryOperation[], witness: Witness): Violation[] {
+export function checkStaysHidden(operations: readonly (HistoryOperation | QueryOperation)[], witness: Witness): Violation[] {
   if (!witness.hasHiddenEvents) return []
   const observations = new Map<string, Observation[]>()
   for (const operation of operations) {
-    if (operation.kind === 'append' || operation.page === undefined || operation.session === undefined) continue
-    for (const [stream, observation] of observationsOf(operation, witness)) {
-      const key = `${stream} at ${operation.session}`
-      const ofKey = observations.getOrInsertComputed(key, () => [])
-      ofKey.push(observation)
-    }
+    if (('kind' in operation && operation.kind === 'append') || operation.session === undefined) continue
+    for (const [stream, observation] of observationsOf(operation, witness))
+      observations.getOrInsertComputed(`${stream} at ${operation.session}`, () => []).push(observation)
   }
   return [...observations].flatMap(([key, ofKey]) => checkObservations(key, ofKey))
 }
 
 function checkObservations(key: string, observations: readonly Observation[]): Violation[] {
-  const returned = observations.toSorted((left, right) => left.read.returned - right.read.returned)
+  const returned = observations.toSorted((left, right) => left.returned - right.returned)
   let [next, leftOut] = [0, -1]
-  for (const { read, shown } of observations.toSorted((left, right) => left.read.call - right.read.call)) {
-    for (let before = returned[next]; before !== undefined && before.read.returned < read.call; before = returned[++next])
+  for (const { client, call, shown } of observations.toSorted((left, right) => left.call - right.call)) {
+    for (let before = returned[next]; before !== undefined && before.returned < call; before = returned[++next])
       leftOut = Math.max(leftOut, before.leftOut)
-    if (shown <= leftOut) {
-      const { kind, client, call } = read
-      return [
-        {
-          kind: 'comeback',
-          message: `${kind} of ${client} at ${call} saw revision ${shown} of ${key}, although ${leftOut} was already hidden`,
-        },
-      ]
-    }
+    if (shown > leftOut) continue
+    const message = `the read by ${client} at ${call} saw revision ${shown} of ${key}, although ${leftOut} was already hidden`
+    return [{ kind: 'comeback', message }]
   }
   return []
 }
 
-/** For each stream, returns the highest revision that the read omitted and the lowest that it showed. */
-function observationsOf({ events = [], page, ...read }: AllRead | StreamRead, witness: Witness): Map<string, Observation> {
+function observationsOf(read: Read, witness: Witness): Map<string, Observation> {
+  const { client, call, returned = Infinity, events = [] } = read
   const observations = new Map<string, Observation>()
-  const add = (stream: string, leftOut: number, shown: number): void => {
-    const known = observations.get(stream)
-    const observation = { leftOut: Math.max(leftOut, known?.leftOut ?? -1), shown: Math.min(shown, known?.shown ?? Infinity) }
-    observations.set(stream, { read, ...observation })
-  }
-  for (const { stream, revision } of events) add(stream, -1, revision)
-  const ascending = page?.direction === 'backward' ? events.toReversed() : events
-  if (read.kind === 'readStream') {
-    const [first] = ascending
-    if (first !== undefined && page?.direction === 'forward' && first.revision > (page.from ?? 0))
-      add(read.stream, first.revision - 1, Infinity)
-    return observations
-  }
-  ascending.forEach(({ position }, at) => {
-    const before = ascending[at - 1]?.position ?? (page?.direction === 'forward' ? Math.max(0, (page.from ?? 1) - 1) : position)
-    for (let between = before + 1; between < position; between++) {
-      const left = witness.events[between - 1]
-      if (left !== undefined) add(left.stream, left.revision, Infinity)
-    }
-  })
+  const of = (stream: string): Observation => observations.getOrInsert(stream, { client, call, returned, leftOut: -1, shown: Infinity })
+  for (const { stream, revision } of events) of(stream).shown = Math.min(of(stream).shown, revision)
+  for (const { stream, revision } of omittedBy(read, witness)) of(stream).leftOut = Math.max(of(stream).leftOut, revision)
   return observations
+}
+
+/** Returns events that the node had when it served the read, but that are missing from the page. */
+function omittedBy(read: Read, witness: Witness): readonly Place[] {
+  const { events = [] } = read
+  const positions = events.map(({ position }) => position)
+  const missing = (low: number, high: number) =>
+    witness.events.slice(Math.max(0, low - 1), high).filter((_, at) => !positions.includes(Math.max(1, low) + at))
+  if (!('kind' in read)) {
+    const { direction, from = 1, considered, filter } = read
+    const passed = direction === 'forward' ? missing(from, considered) : missing(considered, positions[0] ?? 0)
+    return passed.filter((event) => matchesFilter(event, filter))
+  }
+  const [first] = events
+  if (first === undefined || read.page === undefined) return []
+  const { direction, from = 0 } = read.page
+  if (read.kind === 'readAll') return missing(direction === 'forward' ? from : Math.min(...positions), Math.max(...positions))
+  return direction === 'forward' && first.revision > from ? [{ stream: read.stream, revision: first.revision - 1 }] : []
 }

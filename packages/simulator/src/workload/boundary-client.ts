@@ -168,6 +168,7 @@ export class BoundaryClient extends WorkloadClient<BoundaryHistory> {
       client: name,
       call,
       returned: world.stamp(),
+      session: reply.session,
       consistency,
       direction,
       filter,

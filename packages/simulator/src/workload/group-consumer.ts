@@ -70,6 +70,7 @@ export class GroupConsumer extends Reader<GroupConsumerOptions> {
   protected onConnected(opened: ReaderConnection): () => Promise<void> {
     const { name, group, definition, tally } = this.options
     const { events, signal, isOpen } = opened
+    const reached = events.position()
     tally.add('group connections')
     return async () => {
       await events.groups.put(group, definition)
@@ -78,7 +79,7 @@ export class GroupConsumer extends Reader<GroupConsumerOptions> {
       for await (const message of consumer.messages()) {
         if (!isOpen()) return
         if (message.kind === 'events')
-          for (const event of message.events) this.#take(consumer, { ...event, generation: message.generation }, opened)
+          for (const event of message.events) this.#take(consumer, { ...event, generation: message.generation, reached }, opened)
         else if (message.kind === 'settled') this.#onSettled(message.generation, message.positions)
       }
     }
@@ -86,12 +87,12 @@ export class GroupConsumer extends Reader<GroupConsumerOptions> {
 
   #take(
     consumer: Consumer,
-    event: Parameters<typeof seen>[0] & { readonly partition: number; readonly attempt: number; readonly generation: number },
+    event: Parameters<typeof seen>[0] & Required<Pick<GroupDelivery, 'partition' | 'attempt' | 'generation' | 'reached'>>,
     { isOpen, leave }: ReaderConnection,
   ): void {
     const { world, random, name, history, tally } = this.options
-    const { generation, partition, attempt, position } = event
-    const delivery: GroupDelivery = { consumer: name, event: seen(event), generation, partition, attempt, at: world.stamp() }
+    const { generation, partition, attempt, position, reached } = event
+    const delivery: GroupDelivery = { consumer: name, event: seen(event), generation, partition, attempt, reached, at: world.stamp() }
     history.deliveries.push(delivery)
     history.unanswered.add(position)
     tally.add('group deliveries')

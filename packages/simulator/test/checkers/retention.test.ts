@@ -190,6 +190,25 @@ describe('queries, subscriptions, groups', () => {
     expect(checkQuery({ ...query(1_000, [7, 6, 5, 4]), ...local, direction: 'backward', considered: 4 })).toBe(1)
   })
 
+  test('an event that a query has omitted stays hidden, and a query shows none that a read has omitted', () => {
+    const asked = (call: number, positions: number[], more: Partial<QueryOperation> = {}): QueryOperation => ({
+      ...query(call, positions),
+      returned: call + 1,
+      session: 'n1/1',
+      considered: 6,
+      ...more,
+    })
+    const count = (...reads: (AllRead | QueryOperation)[]): number => checkStaysHidden(reads, witness).length
+    const whole = [1, 2, 3, 4, 5, 6]
+    expect(count(asked(61, [1, 3, 5, 6]), all(63, whole))).toBe(1)
+    expect(count(all(61, [1, 3, 5, 6]), asked(63, whole))).toBe(1)
+    expect(count(asked(61, [], { from: 2, considered: 2 }), all(63, whole))).toBe(1)
+    expect(count(asked(61, [5, 3], { direction: 'backward', considered: 3 }), all(63, whole))).toBe(1)
+    // These queries have not omitted anything: they have stopped early, or asked only for other events.
+    expect(count(asked(61, [1], { considered: 1 }), all(63, whole))).toBe(0)
+    expect(count(asked(61, [1, 3, 5], { filter: { prefixes: ['kept'] } }), all(63, whole))).toBe(0)
+  })
+
   test('a query reports correctly how far it has searched, and which stream each event is in', () => {
     const backward = { ...query(1_000, [10, 9]), direction: 'backward', considered: 9, isEnd: false } as const
     expect(checkQuery(backward)).toBe(0)
@@ -222,11 +241,19 @@ describe('queries, subscriptions, groups', () => {
       rejections: [],
       settled: [],
     }
-    const wanted = [{ position: 2, key: 'gone', isHidden: true }]
+    const wanted = [{ position: 2, key: 'gone', hiddenAfter: 6 }]
     const end: GroupEnd = { wanted, settled: 10, parked: [], parkedCounts: [0, 0] }
     expect(checkGroup('g', history, end)).toEqual([])
     expect(checkGroup('g', history, { ...end, wanted: [...wanted, { position: 6, key: 'gone' }] })).toHaveLength(1)
     expect(checkGroup('g', history, { ...end, parkedCounts: [1, 1] })).toHaveLength(1)
+  })
+
+  test('a group delivers no event that its node had hidden before the consumer connected', () => {
+    const delivery = { consumer: 'c', event: events[1]!, generation: 1, partition: 0, attempt: 1, at: 1 }
+    const history = { begun: new Set<number>(), acknowledgements: [], unanswered: new Set([2]), rejections: [], settled: [] }
+    const end: GroupEnd = { wanted: [{ position: 2, key: 'gone', hiddenAfter: 6 }], settled: 10, parked: [], parkedCounts: [0, 0] }
+    expect(checkGroup('g', { ...history, deliveries: [{ ...delivery, reached: 6 }] }, end)).toEqual([])
+    expect(checkGroup('g', { ...history, deliveries: [{ ...delivery, reached: 7 }] }, end)).toHaveLength(1)
   })
 
   test('a group settles an event only if a consumer has acknowledged or skipped it', () => {
@@ -256,7 +283,7 @@ describe('queries, subscriptions, groups', () => {
     expect(checkGroup('g', { ...history, begun: new Set<number>() }, end)).toHaveLength(1)
     const withFirst = (change: object): GroupEnd['wanted'] => wanted.with(0, { ...wanted[0]!, ...change })
     expect(checkGroup('g', history, { ...end, wanted: withFirst({ key: 'other' }) })).toHaveLength(1)
-    const followers: GroupEnd = { ...end, wanted: withFirst({ isHidden: true }), parked: parked.slice(1), parkedCounts: [2, 2] }
+    const followers: GroupEnd = { ...end, wanted: withFirst({ hiddenAfter: 6 }), parked: parked.slice(1), parkedCounts: [2, 2] }
     expect(checkGroup('g', history, followers)).toEqual([])
   })
 })
