@@ -113,6 +113,10 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
     super.tick()
   }
 
+  override place(): void {
+    if (this.#leaving === undefined) super.place()
+  }
+
   protected message(request: number, creditBytes: number): ClientMessage {
     const { group, consumer, filter } = this.#options
     return { kind: 'consume', request, group, consumer, filter: filter && this.#codec.upcasting.widen(filter), creditBytes }
@@ -262,12 +266,15 @@ export class GroupMembership extends LongRequest<WaitingDelivery> {
 
   #acknowledge(assignment: Assignment, position: number): Promise<boolean> {
     if (this.#assignment !== assignment) return Promise.resolve(false)
+    const key = `${assignment.generation} ${position}`
+    // The node would answer a repeated acknowledgement with `stale`, before it reports the outcome of the first one.
+    const pending = this.#outcomes.get(key)
+    if (pending !== undefined) return pending.promise
     this.#answer(assignment, position)
     const count = assignment.unreported.acknowledge.push(position)
     if (count === 1) queueMicrotask(() => this.#report('acknowledge'))
     else if (count >= acknowledgedAtOnceMax) this.#report('acknowledge')
-    const key = `${assignment.generation} ${position}`
-    const outcome = this.#outcomes.get(key) ?? Promise.withResolvers()
+    const outcome = Promise.withResolvers<boolean>()
     this.#outcomes.set(key, outcome)
     return outcome.promise
   }

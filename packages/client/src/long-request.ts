@@ -53,6 +53,8 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
   #failure: { readonly error: unknown } | undefined
   /** Decoded items that the caller has not taken yet. */
   readonly #decoded: T[] = []
+  /** Aborts when the request ends and drops its items, including any item that a schema is still checking. */
+  readonly #dropped = new AbortController()
   #woken: PromiseWithResolvers<void> | undefined
 
   constructor(options: LongRequestOptions, dispatcher: Dispatcher) {
@@ -240,10 +242,12 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
   }
 
   async #awaitDecoding(decoding: Promise<readonly T[]>): Promise<IteratorResult<T, undefined>> {
+    const { signal: dropped } = this.#dropped
     try {
-      this.#decoded.push(...(await abortable(decoding, this.#options.signal)))
+      const items = await abortable(abortable(decoding, dropped), this.#options.signal)
+      if (!dropped.aborted) this.#decoded.push(...items)
     } catch (error) {
-      throw this.#failNow(error)
+      if (!dropped.aborted) throw this.#failNow(error)
     }
     return this.next()
   }
@@ -258,6 +262,7 @@ export abstract class LongRequest<T> implements AsyncIterator<T, undefined, unde
   }
 
   #dropItems(): void {
+    this.#dropped.abort(null)
     this.#decoded.length = 0
     this.dropBuffer()
   }

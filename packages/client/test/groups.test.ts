@@ -446,6 +446,34 @@ describe('consuming', { concurrent: true }, () => {
     expect(kinds.indexOf('cancel')).toBeGreaterThan(kinds.indexOf('acknowledge'))
   })
 
+  it('sends an acknowledgement once, even if ack() is called again before its outcome is known', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const first = world.client(nodes).groups.consume('g')[Symbol.asyncIterator]().next()
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    const delivery = (await first).value as GroupDelivery
+    expect(await Promise.all([delivery.ack(), Promise.resolve().then(() => delivery.ack())])).toEqual([true, true])
+    expect(dispatcher.acknowledged).toEqual([1])
+  })
+
+  it('does not join again if it is refused while it is leaving', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    dispatcher.settles = false
+    const client = world.client(nodes)
+    const deliveries = client.groups.consume('g')[Symbol.asyncIterator]()
+    const first = deliveries.next()
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    void ((await first).value as GroupDelivery).ack()
+    const leaving = deliveries.return?.()
+    const { message, connection } = dispatcher.joined[0]!
+    connection.refuse(message.request, 'unavailable')
+    await leaving
+    expect(client.status().counters.resumptions).toBe(0)
+  })
+
   it('leaves even if return() is called twice while an acknowledgement is pending', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])

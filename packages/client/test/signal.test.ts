@@ -45,6 +45,25 @@ it('a subscription reports an abort only once, even if its schema is checking an
   expect(await messages.next()).toEqual({ done: true, value: undefined })
 })
 
+it.for([
+  ['close', 'hangs', { status: 'rejected', reason: { code: 'client_closed' } }],
+  ['close', 'finishes', { status: 'rejected', reason: { code: 'client_closed' } }],
+  ['return', 'hangs', { value: { done: true } }],
+  ['return', 'finishes', { value: { done: true } }],
+] as const)('%s() ends a subscription while its schema %s', async ([end, schema, expected], { world }) => {
+  const [node] = await world.nodes(1)
+  await world.client([node]).append('a', event)
+  const checking = Promise.withResolvers<() => void>()
+  const validate = (value: unknown) => new Promise<{ value: unknown }>((resolve) => checking.resolve(() => resolve({ value })))
+  await using client = connect({ nodes: [node.url], events: { T: { '~standard': { version: 1, vendor: 'test', validate } } } })
+  const messages = client.subscribe()[Symbol.asyncIterator]()
+  const next = Promise.allSettled([messages.next()])
+  const finish = await checking.promise
+  if (schema === 'finishes') finish()
+  await (end === 'close' ? client.close() : messages.return?.())
+  expect(await next).toMatchObject([expected])
+})
+
 it('a call with an invalid argument leaves no listener on its signal', async ({ world }) => {
   const client = world.client(await world.nodes(1))
   const { signal } = new AbortController()
