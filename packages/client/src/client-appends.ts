@@ -18,6 +18,7 @@ import type { AppendOptions, AppendRequest } from './client.ts'
 import { BusyError, ClientClosedError, ConditionFailedError, InvalidArgumentError } from './client-error.ts'
 import { ClientReads } from './client-reads.ts'
 import type { AppendedEvents } from './decision.ts'
+import type { DecisionIds } from './decision-ids.ts'
 import type { Dispatcher } from './dispatcher.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { NewEvent, RecordedEvent } from './event-types.ts'
@@ -61,10 +62,10 @@ export class ClientAppends {
     return this.#append(toUnencodedAppend(request), signal)
   }
 
-  /** Like `append`, but also returns the new events. */
-  async appendAndRead(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents> {
+  /** Like `append`, but for a decision: it also returns the new events. `ids` is set if the decision has an id. */
+  async appendAndRead(request: AppendRequest, ids: DecisionIds | undefined, signal: AbortSignal | undefined): Promise<AppendedEvents> {
     let sent!: AppendMessage
-    const appended = await this.#append(toUnencodedAppend(request), signal, (message) => (sent = message))
+    const appended = await this.#append(toUnencodedAppend(request), signal, { ids, onEncoded: (message) => (sent = message) })
     const events: RecordedEvent[] = []
     for (const stored of storedRecords(sent, appended)) {
       events.push(...(await this.#codec.decode(stored)))
@@ -72,14 +73,14 @@ export class ClientAppends {
     return { appended, events }
   }
 
-  #append(given: UnencodedAppend, signal: AbortSignal | undefined, onEncoded?: (message: AppendMessage) => void): Promise<Appended> {
+  #append(given: UnencodedAppend, signal: AbortSignal | undefined, decision?: DecisionParts): Promise<Appended> {
     const { writes } = given
     signal?.throwIfAborted()
     if (this.#dispatcher.isClosed) throw new ClientClosedError()
     const submit = (records: readonly Bytes[]): Promise<Appended> => {
       const message = { ...given, writes: withRecords(writes, records) }
-      onEncoded?.(message)
-      return this.#codec.upcasting.isEmpty ? this.#submit(message, signal) : this.#submitUpcast(message, signal)
+      decision?.onEncoded(message)
+      return this.#codec.upcasting.isEmpty ? this.#submit(message, signal) : this.#submitUpcast(message, decision?.ids, signal)
     }
     const append = (metadata: AddedMetadata | undefined): Promise<Appended> => {
       const records = this.#codec.encode(writes.length === 1 ? writes[0]!.events : writes.flatMap(({ events }) => events), metadata)
@@ -95,7 +96,7 @@ export class ClientAppends {
    * `after` moved past the events that it has just checked. It does not start another check once `appendTimeout` has
    * passed.
    */
-  async #submitUpcast(message: AppendMessage, signal: AbortSignal | undefined): Promise<Appended> {
+  async #submitUpcast(message: AppendMessage, ids: DecisionIds | undefined, signal: AbortSignal | undefined): Promise<Appended> {
     const { condition } = message
     if (condition === undefined) return this.#submit(message, signal)
     const { failIfEventsMatch: query } = condition
@@ -116,7 +117,13 @@ export class ClientAppends {
       // Use the unchecked codec, because a condition applies to all events, including those for which this client has
       // no schema.
       const reads = new ClientReads(this.#codec.unchecked, this.#dispatcher)
-      const { events, position } = await reads.query(query, { from: BigInt(after ?? 0) + 1n, signal })
+      // An event of another call with the same decision id is a conflict, even if it does not match after upcasting.
+      const onLeftOut =
+        ids &&
+        (({ id, position }: RecordedEvent): void => {
+          if (ids.includes(id)) throw new ConditionFailedError(position)
+        })
+      const { events, position } = await reads.query(query, { from: BigInt(after ?? 0) + 1n, signal }, onLeftOut)
       if (events[0] !== undefined) throw new ConditionFailedError(events[0].position)
       after = Number(position)
     }
@@ -131,6 +138,11 @@ export class ClientAppends {
     checkByteSize('the append', bytes)
     return this.#dispatcher.append(message, { bytes, signal })
   }
+}
+
+interface DecisionParts {
+  readonly ids: DecisionIds | undefined
+  readonly onEncoded: (message: AppendMessage) => void
 }
 
 type UnencodedAppend = Omit<AppendMessage, 'writes'> & { readonly writes: readonly UnencodedWrite[] }

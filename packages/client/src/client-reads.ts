@@ -31,9 +31,9 @@ export class ClientReads {
     return this.#codec.iterable(() => this.#begin(range))
   }
 
-  async query(filter: EventFilter, options: QueryOptions): Promise<QueryResult> {
+  async query(filter: EventFilter, options: QueryOptions, onLeftOut?: EventSink['onLeftOut']): Promise<QueryResult> {
     const limit = toCount(toOptions(options, ...queryKeys).limit ?? queryEventsDefault, 'limit', queryEventsMax)
-    const reading = this.#begin(toRange(undefined, { ...options, limit, filter: toFilter(filter) ?? {} }))
+    const reading = this.#begin({ ...toRange(undefined, { ...options, limit, filter: toFilter(filter) ?? {} }), onLeftOut })
     const events: RecordedEvent[] = []
     await takeAll(reading, (event) => events.push(event))
     return { events, position: reading.reached ?? 0n, isEnd: reading.isAtEnd }

@@ -102,7 +102,9 @@ export interface EventSink {
 export interface DecisionStore {
   /** A conflict is not retried once the decision has been running for this long. */
   readonly timeoutMs: number
-  readonly appends: { appendAndRead(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents> }
+  readonly appends: {
+    appendAndRead(request: AppendRequest, ids: DecisionIds | undefined, signal: AbortSignal | undefined): Promise<AppendedEvents>
+  }
   readonly reads: { read(source: string | EventQuery, sink: EventSink, signal: AbortSignal | undefined): Promise<bigint | undefined> }
   readonly streams: Pick<Client, 'streamInfo'>
   readonly upcasting: { widen(query: EventQuery): EventQuery }
@@ -143,7 +145,7 @@ export async function runDecision<S>(
         }
     // Catch conflicts around this append only. The caller's own functions may throw a conflict error too, and that must
     // end the decision instead of causing a retry.
-    const result = await store.appends.appendAndRead({ ...request, visible: folding.visible }, signal).catch((error: unknown) => {
+    const result = await store.appends.appendAndRead({ ...request, visible: folding.visible }, ids, signal).catch((error: unknown) => {
       if (!isConflict(error)) throw error
       if (attempts === attemptsMax || performance.now() > end) throw new TooManyConflictsError(attempts, error)
     })

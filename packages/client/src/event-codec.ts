@@ -97,13 +97,14 @@ export class EventCodec {
   }
 
   /**
-   * Makes an iterable from iterators that use this codec. If there are schemas, each call of `next` waits for the
-   * previous one, so that no event overtakes an earlier one that is still being checked asynchronously.
+   * Makes an iterable from iterators that use this codec. With schemas or upcasting, each call of `next` waits for the
+   * previous one. Otherwise, an event could overtake one that is still being checked asynchronously, or a call could
+   * keep waiting although the previous call has left it a part of a split event.
    */
   iterable<T>(begin: () => EventIterator<T>): { [Symbol.asyncIterator](): EventIterator<T> } {
     return {
       [Symbol.asyncIterator]: () => {
-        if (this.#schemas === undefined) return begin()
+        if (this.#schemas === undefined && this.upcasting.isEmpty) return begin()
         const iterator = begin()
         const take = () => iterator.next()
         let last: Promise<unknown> = Promise.resolve()

@@ -42,6 +42,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
   }
 
   return(): Promise<IteratorReturnResult<undefined>> {
+    this.#parts.length = 0
     return this.#membership.return()
   }
 }

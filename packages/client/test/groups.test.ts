@@ -497,9 +497,19 @@ describe('consuming', { concurrent: true }, () => {
     const takeTwo = () => Promise.all([deliveries.next(), deliveries.next()])
     const first = takeTwo()
     await dispatcher.assign(1)
-    dispatcher.deliver(1, [1, 2, 3])
-    const taken = [...(await first), ...(await takeTwo())]
+    dispatcher.deliver(1, [1])
+    const taken = [...(await first)]
+    dispatcher.deliver(1, [2, 3])
+    taken.push(...(await takeTwo()))
     expect(taken.map(({ value }) => `${value?.event.position}${value?.event.type}`)).toEqual(['1A', '1B', '2A', '2B'])
+
+    // The remaining parts are not returned once a worker has ended the iteration.
+    dispatcher.settles = false
+    for (const { value } of taken) void value?.ack()
+    await deliveries.next()
+    const leaving = deliveries.return?.()
+    expect(await deliveries.next()).toMatchObject({ done: true })
+    await leaving
   })
 
   it('reports an event as begun before returning it, and does not report waiting events', async ({ world }) => {

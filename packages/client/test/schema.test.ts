@@ -378,6 +378,15 @@ describe('events of older releases', () => {
     }
   })
 
+  it('show that a concurrent decision was made, even if they do not match its query after upcasting', async ({ world }) => {
+    const [node] = await world.nodes(1)
+    await using client = connect({ nodes: [node.url], upcast: { Ordered: { Ordered: () => null, Paid: () => undefined } } })
+    const decider = { initialState: () => 0, evolve: () => 1, decide: () => ({ stream: 's', events: { type: 'Ordered', data: null } }) }
+    const id = crypto.randomUUID()
+    const both = await Promise.all([1, 2].map(() => client.decide({ items: [{ types: ['Paid'] }] }, decider, { id })))
+    expect(both.map(({ appended }) => appended?.position)).toEqual([1n, 1n])
+  })
+
   it('can only be upcast to declared types', () => {
     const nodes = ['http://127.0.0.1:1']
     // The compiler refuses each of these functions, except the last.
