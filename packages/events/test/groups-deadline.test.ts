@@ -299,15 +299,15 @@ test('a handler that has hung since an earlier generation blocks only its own pa
 
 test('retries that wait behind a hung handler block only their own partition, even if they fill the whole window', async () => {
   const world = await World.open({ partitions: 2, ackDeadlineMs: 1000 }, streams(700))
-  let waiting = 0
+  const waiting: number[] = []
   consume(world, ({ position, partition, attempt }, generation, consumer) => {
-    if (attempt > 1) return void waiting++
+    if (attempt > 1) return void waiting.push(position)
     consumer.begin(generation, [position])
     if (partition === 0) consumer.reject(generation, position, 'retry', 'failed')
     else consumer.acknowledge(generation, [position])
   })
   await world.scheduler.run(500)
-  expect(waiting).toBe(256)
+  expect(waiting).toHaveLength(256)
   await world.append(...streams(20))
   await world.scheduler.run(6000)
   const status = await world.ask(world.groups.get('g'))

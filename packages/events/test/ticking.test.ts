@@ -116,6 +116,25 @@ test('without a maxAge, nodes only tick after a flush, and at most once a minute
   expect(told(node)).toEqual(before)
 })
 
+test('the last events before an idle period begin to age, even if a voter is down and no stream has a maxAge yet', async () => {
+  const node = await ticked([0, 0, 0], () => 5)
+  await node.store.retention.setMetadata('other', { maxCount: 1 })
+  const appendAndWait = async (minutes: number): Promise<void> => {
+    await appendEvents(node.store, { stream: 's', events: [event('E')], expected: 'any' })
+    await node.machine.flush()
+    await node.scheduler.run(minutes * minuteMs)
+  }
+  await appendAndWait(10)
+  node.tickings[0]!.stop()
+  await appendAndWait(10)
+  const before = told(node)
+  await node.scheduler.run(60 * minuteMs)
+  expect(told(node)).toEqual(before)
+  await node.store.retention.setMetadata('s', { maxAgeSeconds: 1800 })
+  await node.scheduler.run(3 * minuteMs)
+  expect(await hiddenThrough(node)).toBe(2)
+})
+
 test('after a dead voter is removed, an idle cluster can reclaim what was written in its absence', async () => {
   const node = await ticked()
   node.tickings[2]!.stop()

@@ -79,7 +79,7 @@ export interface EventMachine extends Required<StateMachine<Verdict>> {
   /** Used by `openEventStore` and `startReclaiming` in this package. */
   readonly index: EventIndex
   /** The results of ticks: retention time, pending claims of missed time, and how far all voters have flushed. */
-  readonly ticks: Pick<RetentionClock, 'time' | 'hasClaims' | 'reclaimable'>
+  readonly ticks: Pick<RetentionClock, 'horizon' | 'time' | 'hasClaims' | 'reclaimable'>
   /** Says whether, and how often, this node has to propose ticks. Used by `startTicking` in this package. */
   readonly retention: Pick<RetentionJudge, 'hidesNothing' | 'shortestAgeSeconds'>
   /** The last applied position. */
