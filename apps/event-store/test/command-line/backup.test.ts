@@ -177,6 +177,14 @@ test.for([
   await expect(backupsIn(name, Buffer.concat([compress(first), compress(second)]))).rejects.toMatchObject({ code: 'invalid_input' })
 })
 
+test('a zstd archive may have several frames, but must not be followed by an archive in another format', async () => {
+  const [first, second] = await Promise.all([archiveOf(Buffer.from('older')), archiveOf(Buffer.from('newer'))])
+  const frames = [first.subarray(0, 700), first.subarray(700)].map((part) => zstdCompressSync(part))
+  expect(await backupsIn('a.tar.zst', Buffer.concat(frames))).toBe(1)
+  for (const more of [gzipSync(second), second])
+    await expect(backupsIn('a.tar.zst', Buffer.concat([...frames, more]))).rejects.toMatchObject({ code: 'invalid_input' })
+})
+
 test.for([
   { how: 'writes only a part', code: 'ENOSPC', bytesWritten: 1 },
   { how: 'refuses to write', code: 'ENOSPC' },

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import type { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
+import * as zlib from 'node:zlib'
 import type { Bytes } from '@synod/codec'
 import { backupOf, BackupFolder, pagePath, type Backup, type BackupTarget, type PageDigest } from '@synod/log/backup'
 import { extract, Header, Pack, Parser, WriteEntry, zlibCodecs, type Codec } from 'tar'
@@ -107,7 +108,7 @@ async function unpack(path: string, cwd: string): Promise<void> {
     input: checkEndIfUncompressed(openInput(path).chunks),
     // `file` is left out, so that tar does not recognise Brotli by the file name. Brotli's decompressor ignores
     // anything after the first archive, so `checkEnd` would not see it.
-    codecs: zlibCodecs().map(withEndChecked),
+    codecs: zlibCodecs({ ...zlib, createZstdDecompress }).map(withEndChecked),
     // By default, tar refuses a compression ratio above 1000 to 1. Large, similar events can reach that.
     maxDecompressionRatio: Infinity,
     cwd,
@@ -119,8 +120,15 @@ async function unpack(path: string, cwd: string): Promise<void> {
   }).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'TAR_ENTRY_UNSUPPORTED')
       throw new InputError('the archive has a sparse or special file, which Synod cannot unpack: unpack it with tar, and use the folder')
+    if (error.code === 'ERR_TRAILING_JUNK_AFTER_STREAM_END')
+      throw new InputError('there is more data after the end of the compressed archive: it is damaged, or another file was appended to it')
     throw error.code === 'ENOSPC' || error.code === 'EDQUOT' ? new InputError(noRoom) : error
   })
+}
+
+/** By default, the decompressor silently ignores data in another format that follows the last frame. */
+function createZstdDecompress(options?: zlib.ZstdOptions): zlib.ZstdDecompress {
+  return zlib.createZstdDecompress({ ...options, rejectGarbageAfterEnd: true })
 }
 
 const blockBytes = 512

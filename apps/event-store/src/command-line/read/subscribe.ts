@@ -35,11 +35,10 @@ export function subscribe(stream: string | undefined, options: SubscribeCommandO
         else if (message.kind === 'event') await output.line(columns.line(message.event))
         else if (message.kind === 'caughtUp') note(`caught up at position ${message.position}`)
         else if (message.kind === 'fellBehind') note(`fell behind by ${message.lag} at position ${message.position}`)
-        signal.throwIfAborted()
-        const isEnd = options.untilCaughtUp === true && message.kind === 'caughtUp'
         // A `fellBehind` message is not progress, so there is nothing to save.
         if (message.kind !== 'fellBehind') keeper?.reached(message.checkpoint)
-        if (isEnd) break
+        signal.throwIfAborted()
+        if (options.untilCaughtUp === true && message.kind === 'caughtUp') break
       }
       await output.flush()
       signal.throwIfAborted()
