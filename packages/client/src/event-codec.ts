@@ -99,7 +99,7 @@ export class EventCodec {
   /**
    * Makes an iterable from iterators that use this codec. With schemas or upcasting, each call of `next` waits for the
    * previous one. Otherwise, an event could overtake one that is still being checked asynchronously, or a call could
-   * keep waiting although the previous call has left it a part of a split event.
+   * wait for a new event while parts of a split event are still buffered.
    */
   iterable<T>(begin: () => EventIterator<T>): { [Symbol.asyncIterator](): EventIterator<T> } {
     return {

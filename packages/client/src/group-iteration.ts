@@ -11,6 +11,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
   readonly #onFailure: ConsumeOptions['onFailure']
   /** If a stored event was upcast to several events, these are the parts that have not been returned yet. */
   readonly #parts: GroupDelivery[] = []
+  #isReturned = false
 
   constructor(membership: GroupMembership, onFailure: ConsumeOptions['onFailure']) {
     this.#membership = membership
@@ -19,7 +20,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
 
   async next(): Promise<IteratorResult<GroupDelivery, undefined>> {
     for (;;) {
-      const part = this.#parts.shift()
+      const part = this.#isReturned ? undefined : this.#parts.shift()
       if (part?.isCurrent === true) return { done: false, value: part }
       if (part !== undefined) continue
       const { value } = await this.#membership.next()
@@ -42,7 +43,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
   }
 
   return(): Promise<IteratorReturnResult<undefined>> {
-    this.#parts.length = 0
+    this.#isReturned = true
     return this.#membership.return()
   }
 }

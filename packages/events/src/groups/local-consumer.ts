@@ -160,7 +160,7 @@ export class LocalConsumer {
   /**
    * Checks whether an event that was delivered before `time` is still waiting for its handler to begin. That is the
    * only sign of a hung handler that began in an earlier generation or through another node. The consumer may delay
-   * retries on purpose, so they count only once it has `#windowMax` unanswered events and could get no others.
+   * retries on purpose, so a retry counts only if the consumer has `#windowMax` unanswered events.
    */
   checkWaiting(time: number): void {
     const isFull = this.inFlight.size >= this.#windowMax

@@ -105,7 +105,7 @@ class Ticker implements Ticking {
     // Reclaiming cannot advance until this node reports that it has flushed more, or that a voter has left.
     if (machine.index.postings.flushedPosition > this.#reportedPosition) return true
     if (this.#reportedVoters.some((voter) => !voters().includes(voter))) return true
-    // Events begin to age only once a step of retention time covers them, which can take several ticks.
+    // Events begin to age only after a majority of the voters has reported them, which can take several ticks.
     if (machine.ticks.horizon(0) < machine.index.postings.flushedPosition) return true
     // If the wall clock was set forward, report the jump now. After a restart, it would look like an outage
     // (missed-time.ts). Also tick while claims of missed time are pending, because a node that kept running can refute

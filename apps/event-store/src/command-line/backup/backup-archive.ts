@@ -121,7 +121,9 @@ async function unpack(path: string, cwd: string): Promise<void> {
     if (error.code === 'TAR_ENTRY_UNSUPPORTED')
       throw new InputError('the archive has a sparse or special file, which Synod cannot unpack: unpack it with tar, and use the folder')
     if (error.code === 'ERR_TRAILING_JUNK_AFTER_STREAM_END')
-      throw new InputError('there is more data after the end of the compressed archive: it is damaged, or another file was appended to it')
+      throw new InputError(
+        'there is more data after the end of the compressed archive: it is damaged or padded, or another file was appended to it. To use the backups in the first archive, unpack it with tar, and use the folder',
+      )
     throw error.code === 'ENOSPC' || error.code === 'EDQUOT' ? new InputError(noRoom) : error
   })
 }

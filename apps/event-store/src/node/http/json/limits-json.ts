@@ -6,7 +6,7 @@ import { optionalFields } from './json-shapes.ts'
 const limits = Object.fromEntries(
   Object.entries(clusterLimitsMax).map(([name, max]) => {
     const allowed = `must be an integer from 1 to ${max}`
-    // The default is only described. Tools would send a schema's `default` in a PATCH, and so reset the other limits.
+    // Do not use the schema's `default`, because tools would send it in a PATCH, and so reset the other limits.
     const description = `Default: ${eventLimits[name as keyof ClusterLimits]}.`
     return [name, z.int(allowed).min(1, allowed).max(max, allowed).meta({ description })]
   }),
