@@ -105,10 +105,12 @@ export class ClientAppends {
     const { ticker, settings } = this.#dispatcher
     const deadline = ticker.after(settings.appendTimeout)
     for (let { after } = condition; ;) {
+      let refusedAt: bigint
       try {
         return await this.#submit({ ...message, condition: { failIfEventsMatch, after } }, signal)
       } catch (error) {
         if (!(error instanceof ConditionFailedError)) throw error
+        refusedAt = error.position
       }
       if (ticker.now >= deadline)
         throw new BusyError(
@@ -124,8 +126,11 @@ export class ClientAppends {
           if (ids.includes(id)) throw new ConditionFailedError(position)
         })
       const { events, position } = await reads.query(query, { from: BigInt(after ?? 0) + 1n, signal }, onLeftOut)
-      if (events[0] !== undefined) throw new ConditionFailedError(events[0].position)
-      after = Number(position)
+      const match = events[0]?.position
+      if (match !== undefined && match <= refusedAt) throw new ConditionFailedError(match)
+      // A later match may be an event of this very append, if another call has sent it in the meantime. So send the
+      // append again, and let the node recognise the retry.
+      after = Number(match === undefined ? position : match - 1n)
     }
   }
 

@@ -387,6 +387,25 @@ describe('events of older releases', () => {
     expect(both.map(({ appended }) => appended?.position)).toEqual([1n, 1n])
   })
 
+  it('do not make an append fail its condition because another call has just written the same events', async ({ world }) => {
+    const [node] = await world.nodes(1)
+    await world.client([node]).append('s', { type: 'Ordered', data: null })
+    await using client = connect({ nodes: [node.url], upcast: { Ordered: { Paid: () => undefined } } })
+    // The other call's append arrives just before this client's query.
+    node.intercept = ({ kind }) => {
+      if (kind === 'read') node.store.append({ kind: 'append', request: 0, writes: node.messages('append').at(-1)!.writes })
+      return false
+    }
+    const request = {
+      writes: [{ stream: 's', events: { type: 'Paid', data: null } }],
+      condition: { failIfEventsMatch: { items: [{ types: ['Paid'] }] } },
+    }
+    expect(await client.append(request)).toMatchObject({ position: 2n })
+    // With a new event id, the same request is a conflict.
+    node.intercept = undefined
+    await expect(client.append(request)).rejects.toMatchObject({ code: 'condition_failed', position: 2n })
+  })
+
   it('can only be upcast to declared types', () => {
     const nodes = ['http://127.0.0.1:1']
     // The compiler refuses each of these functions, except the last.
