@@ -140,7 +140,7 @@ function claimedTwice(witness: readonly WitnessEvent[]): Violation[] {
 }
 
 async function checkConsumers({ client, history }: Load, witness: readonly WitnessEvent[]): Promise<readonly Violation[]> {
-  const wanted = witness.map(({ stream, hiddenAfter }, at) => ({ position: at + 1, key: stream, isHidden: hiddenAfter !== undefined }))
+  const wanted = witness.map((event, at) => ({ ...event, position: at + 1, key: event.stream }))
   const { settled, parked: count } = await client.groups.get(group)
   const parked = await Array.fromAsync(client.groups.parked(group), ({ event, reason }) => ({ position: Number(event.position), reason }))
   return checkGroup(group, history.group, { wanted, settled: Number(settled), parked, parkedCounts: [count, count] })

@@ -123,9 +123,9 @@ test('Ctrl-C stops every process, and npm ci deletes no data', { timeout: 480_00
 test('three nodes run in production as docs/operating.md says', { timeout: 480_000 }, async () => {
   await using machines = new ProductionMachines(join(root, 'production'), user)
   await machines.install()
-  expect(await machines.step('n1', 'Found the cluster')).toMatch(/copy "cluster" and "peers" to the config of n2, n3/)
+  expect(await machines.step('n1', 'Initialise the cluster')).toMatch(/copy "cluster" and "peers" to the config of n2, n3/)
   machines.copyConfig()
-  for (const id of ['n2', 'n3']) await machines.step(id, 'Found the cluster', (commands) => commands.replace(' --new', ''))
+  for (const id of ['n2', 'n3']) await machines.step(id, 'Initialise the cluster', (commands) => commands.replace(' --new', ''))
   await machines.createLocks()
   for (const id of machines.ids) machines.start(id)
   await machines.ready()
