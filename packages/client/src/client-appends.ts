@@ -65,7 +65,7 @@ export class ClientAppends {
   /** Like `append`, but for a decision: it also returns the new events. `ids` is set if the decision has an id. */
   async appendAndRead(request: AppendRequest, ids: DecisionIds | undefined, signal: AbortSignal | undefined): Promise<AppendedEvents> {
     let sent!: AppendMessage
-    const appended = await this.#append(toUnencodedAppend(request), signal, { ids, onEncoded: (message) => (sent = message) })
+    const appended = await this.#append(toUnencodedAppend(request), signal, ids, (message) => (sent = message))
     const events: RecordedEvent[] = []
     for (const stored of storedRecords(sent, appended)) {
       events.push(...(await this.#codec.decode(stored)))
@@ -73,14 +73,19 @@ export class ClientAppends {
     return { appended, events }
   }
 
-  #append(given: UnencodedAppend, signal: AbortSignal | undefined, decision?: DecisionParts): Promise<Appended> {
+  #append(
+    given: UnencodedAppend,
+    signal: AbortSignal | undefined,
+    ids?: DecisionIds,
+    onEncoded?: (message: AppendMessage) => void,
+  ): Promise<Appended> {
     const { writes } = given
     signal?.throwIfAborted()
     if (this.#dispatcher.isClosed) throw new ClientClosedError()
     const submit = (records: readonly Bytes[]): Promise<Appended> => {
       const message = { ...given, writes: withRecords(writes, records) }
-      decision?.onEncoded(message)
-      return this.#codec.upcasting.isEmpty ? this.#submit(message, signal) : this.#submitUpcast(message, decision?.ids, signal)
+      onEncoded?.(message)
+      return this.#codec.upcasting.isEmpty ? this.#submit(message, signal) : this.#submitUpcast(message, ids, signal)
     }
     const append = (metadata: AddedMetadata | undefined): Promise<Appended> => {
       const records = this.#codec.encode(writes.length === 1 ? writes[0]!.events : writes.flatMap(({ events }) => events), metadata)
@@ -114,7 +119,7 @@ export class ClientAppends {
       }
       if (ticker.now >= deadline)
         throw new BusyError(
-          'the condition could not be checked against the upcast events within appendTimeout, so nothing was written: try again, or make its query narrower',
+          'the condition could not be checked against the upcast events within appendTimeout, and nothing was written: try again',
         )
       // Use the unchecked codec, because a condition applies to all events, including those for which this client has
       // no schema.
@@ -143,11 +148,6 @@ export class ClientAppends {
     checkByteSize('the append', bytes)
     return this.#dispatcher.append(message, { bytes, signal })
   }
-}
-
-interface DecisionParts {
-  readonly ids: DecisionIds | undefined
-  readonly onEncoded: (message: AppendMessage) => void
 }
 
 type UnencodedAppend = Omit<AppendMessage, 'writes'> & { readonly writes: readonly UnencodedWrite[] }

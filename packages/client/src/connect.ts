@@ -24,9 +24,6 @@ export function connect<S extends EventSchemas>(
  */
 export function connect<E extends EventType & Stored<E> = EventType>(options: ConnectOptions & UpcastOptions<E>): Client<E>
 export function connect(options: ConnectOptions & Partial<SchemaOptions<EventSchemas>> & UpcastOptions): Client {
-  if ((globalThis as { readonly WebSocket?: unknown }).WebSocket === undefined) {
-    throw new InvalidArgumentError('this platform has no WebSocket: use Node 26 or newer, or a browser')
-  }
   toStrictObject(options, 'options', connectKeys)
   const { events = {}, parseJson } = options
   const example = '{ CourseOpened: z.object({ seats: z.number() }) }'

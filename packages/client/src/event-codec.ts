@@ -155,7 +155,7 @@ export class EventCodec {
     const recordedAt = Date.parse(json.recordedAt)
     if (!Number.isFinite(recordedAt)) throw undecodable(json, new TypeError(`recorded at ${json.recordedAt}`))
     const parse = (value: unknown, base64: string | undefined): unknown =>
-      base64 === undefined ? this.#parseJson(JSON.stringify(value)) : fromBase64(base64)
+      base64 === undefined ? this.#parseJson(JSON.stringify(value)) : Uint8Array.fromBase64(base64)
     return toRecorded(
       json,
       { ...json, recordedAt },
@@ -304,12 +304,4 @@ function textOf(issues: readonly StandardSchemaV1.Issue[]): string {
       return keys.length === 0 ? message : `${keys.join('.')}: ${message}`
     })
     .join('; ')
-}
-
-/** A loop is many times faster here than `Uint8Array.from`, which would block the caller for a large event. */
-function fromBase64(base64: string): Uint8Array {
-  const text = atob(base64)
-  const bytes = new Uint8Array(text.length)
-  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at)
-  return bytes
 }

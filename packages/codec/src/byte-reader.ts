@@ -16,7 +16,7 @@ export class ByteReader {
    * `entriesMax` limits the total number of items across all lists. Set it for untrusted input, because items cost more
    * time and memory than their encoded size suggests.
    */
-  constructor(bytes: Bytes, entriesMax = Number.POSITIVE_INFINITY) {
+  constructor(bytes: Bytes, entriesMax = Infinity) {
     this.#bytes = bytes
     this.#entriesMax = entriesMax
   }
