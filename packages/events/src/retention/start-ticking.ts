@@ -102,11 +102,12 @@ class Ticker implements Ticking {
 
   #hasNews(): boolean {
     const { machine, now, scheduler, voters } = this.#options
+    const { flushedPosition } = machine.index.postings
     // Reclaiming cannot advance until this node reports that it has flushed more, or that a voter has left.
-    if (machine.index.postings.flushedPosition > this.#reportedPosition) return true
+    if (flushedPosition > this.#reportedPosition) return true
     if (this.#reportedVoters.some((voter) => !voters().includes(voter))) return true
     // Events begin to age only after a majority of the voters has reported them, which can take several ticks.
-    if (machine.ticks.horizon(0) < machine.index.postings.flushedPosition) return true
+    if (machine.ticks.horizon(0) < flushedPosition) return true
     // If the wall clock was set forward, report the jump now. After a restart, it would look like an outage
     // (missed-time.ts). Also tick while claims of missed time are pending, because a node that kept running can refute
     // them.

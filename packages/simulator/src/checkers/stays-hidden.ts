@@ -12,7 +12,7 @@ import type { Witness } from './witness.ts'
 type Read = AllRead | StreamRead | QueryOperation
 type Place = Pick<SeenEvent, 'stream' | 'revision'>
 
-/** What one read revealed about one stream. */
+/** An observation records which revisions of one stream a read omitted or showed. */
 interface Observation {
   readonly client: string
   readonly call: number
@@ -60,8 +60,10 @@ function observationsOf(read: Read, witness: Witness): Map<string, Observation> 
 function omittedBy(read: Read, witness: Witness): readonly Place[] {
   const { events = [] } = read
   const positions = events.map(({ position }) => position)
-  const missing = (low: number, high: number) =>
-    witness.events.slice(Math.max(0, low - 1), high).filter((_, at) => !positions.includes(Math.max(1, low) + at))
+  const missing = (low: number, high: number) => {
+    const start = Math.max(1, low)
+    return witness.events.slice(start - 1, high).filter((_, at) => !positions.includes(start + at))
+  }
   if (!('kind' in read)) {
     const { direction, from = 1, considered, filter } = read
     const passed = direction === 'forward' ? missing(from, considered) : missing(considered, positions[0] ?? 0)
