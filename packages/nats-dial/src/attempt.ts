@@ -93,7 +93,7 @@ export class Attempt {
       ...(user !== undefined && { user }),
       ...(password !== undefined && { pass: password }),
       ...(token !== undefined && { token }),
-      ...(requireTls === true && { authenticator: () => this.#refusePlainText() }),
+      ...(requireTls === true && { tls: {} }),
     }
     try {
       return (this.#opened = await this.#connectToAny(servers, settings))
@@ -117,18 +117,14 @@ export class Attempt {
         if (this.#abandoned) break
       }
     }
-    throw failure
+    throw explainMissingTls(failure)
   }
+}
 
-  /**
-   * Throws unless the connection uses TLS. nats.js calls this just before it sends the credentials. Until then, nats.js
-   * writes only the TLS handshake, so an unused socket means that there is no TLS. The nats.js option `tls` would
-   * also refuse such a server, but its error does not say what to do.
-   */
-  #refusePlainText(): void {
-    if ([...this.#sockets].at(-1)?.bytesWritten) return
-    throw new Error('the NATS server does not offer TLS, which this node requires: turn TLS on in the server')
-  }
+/** Replaces the nats.js error for a server without TLS, because that error does not say what to do. */
+function explainMissingTls(error: unknown): unknown {
+  if (!(error instanceof errors.ConnectionError) || error.message !== "server does not support 'tls'") return error
+  return new Error('the NATS server does not offer TLS, which this node requires: turn TLS on in the server', { cause: error })
 }
 
 /** Whether an attempt has failed with this error because no server has answered. */

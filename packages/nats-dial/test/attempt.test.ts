@@ -70,21 +70,23 @@ test('a successful attempt closes the socket to an earlier server that it could 
   expect(connect.mock.contexts[0]).toMatchObject({ destroyed: true })
 })
 
-test.for([{}, { tls_available: 1 }, { tls_available: 'true' }])(
-  'a server that greets with %j gets no password if TLS is required',
-  async (offer) => {
-    let received = ''
-    silent.on('connection', (socket) => {
-      socket.on('data', (bytes) => (received += String(bytes)))
-      const greeting = `INFO ${JSON.stringify({ version: '2.10.0', proto: 1, ...offer })}\r\n`
-      socket.write(`${greeting}PING\r\n${greeting}PONG\r\n`)
-    })
-    const { servers, login } = parseNatsUrl(`tls://user:secret@${address()}`)
-    await expect(new Attempt(servers, 'test', { ...patient, ...login }).connection).rejects.toThrow('does not offer TLS')
-    await vi.waitFor(() => expect(sockets.size).toBe(0), 10_000)
-    expect(received).not.toContain('secret')
-  },
-)
+test.for<[object, RegExp]>([
+  [{}, /does not offer TLS/],
+  [{ version: 'invalid' }, /does not offer TLS/],
+  [{ tls_available: 1 }, /handshake failed/],
+  [{ tls_available: 'true' }, /handshake failed/],
+])('a server that greets with %j gets no password if TLS is required', async ([offer, problem]) => {
+  let received = ''
+  const greeting = (fields: object): string => `INFO ${JSON.stringify({ version: '2.10.0', proto: 1, ...fields })}\r\n`
+  silent.on('connection', (socket) => {
+    socket.on('data', (bytes) => (received += String(bytes))).once('data', () => socket.write('PONG\r\n'))
+    socket.write(`${greeting(offer)}PING\r\n${greeting({})}PONG\r\n`)
+  })
+  const { servers, login } = parseNatsUrl(`tls://user:secret@${address()}`)
+  await expect(new Attempt(servers, 'test', { ...patient, ...login }).connection).rejects.toThrow(problem)
+  await vi.waitFor(() => expect(sockets.size).toBe(0), 10_000)
+  expect(received).not.toContain('secret')
+})
 
 test('NATS_URL cannot require TLS for only some of its servers', () => {
   expect(() => parseNatsUrl('nats://a,tls://b')).toThrow('use the same')
