@@ -6,12 +6,17 @@ const excerptCharacters = 10
 /** Parses the text of a file or variable. `source` is its name. Throws a ConfigError if the text is not JSON. */
 export function parseJson(source: string, text: string): unknown {
   try {
-    return JSON.parse(text.replace(/^\uFEFF/, '')) // some editors begin a file with a byte order mark
+    return JSON.parse(withoutByteOrderMark(text))
   } catch (error) {
     // The parser's error is not kept as the cause, because it may quote a password, and the node would log it.
     const problem = withoutExcerpt((error as Error).message, text)
     throw new ConfigError('config_invalid', `${source} is not JSON (${problem}): correct it, or restore it from a copy`)
   }
+}
+
+/** Removes the byte order mark that some editors put at the beginning of a file. */
+export function withoutByteOrderMark(text: string): string {
+  return text.replace(/^\uFEFF/, '')
 }
 
 /**

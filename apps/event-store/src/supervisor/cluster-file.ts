@@ -9,6 +9,7 @@ import { isMissing, writeWhole } from '@synod/durable-files'
 import { z } from 'zod'
 import { counted } from '../counted.ts'
 import { defaultJournalFolder } from '../config/node-config.ts'
+import { parseJson } from '../config/parse-json.ts'
 import { randomId } from '../config/random-id.ts'
 import { StartError } from './start-error.ts'
 
@@ -83,7 +84,7 @@ export function writeClusterFile(data: string, file: ClusterFile): Promise<void>
 function parse(path: string): ClusterFile {
   const text = statSync(path).isDirectory() ? '' : readFileSync(path, 'utf8')
   try {
-    return clusterSchema.parse(JSON.parse(text))
+    return clusterSchema.parse(parseJson(path, text))
   } catch (cause) {
     throw new StartError(`${path} is damaged or belongs to another version: restore it, or choose another folder with SYNOD_DATA`, {
       cause,

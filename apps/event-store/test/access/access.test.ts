@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { AccessDocument } from '../../src/command-line/access/access-document.ts'
 import { AccessFile } from '../../src/node/access/access-file.ts'
 import { anyone, Caller } from '../../src/node/access/caller.ts'
 import { permittedStore } from '../../src/node/access/permitted-store.ts'
@@ -252,6 +253,13 @@ test('idle time does not add to a bytesPerSecond allowance that is already full'
   expect(() => caller.spend(0)).toThrow('has reached its limit')
   vi.advanceTimersByTime(10_000)
   expect(() => caller.spend(0)).not.toThrow()
+})
+
+test('an access file may begin with a byte order mark, because some editors on Windows add one', () => {
+  const path = join(folder, 'marked.json')
+  writeFileSync(path, `\uFEFF${JSON.stringify({ names })}`)
+  expect(() => loadAccessFile(path)).not.toThrow()
+  expect([...new AccessDocument(path).names.keys()]).toEqual(['admin', 'orders'])
 })
 
 test('an invalid access file changes no rights, and a later revocation still works', async () => {

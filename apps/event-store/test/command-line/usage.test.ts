@@ -7,7 +7,8 @@ import { text } from 'node:stream/consumers'
 import type { Command } from 'commander'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { createProgram } from '../../src/command-line/program.ts'
-import { soloConfig, soloPeer } from '../fixtures/solo-config.ts'
+import { readNodeConfig } from '../../src/config/read-node-config.ts'
+import { adapters, soloConfig, soloPeer } from '../fixtures/solo-config.ts'
 import { runSynodHere } from './run-synod-here.ts'
 import { main, runSynod, SynodProcess } from './run-synod.ts'
 
@@ -307,6 +308,14 @@ test.for(['{"id": 1}', 'null', '{"peers": null}'])('init --new names the invalid
   const { err } = await runSynodHere(['init', '--new', '--config', join(folder.path, 'n1.json')], nowhere)
   expect(err).toContain('n1.json')
   expect(err).not.toContain('n1.json.synod-tmp')
+})
+
+test('init --new creates new ids even if the config begins with a byte order mark', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-init-'))
+  const [file, old] = [join(folder.path, 'n1.json'), soloConfig('n1', { store: { package: adapters, options: { disk: 'marked' } } })]
+  writeFileSync(file, `\uFEFF${JSON.stringify(old)}`)
+  expect(await runSynodHere(['init', '--new', '--config', file], nowhere)).toMatchObject({ code: 0 })
+  expect(readNodeConfig(file).cluster).not.toBe(old.cluster)
 })
 
 test('--new is refused if SYNOD_CLUSTER would replace the new id', async () => {

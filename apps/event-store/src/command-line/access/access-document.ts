@@ -4,6 +4,7 @@ import { isInUse, waitForLock } from '@synod/local-servers'
 import { isMissing, writeWhole } from '@synod/durable-files'
 import type { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
+import { parseJson } from '../../config/parse-json.ts'
 import { readClusterConfig } from '../../config/read-node-config.ts'
 import { inFileOrder, parseAccessFile } from '../../node/access/access-file.ts'
 import type { rightsShape } from '../../node/access/rights.ts'
@@ -64,7 +65,7 @@ export class AccessDocument {
     const found = read(path)
     this.isNew = found === undefined
     const text = found ?? '{ "names": {} }'
-    const content = JSON.parse(text) as { readonly names: Record<string, Entry> }
+    const content = parseJson(path, text) as { readonly names: Record<string, Entry> }
     this.#content = content
     this.names = inFileOrder(content.names, text)
   }

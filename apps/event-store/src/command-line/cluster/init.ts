@@ -4,6 +4,7 @@ import { temporaryEnding, writeWhole } from '@synod/durable-files'
 import { initStore } from '../../node/found-store.ts'
 import { ConfigError } from '../../config/config-error.ts'
 import type { NodeConfig } from '../../config/node-config.ts'
+import { parseJson } from '../../config/parse-json.ts'
 import { randomId } from '../../config/random-id.ts'
 import { readNodeConfig } from '../../config/read-node-config.ts'
 import { InputError } from '../command-errors.ts'
@@ -93,7 +94,7 @@ function withNewIds(text: string, cluster: string): string {
   let file: { readonly id?: unknown; readonly peers?: Readonly<Record<string, object>> | null } | null
   // Leave an invalid config as it is. Reading the config reports the error.
   try {
-    file = JSON.parse(text) as typeof file
+    file = parseJson('the config', text) as typeof file
   } catch {
     return text
   }

@@ -9,6 +9,7 @@ import { principalBytesMax } from '@synod/log'
 import { WarningThrottle } from '@synod/transport'
 import { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
+import { parseJson, withoutByteOrderMark } from '../../config/parse-json.ts'
 import { unauthenticated } from '../http/http-error.ts'
 import { membersOfObject, type JsonMember } from '../http/json/json-members.ts'
 import type { Access } from './access.ts'
@@ -19,7 +20,6 @@ import { IdentityProvider, providerShape, type ProviderSettings } from './identi
 import type { NodePasses } from './node-passes.ts'
 import { rightsShape } from './rights.ts'
 import { hashOfToken } from './token.ts'
-import { parseJson } from '../../config/parse-json.ts'
 
 const reloadMilliseconds = 1_000
 /**
@@ -236,7 +236,7 @@ export function parseAccessFile(path: string, text: string): Contents {
  */
 export function inFileOrder<Entry>(names: Readonly<Record<string, Entry>>, text: string): Map<string, Entry> {
   const keyOf = ({ key }: JsonMember): string => JSON.parse(Buffer.from(key).toString()) as string
-  const { value } = membersOfObject(Buffer.from(text)).findLast((member) => keyOf(member) === 'names')!
+  const { value } = membersOfObject(Buffer.from(withoutByteOrderMark(text))).findLast((member) => keyOf(member) === 'names')!
   const listed = membersOfObject(value).map(keyOf)
   return new Map(listed.filter((name) => Object.hasOwn(names, name)).map((name) => [name, names[name]!]))
 }
