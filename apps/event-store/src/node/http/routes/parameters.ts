@@ -22,7 +22,7 @@ export const atLeastParameter = integerParameter(0).exactOptional().describe('Th
 export const fromRevision = integerParameter(0).exactOptional().describe('The revision at which to begin, inclusive.')
 export const fromPosition = integerParameter(0)
   .exactOptional()
-  .describe('The position at which to begin, inclusive. 0 and 1 both mean the first event.')
+  .describe('The position at which to begin, inclusive. In a forward read, 0 and 1 both mean the first event.')
 
 export const pageParameters = {
   direction: wordParameter(...directions)
