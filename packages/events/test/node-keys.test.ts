@@ -123,6 +123,22 @@ test('the keys in a snapshot replace the saved keys, even if the node has forgot
   expect(keys.key('customer-7', 0)).toEqual(key)
 })
 
+test('fetched keys replace the saved keys, so that a key that was fetched again survives a restart', async () => {
+  const [members, disk] = [new Members(), new Map<string, Bytes>()]
+  const [a, b] = [await members.open('a'), await members.open('b', memoryKeyStore(disk))]
+  const tree = await a.keys.offer(['a', 'b'])
+  for (const { keys } of [a, b]) keys.use(tree)
+  b.keys.forget('customer-7', 0)
+  await b.keys.close()
+  // Without its trunk, the node fetches all keys at its first start.
+  disk.delete(`${tree}-0`)
+  for (let start = 1; start <= 2; start++) {
+    const { keys } = await members.open('b', memoryKeyStore(disk), tree)
+    expect(keys.key('customer-7', 0)).toEqual(a.keys.key('customer-7', 0))
+    await keys.close()
+  }
+})
+
 test('a snapshot reads its keys page by page, and keys may be forgotten in between', async () => {
   const a = await new Members().open('a')
   const tree = await a.keys.offer(['a'])

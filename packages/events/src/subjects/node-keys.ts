@@ -257,7 +257,7 @@ export class NodeKeys {
       if (this.#trees.has(id) && !replaces) return
       // Save the trunk last. Until the trunk is on disk, the saved tree counts as incomplete.
       for (const part of [...tree.parts.keys()].toSorted((one, other) => other - one)) await this.#savePart(id, tree, part)
-      if (replaces) await this.#removeOtherParts(id, tree)
+      await this.#removeOtherParts(id, tree)
       this.#trees.set(id, tree)
       // Subjects may have been forgotten while this node did not have the tree.
       if (this.#used === id) this.use(id)
