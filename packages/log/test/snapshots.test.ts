@@ -603,7 +603,7 @@ it('a backup finds all unreadable pages before it fetches one, because the node 
   const ask = asking(sourceOf(await sender(new Sequencer())), true)
   const folder = await backupFolder()
   const { pages, bytes } = await takeBackup({ folder, node: 'n1', ask })
-  const read = vi.spyOn(folder, 'page').mockRejectedValue(Object.assign(new Error('bad sector'), { code: 'EIO' }))
+  const read = vi.spyOn(folder, 'page').mockRejectedValue(new SnapshotError('damaged', 'bad sector'))
   const add = vi.spyOn(folder, 'addPage')
   expect(await takeBackup({ folder, node: 'n1', ask })).toMatchObject({ pagesStored: pages, bytes })
   expect(read.mock.invocationCallOrder.at(-1)).toBeLessThan(add.mock.invocationCallOrder[0]!)
@@ -614,7 +614,7 @@ it('a page that could not be read is kept until its replacement has arrived, eve
   const folder = await backupFolder()
   const [digest] = (await takeBackup({ folder, node: 'n1', ask })).manifest.logPages
   const backUpDespite = (failure: Error) => {
-    vi.spyOn(folder, 'page').mockRejectedValueOnce(Object.assign(new Error('the share is offline'), { code: 'EIO' }))
+    vi.spyOn(folder, 'page').mockRejectedValueOnce(new SnapshotError('damaged', 'the share is offline'))
     vi.spyOn(folder, 'addPage').mockRejectedValueOnce(failure)
     return takeBackup({ folder, node: 'n1', ask })
   }
@@ -632,7 +632,7 @@ it('an old backup is deleted if the disk cannot read its manifest, but not if an
   let failure: Error = new SnapshotError('unknown_version', 'another version')
   vi.spyOn(folder, 'manifest').mockImplementation(({ file }) => (file === old!.file ? Promise.reject(failure) : Promise.resolve(manifest)))
   await expect(folder.keepNewest(1, newest!.file)).rejects.toThrow('another version')
-  failure = Object.assign(new Error('bad sector'), { code: 'EIO' })
+  failure = new SnapshotError('damaged', 'bad sector')
   await expect(folder.keepNewest(2, newest!.file)).rejects.toThrow('bad sector')
   expect(await folder.keepNewest(1, newest!.file)).toMatchObject({ backups: 1 })
 })
@@ -736,6 +736,24 @@ it('a backup waits while a node installs an older snapshot, and then gets a new 
   }
   const { manifest } = await takeBackup({ folder: await backupFolder(), node: 'n1', ask })
   expect(manifest.slot).toBe(from.log.status().applied)
+})
+
+it('a backup waits for another backup that is fetching pages, instead of making it start over', async () => {
+  const from = await sender(new Sequencer())
+  const answer = asking(sourceOf(from), true)
+  const [slow, other] = [await backupFolder(), await backupFolder()]
+  const asked = Promise.withResolvers<void>()
+  let second: ReturnType<typeof takeBackup> | undefined
+  vi.spyOn(slow, 'addPage').mockImplementationOnce(async (...page) => {
+    await propose(from, 12)
+    second = takeBackup({ folder: other, node: 'n1', ask: (request) => answer(request).finally(asked.resolve) })
+    await asked.promise
+    await slow.addPage(...page)
+  })
+  const onManifest = vi.fn<() => void>()
+  await takeBackup({ folder: slow, node: 'n1', ask: answer, onManifest })
+  expect((await second)?.manifest.slot).toBe(from.log.status().applied)
+  expect(onManifest).toHaveBeenCalledOnce()
 })
 
 /** Returns a scheduler whose timers fire at once, and whose clock jumps to their time. */

@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '@synod/codec'
-import { BackupFolder } from '@synod/log/backup'
+import { BackupFolder, clusterOf, type Backup } from '@synod/log/backup'
 import { atMost, systemScheduler, untilAborted } from '@synod/scheduler'
 import type { NodeConfig } from '../config/node-config.ts'
 import { answerMilliseconds, backUp } from './back-up.ts'
@@ -20,10 +20,12 @@ const scanMilliseconds = minute
 export class ScheduledBackups {
   readonly #options: NonNullable<NodeConfig['backup']>
   readonly #path: string
-  readonly #node: Pick<NodeView, 'id' | 'answerSnapshot'>
+  readonly #node: Pick<NodeView, 'id' | 'cluster' | 'answerSnapshot'>
   readonly #log: Pick<NodeLog, 'event'>
   readonly #ending = new AbortController()
   readonly #running: Promise<void>
+  /** The cluster of each backup whose manifest has been read, by file name. Reading a manifest pauses the node. */
+  readonly #clusters = new Map<string, string>()
   #lastAt: number | undefined
   /** Why the last attempt failed. Undefined after a success. */
   #failure: string | undefined
@@ -31,7 +33,7 @@ export class ScheduledBackups {
   constructor(
     options: NonNullable<NodeConfig['backup']>,
     configFile: string,
-    node: Pick<NodeView, 'id' | 'answerSnapshot'>,
+    node: Pick<NodeView, 'id' | 'cluster' | 'answerSnapshot'>,
     log: Pick<NodeLog, 'event'>,
     firstPauseMilliseconds = pauseMilliseconds,
   ) {
@@ -69,15 +71,30 @@ export class ScheduledBackups {
     }
   }
 
-  /** Finds the newest backup, which may have been taken by `synod backup` rather than by this node. */
+  /** Finds this cluster's newest backup, which may have been taken by `synod backup` rather than by this node. */
   async #findNewest(): Promise<void> {
+    const folder = new BackupFolder(this.#path)
     // Ignore errors and renamed backups here. Both are reported when the next backup is taken.
-    const backups = await new BackupFolder(this.#path).backups({ skipsRenamed: true }).catch(() => [])
-    // Ignore backups that are dated in the future because the clock was wrong. They would otherwise delay all further
-    // backups until that date.
-    const lastAt = backups.map(({ takenAt }) => takenAt.getTime()).findLast((time) => time <= Date.now())
+    const backups = await folder.backups({ skipsRenamed: true }).catch(() => [])
+    const files = new Set(backups.map(({ file }) => file))
+    for (const file of this.#clusters.keys()) if (!files.has(file)) this.#clusters.delete(file)
+    let lastAt: number | undefined
+    for (const backup of backups.toReversed()) {
+      // Ignore backups that are dated in the future because the clock was wrong. They would otherwise delay all further
+      // backups until that date.
+      if (backup.takenAt.getTime() > Date.now() || !(await this.#isOwn(folder, backup))) continue
+      lastAt = backup.takenAt.getTime()
+      break
+    }
     if ((lastAt ?? 0) > (this.#lastAt ?? 0)) this.#failure = undefined
     this.#lastAt = lastAt
+  }
+
+  /** Whether a backup is of this node's cluster. A backup whose manifest cannot be read does not count. */
+  async #isOwn(folder: BackupFolder, backup: Backup): Promise<boolean> {
+    const cluster = this.#clusters.get(backup.file) ?? (await folder.manifest(backup).then(clusterOf, () => undefined))
+    if (cluster !== undefined) this.#clusters.set(backup.file, cluster)
+    return cluster === this.#node.cluster
   }
 
   async #take(): Promise<boolean> {

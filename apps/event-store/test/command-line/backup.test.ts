@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { open, type FileHandle } from 'node:fs/promises'
+import files, { open, type FileHandle } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { syncBuiltinESMExports } from 'node:module'
 import type { AddressInfo } from 'node:net'
@@ -63,7 +63,14 @@ async function threeNodes() {
     await solo[Symbol.asyncDispose]()
     rmSync(folder, { recursive: true })
   })
-  return { solo, folder, unable, garbling, backUp: (to = folder, ...more: string[]) => runSynodHere(['backup', to, ...more], [url]) }
+  return {
+    solo,
+    source,
+    folder,
+    unable,
+    garbling,
+    backUp: (to = folder, ...more: string[]) => runSynodHere(['backup', to, ...more], [url]),
+  }
 }
 
 test('a backup comes from another node if the node of the last backup cannot send a snapshot', async () => {
@@ -103,6 +110,34 @@ test('a failed backup keeps the pages that each node has sent, and deletes those
     const needed = new Set(lookups.mock.calls.map(([digest]) => pagePath(digest)))
     expect(new Set(globSync('pages/*/*', { cwd: folder }))).toEqual(needed)
   }
+})
+
+test('an interrupted backup tells the node to drop its snapshot, so that the next backup does not have to wait', async () => {
+  const { solo, source, backUp } = await threeNodes()
+  await appendEvent(solo)
+  using _ = vi.spyOn(BackupFolder.prototype, 'addPage').mockImplementationOnce(async () => void process.emit('SIGINT', 'SIGINT'))
+  expect(await backUp()).toMatchObject({ code: 130 })
+  expect(source.isHeld).toBe(false)
+})
+
+test('verify names a file that the disk cannot read, and still checks the later backups', async () => {
+  const { solo, folder, backUp } = await threeNodes()
+  await backUp()
+  await appendEvent(solo)
+  await backUp()
+  const { file } = (await new BackupFolder(folder).backups())[0]!
+  const { readFile } = files
+  const read = vi.spyOn(files, 'readFile').mockImplementation((path) => {
+    return path === join(folder, file) ? Promise.reject(Object.assign(new Error('EIO: i/o error, read'), { code: 'EIO' })) : readFile(path)
+  })
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    read.mockRestore()
+    syncBuiltinESMExports()
+  })
+  const { code, out } = await runSynodHere(['verify', folder], [])
+  expect(out).toMatch(/is damaged: .*\.backup cannot be read \(EIO\).*\n.* is complete, up to position 1\n$/)
+  expect(code).toBe(1)
 })
 
 test('a backup leaves a file named lock alone, which may belong to another program such as flock', async () => {

@@ -110,13 +110,14 @@ test('a node takes backups on its own when they are due, and reports how old the
     const answer = await fetch(`${url}/cluster/snapshot/${Buffer.from(request).toString('hex')}`)
     return answer.ok ? new Uint8Array(await answer.arrayBuffer()) : undefined
   }
+  const { cluster } = (await (await fetch(`${url}/node`)).json()) as { readonly cluster: string }
   const options = { folder: path, everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 }
-  const backups = new ScheduledBackups(options, '/node.json', { id: 'n1', answerSnapshot }, log, 0)
+  const backups = new ScheduledBackups(options, '/node.json', { id: 'n1', cluster, answerSnapshot }, log, 0)
   await expect.poll(() => lines).toEqual([expect.stringMatching(/^backupTaken .*"position":304,/)])
   await expect.poll(() => backups.status.ageSeconds).toBeLessThan(60)
   await backups.stop()
 
-  const silent = { id: 'n2', answerSnapshot: () => Promise.resolve(undefined) }
+  const silent = { id: 'n2', cluster, answerSnapshot: () => Promise.resolve(undefined) }
   const failing = new ScheduledBackups({ ...options, folder: `${path}-2` }, '/node.json', silent, log, 0)
   await expect.poll(() => lines.at(-1)).toMatch(/^backupFailed .*n2 is not taking part in the cluster, or is busy/)
   expect(failing.status).toEqual({

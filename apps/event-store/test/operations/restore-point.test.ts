@@ -264,6 +264,22 @@ test('where the log was reclaimed between two backups, the refusal names the nea
   await expect(restore({ time: time.getTime() })).rejects.toThrow(`the state at ${time.toISOString()} cannot be restored`)
 })
 
+test('a restore starts from the backup that is closest to the position, even if a lagging node took a later one', async () => {
+  await using node = await openSoloNode(memory())
+  const now = Date.now()
+  await append(node, 1)
+  await backUp(node, undefined, now + 2)
+  for (let number = 401; number <= 440; number++) await append(node, number)
+  for (let stream = 0; stream < 7; stream++) await node.events.retention.setMetadata(`s-${stream}`, { maxCount: 1 })
+  await node.reclaim()
+  await backUp(node, undefined, now + 1)
+  await append(node, 441)
+  const [position, events] = [node.events.position(), await all(node.events)]
+  await append(node, 442)
+  await backUp(node, undefined, now + 3)
+  expect(await restore({ position })).toMatchObject({ position, events })
+})
+
 test('data that was forgotten before the next backup stays forgotten, and its subject can get new events', async () => {
   await using node = await openSoloNode(memory())
   const subjects = ['customer-7', 'customer-8']

@@ -1,14 +1,17 @@
-import fs, { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { globSync, mkdtempDisposableSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { memoryReadSideStorage } from '@synod/events/memory'
+import { EpochChain } from '@synod/log'
 import { BackupFolder, verifyBackup } from '@synod/log/backup'
 import { MemoryDisk } from '@synod/log/memory'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { backUp } from '../../src/node/back-up.ts'
 import { ScheduledBackups } from '../../src/node/scheduled-backups.ts'
-import { appendEvent, openSoloNode, type SoloNode } from '../fixtures/solo-node.ts'
+import { appendEvent, openSoloNode, soloGenesis, type SoloNode } from '../fixtures/solo-node.ts'
+
+const { cluster } = soloGenesis.configuration
 
 /** Starts the backups of a node that never answers, as if its disk hung. Resolves when the node has been asked. */
 async function backUpHangingNode(): Promise<ScheduledBackups> {
@@ -17,7 +20,7 @@ async function backUpHangingNode(): Promise<ScheduledBackups> {
   const asked = Promise.withResolvers<void>()
   const answerSnapshot = (): Promise<undefined> => new Promise(() => asked.resolve())
   const options = { folder, everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 }
-  const backups = new ScheduledBackups(options, '/node.json', { id: 'n1', answerSnapshot }, { event: () => {} }, 0)
+  const backups = new ScheduledBackups(options, '/node.json', { id: 'n1', cluster, answerSnapshot }, { event: () => {} }, 0)
   await asked.promise
   return backups
 }
@@ -35,6 +38,22 @@ test('a scheduled backup that waits for an answer does not delay a shutdown', { 
   const backups = await backUpHangingNode()
   await backups.stop()
   expect(backups.status.failure).toBeUndefined()
+})
+
+test("another cluster's backup in the folder does not delay a scheduled backup", async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-backup-'))
+  await using node = await openSoloNode({ disk: new MemoryDisk(), storage: memoryReadSideStorage() })
+  await appendEvent(node)
+  const other = node.source(EpochChain.begin({ ...soloGenesis.configuration, cluster: 'ef'.repeat(16) }))
+  await backUp({ path: folder.path }, (take) => take({ node: 'n1', ask: async (request) => (await other.answer(request))! }))
+  const source = node.source()
+  const answerSnapshot = (request: Uint8Array) => source.answer(request)
+  const options = { folder: folder.path, everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 }
+  const event = vi.fn<(name: string) => void>()
+  const backups = new ScheduledBackups(options, '/node.json', { id: 'n1', cluster, answerSnapshot }, { event }, 0)
+  await expect.poll(() => backups.status.ageSeconds).toBeDefined()
+  await backups.stop()
+  expect(event.mock.calls.map(([name]) => name)).toEqual(['backupTaken'])
 })
 
 test.for(['ENOSPC', 'EDQUOT'])('a backup that fails with %s names the folder that is full', async (code) => {
@@ -76,7 +95,7 @@ describe('a scheduled backup that fails', () => {
     const source = node.source()
     const options = { folder: path, everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 }
     const answerSnapshot = (request: Uint8Array) => source.answer(request)
-    const backups = new ScheduledBackups(options, '/node.json', { id: 'n1', answerSnapshot }, { event: () => {} }, 0)
+    const backups = new ScheduledBackups(options, '/node.json', { id: 'n1', cluster, answerSnapshot }, { event: () => {} }, 0)
     await expect.poll(() => backups.status.failure).toBe('bad sector')
     await backups.stop()
     await source.close()

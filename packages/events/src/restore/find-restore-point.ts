@@ -115,7 +115,10 @@ class History {
     if (position < 1) throw new RestorePointError('the first position is 1')
     const { header } = later.manifest
     const none = { ...readSnapshotHeader(header), mark: { slot: 0, position: 0, streams: 0 } }
-    const earlier = this.#backups.findLast((each) => /* @fault restored-from-a-later-state */ each.position < position)
+    // Sort by slot, because a backup from a lagging node may end before an older backup does.
+    const earlier = this.#backups
+      .toSorted((one, other) => one.manifest.slot - other.manifest.slot)
+      .findLast((each) => /* @fault restored-from-a-later-state */ each.position < position)
     const end = await this.#endAfter(later, position)
     try {
       const point = await pointBetween(

@@ -63,7 +63,7 @@ export class BackupFolder {
     })
   }
 
-  /** Rejects with a SnapshotError: `damaged` if the file has changed, or `unknown_version`. */
+  /** Rejects with a SnapshotError: `damaged` if the file has changed or cannot be read, or `unknown_version`. */
   async manifest({ file, name }: Backup): Promise<Manifest> {
     const bytes = await readContent(join(this.path, file))
     // The error advises moving the file away, because a damaged manifest also affects other backups: restoring to an
@@ -78,7 +78,7 @@ export class BackupFolder {
     return found?.size === digest.size
   }
 
-  /** Reads a page. Rejects with a SnapshotError `damaged` if the page is missing or has changed. */
+  /** Reads a page. Rejects with a SnapshotError `damaged` if the page is missing, has changed or cannot be read. */
   async page(digest: PageDigest): Promise<Bytes> {
     const path = this.#pathOf(digest)
     const bytes = await readContent(path).catch((error: NodeJS.ErrnoException) => {
@@ -218,9 +218,16 @@ export function backupOf(manifest: Bytes, node: string, takenAt: Date): Backup {
   return { file: `${time}_${encodeURIComponent(node)}_${name}${extension}`, takenAt, node, name }
 }
 
-/** Reads a file. A folder in its place counts as an empty file, which then fails the check of its hash. */
+/**
+ * Reads a file. A folder in its place counts as an empty file, which then fails the check of its hash. Rejects with a
+ * SnapshotError `damaged` if the disk cannot read the file.
+ */
 function readContent(path: string): Promise<Bytes> {
-  return readFile(path).catch((error: NodeJS.ErrnoException) => (error.code === 'EISDIR' ? new Uint8Array(0) : Promise.reject(error)))
+  return readFile(path).catch((cause: NodeJS.ErrnoException) => {
+    if (cause.code === 'EISDIR') return new Uint8Array(0)
+    if (cause.code !== 'EIO') throw cause
+    throw new SnapshotError('damaged', `${path} cannot be read (EIO): check the disk, or use another backup`, { cause })
+  })
 }
 
 async function addPageNames(names: Set<string>, { logPages, machinePages }: Manifest): Promise<void> {
@@ -240,8 +247,7 @@ function parseFile(file: string): Backup | undefined {
 
 /** Whether an error says that a file of a backup has the wrong contents, is missing, or cannot be read from disk. */
 function isUnusable(error: unknown): boolean {
-  const { code } = error as NodeJS.ErrnoException
-  return code === 'damaged' || code === 'EIO'
+  return error instanceof SnapshotError && error.code === 'damaged'
 }
 
 function damaged(file: string, advice = 'use another backup'): SnapshotError {

@@ -40,8 +40,8 @@ const servingMax = 4
 const backupShareMax = 0.3
 /** The longest pause between two pages. Without this limit, an hour's hang would be followed by an hour's pause. */
 const pauseMsMax = 10_000
-/** After this long without a request for a page, we assume that no node is still installing the snapshot. */
-const installingMs = 30_000
+/** After this long without a request for a page, we assume that no node or backup is still fetching the snapshot. */
+const fetchingMs = 30_000
 /** If taking a snapshot makes no progress for this long, a node that is waiting for it is sent to another peer. */
 const stalledMs = 60_000
 /** Like `stalledMs`, but for a backup. A backup waits longer, because its next attempt has to start over. */
@@ -106,6 +106,8 @@ export class SnapshotSource {
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. Requests for a backup do not count. */
   #installedAt = -Infinity
+  /** The time when a backup last requested a page, unless that backup has ended or the snapshot has been dropped. */
+  #backedUpAt = -Infinity
   /** True if a backup has started since the last snapshot was begun. That backup must wait for a new snapshot. */
   #isOlderThanBackup = false
   /** True if a piece was replaced after the last snapshot was begun. */
@@ -171,13 +173,15 @@ export class SnapshotSource {
     const { scheduler } = this.#options
     if (request.kind === 'fresh') this.#isOlderThanBackup = true
     if (this.#isOlderThanBackup && (request.kind === 'fresh' || (request.kind === 'latest' && isBackup))) {
-      if (this.#taken !== undefined && scheduler.now() - this.#installedAt <= installingMs) return { kind: 'preparing' }
+      const fetchedAt = Math.max(this.#installedAt, this.#backedUpAt)
+      if (this.#taken !== undefined && scheduler.now() - fetchedAt <= fetchingMs) return { kind: 'preparing' }
       void this.#release()
     }
     const taken = isBackup ? this.#taken?.forBackup : this.#taken
     if (request.kind === 'latest' || request.kind === 'fresh') return this.#latest(taken, isBackup)
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
     if (request.kind === 'done') {
+      this.#backedUpAt = -Infinity
       // Release the snapshot now, unless a peer has recently requested a page of it. If snapshots were left to expire,
       // a node that is backed up every few minutes would always hold one, and could never reclaim anything.
       if (scheduler.now() - this.#installedAt > this.#options.idleMsMax) await this.#release()
@@ -188,7 +192,8 @@ export class SnapshotSource {
     // Only page requests keep the snapshot alive. A node that finds the snapshot too old keeps asking for the latest
     // snapshot, but requests no pages. So the old snapshot expires, and a new one can be taken.
     this.#keep(taken)
-    if (!isBackup) this.#installedAt = scheduler.now()
+    if (isBackup) this.#backedUpAt = scheduler.now()
+    else this.#installedAt = scheduler.now()
     const bytes = kind === 'machine' ? await this.#machinePage(taken, pageNumber) : await this.#logPage(taken, pageNumber)
     if (bytes === undefined) return { kind: 'gone' }
     this.#counters.snapshot_pages_sent++
@@ -344,6 +349,7 @@ export class SnapshotSource {
     this.#cancelTimer()
     const taken = this.#taken
     this.#taken = undefined
+    this.#backedUpAt = -Infinity
     if (taken !== undefined)
       this.#releasing = taken.machine
         .release()

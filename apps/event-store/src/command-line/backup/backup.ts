@@ -32,6 +32,8 @@ export interface BackupOptions extends ClusterOptions {
 }
 
 const mebibyte = 1024 * 1024
+/** How long an interrupted command waits for the node to release its snapshot. */
+const releaseMilliseconds = 2000
 
 /** The command `backup`. */
 export function backup(path: string, { limit, keep, ...options }: BackupOptions): Promise<number> {
@@ -82,7 +84,7 @@ async function takeFromAnyNode(
         node: id,
         bytesPerSecondMax,
         signal: run.signal,
-        ask: (request) => askForPart(operating, request, run),
+        ask: (request, kind) => askForPart(operating, request, kind === 'done', run),
         onProgress: (now) => bar.update(now.pagesStored, now.pages, { mebibytes: Math.round(now.bytes / mebibyte) }),
       }).finally(() => bar.stop())
     } catch (error) {
@@ -123,9 +125,13 @@ export async function nodesToAsk(
   return operable.toSorted((one, other) => rank(one) - rank(other))
 }
 
-async function askForPart(operating: string, request: Bytes, { ask, signal }: CommandRun): Promise<Bytes> {
-  const either = AbortSignal.any([signal, AbortSignal.timeout(answerMilliseconds)])
-  const response = await ask(`${operating}/cluster/snapshot/${bytesToHex(request)}`, { signal: either })
+async function askForPart(operating: string, request: Bytes, isRelease: boolean, run: CommandRun): Promise<Bytes> {
+  // Release the snapshot even after an interruption. Otherwise, the node would make the next backup wait.
+  const signal =
+    isRelease && run.signal.aborted
+      ? AbortSignal.timeout(releaseMilliseconds)
+      : AbortSignal.any([run.signal, AbortSignal.timeout(answerMilliseconds)])
+  const response = await run.ask(`${operating}/cluster/snapshot/${bytesToHex(request)}`, { signal })
   if (!response.ok) throw new Error(await response.text())
   return new Uint8Array(await response.arrayBuffer())
 }
