@@ -48,6 +48,8 @@ const firstBytesMax = 4 * 1024 * 1024
  * files saves time, because a new file must first be filled with zeros, which costs as much as writing the records.
  */
 const sparesMax = 16
+/** Spare files may take this share of the journal's size limit. The rest is for the segments that are still needed. */
+const spareShareMax = 0.25
 
 export class JournalFolder {
   readonly path: string
@@ -112,10 +114,14 @@ export class JournalFolder {
     }
   }
 
-  /** Deletes a segment that is no longer needed, or keeps its file as a spare. The file may already be gone. */
-  release(path: string): void {
+  /**
+   * Deletes a segment that is no longer needed, or keeps its file as a spare. The file may already be gone. `bytesMax`
+   * is the limit for the whole folder.
+   */
+  release(path: string, bytesMax: number): void {
     const isOrdinary = statSync(path, { throwIfNoEntry: false })?.size === this.#segmentBytes
-    if (isOrdinary && filesIn(this.path, '.spare').length < sparesMax) renameSync(path, path.replace(/segment$/, 'spare'))
+    const sparesAllowed = Math.min(sparesMax, Math.floor((bytesMax * spareShareMax) / this.#segmentBytes))
+    if (isOrdinary && filesIn(this.path, '.spare').length < sparesAllowed) renameSync(path, path.replace(/segment$/, 'spare'))
     else rmSync(path, { force: true })
   }
 

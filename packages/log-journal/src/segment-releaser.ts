@@ -61,7 +61,7 @@ export class SegmentReleaser {
    */
   onOpened(former: readonly FoundSegment[], journal: string, sequence: number): void {
     const unused = unusedSegments(former, journal)
-    for (const { path } of unused) this.#folder.release(path)
+    for (const { path } of unused) this.#folder.release(path, this.#bytesMax)
     const used = former.filter((segment) => !unused.includes(segment))
     const newest = lastBoot(used.filter(({ header }) => header.journal === journal))
     for (const { path, header } of used) this.onFilled(path, header.boot >= newest ? sequence : 0)
@@ -103,7 +103,7 @@ export class SegmentReleaser {
     this.#bytes = this.#folder.bytes
     for (let oldest = this.#filled[0]; oldest !== undefined && oldest.last < sequence; oldest = this.#filled[0]) {
       if ((oldest.writtenTo ?? Infinity) > this.#neededFrom && this.#bytes <= this.#bytesMax) return
-      this.#folder.release(oldest.path)
+      this.#folder.release(oldest.path, this.#bytesMax)
       this.#filled.shift()
       this.#bytes = this.#folder.bytes
     }

@@ -200,14 +200,20 @@ it('a journal releases later segments, even if the oldest one was deleted', asyn
   await writeUntilReleased(store)
 })
 
-it('a journal releases segments above its limit, and counts the failures, if the database never reports its checkpoint', async () => {
+it('a journal shrinks to its limit, spare files included, and counts the failures, if the database never reports its checkpoint', async () => {
   const inner = database.store()
   inner.writeAheadLog = () => Promise.reject(new Error('permission denied for function pg_control_checkpoint'))
-  const store = journaledLogStore(inner, { folder, segmentBytes: 64 * 1024, bytesMax: 200 * 1024 })
+  const bytesMax = 320 * 1024
+  const store = journaledLogStore(inner, { folder, segmentBytes: 64 * 1024, bytesMax })
   stores.push(store)
   await store.open('n1')
-  for (let index = 1; index <= 200; index++) await store.write([slot(index)])
-  await writeUntilReleased(store)
+  for (let index = 1; index <= 600; index++) await store.write([slot(index)])
+  const bytesAfterWrite = async (): Promise<number> => {
+    await store.write([{ op: 'meta', epoch: 1, key: 'key', value: Uint8Array.of(1) }])
+    const sizes = fs.readdirSync(folder).map((name) => fs.statSync(join(folder, name), { throwIfNoEntry: false })?.size ?? 0)
+    return sizes.reduce((sum, size) => sum + size)
+  }
+  await expect.poll(bytesAfterWrite).toBeLessThanOrEqual(bytesMax)
   expect(store.counters()['journal_release_failures']).toBeGreaterThan(0)
 })
 
