@@ -72,6 +72,10 @@ test.each(['sslMode=verify-full', 'channel_binding=require', 'require_auth=scram
   },
 )
 
+test('query_timeout is refused in a connection string, because it would also limit the queries of a snapshot', () => {
+  expect(() => postgresReadSide({ connectionString: 'postgres://db/synod?query_timeout=700' })).toThrow(/use statementTimeoutMs/)
+})
+
 test('a restoration into a read side that has lost its mark does not blame another process', async () => {
   await using database = await testDatabase()
   const side = readSideOn(database.connectionString)

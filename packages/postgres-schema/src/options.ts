@@ -4,7 +4,7 @@ import { typeParsers } from './type-parsers.ts'
 /** The parameters that a connection string may have. */
 const parameters = `host port user password options application_name fallback_application_name client_encoding ssl sslmode
   sslrootcert sslcert sslkey sslpassword sslnegotiation uselibpqcompat connect_timeout statement_timeout lock_timeout
-  query_timeout idle_in_transaction_session_timeout`.split(/\s+/)
+  idle_in_transaction_session_timeout`.split(/\s+/)
 
 /**
  * Checks the options of a store: a connection string, the name of a schema, and whole numbers. Absent options get their
@@ -34,6 +34,8 @@ export function checkOptions<D extends { readonly schema: string }>(
   const url = URL.parse(connectionString.replace('@/', '@socket/'))
   if (url === null || url.searchParams.getAll('port').some((port) => !/^\d*$/.test(port) || Number(port) > 65_535))
     throw invalid('connectionString', 'a URL with one host and a valid port, as in postgres://user:password@host:port/database')
+  // This parameter would override `statementTimeoutMs`, and would also limit the long queries that take a snapshot.
+  if (url.searchParams.has('query_timeout')) throw invalid('connectionString', 'a URL without query_timeout: use statementTimeoutMs')
   // pg silently ignores other parameters. A misspelled `sslmode` would therefore leave the connection unencrypted.
   if (url.searchParams.keys().some((name) => !parameters.includes(name)) || /\?.*\?ssl/i.test(url.search))
     throw invalid(
