@@ -51,6 +51,12 @@ test('an event that was dropped from the list takes no memory', async () => {
   expect(events.length).toBe(1)
 })
 
+test('a list is full if the last of its older events has reached the size limit', () => {
+  const events = new EventWindow()
+  events.addOlder([3, 2].map((position) => eventAt(position, 'x'.repeat(20 * 1024 * 1024))))
+  expect([events.length, events.isFull]).toEqual([2, true])
+})
+
 test('older events are added at the end until the list is full', () => {
   const events = new EventWindow()
   events.addNewest(eventAt(20_000))

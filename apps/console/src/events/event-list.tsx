@@ -42,6 +42,10 @@ export function EventList({ criteria, children }: EventListProps): JSX.Element {
   useEffect(() => {
     isPaused.current = false
   }, [feed])
+  // A link can select an event too.
+  useEffect(() => {
+    if (event !== undefined) feed.hold()
+  }, [feed, event?.position])
 
   const select = (index: number): void => {
     const next = events.at(index)

@@ -54,7 +54,7 @@ export class EventWindow {
       taken.push(event)
     }
     this.#events = [...taken.toReversed(), ...this.#events]
-    this.isFull = taken.length < events.length
+    this.isFull = taken.length < events.length || this.#characters >= charactersMax
   }
 
   copy(): EventWindow {

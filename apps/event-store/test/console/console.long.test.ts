@@ -79,6 +79,14 @@ test('a list resumes when it is scrolled back to the top, even if the previous l
   await page.close()
 })
 
+test('a link to an event pauses the list, like selecting that event', async () => {
+  const { position } = await client.append('linked-1', { type: 'Linked', data: {} })
+  const page = await open(`streams/linked-1?event=${position}`)
+  await page.getByRole('grid', { name: 'Events' }).getByText('Linked').waitFor()
+  await expect.poll(() => page.locator('.feed button').innerText()).toBe('Resume')
+  await page.close()
+})
+
 test('older search results are kept when the list is scrolled back to the top', async () => {
   await client.append(
     'haystack-1',
