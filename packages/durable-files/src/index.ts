@@ -103,7 +103,8 @@ export interface WriteOptions {
 
 /**
  * Creates or replaces a file, and resolves when the file is durable. The content is written to a temporary file, which
- * is then renamed. So a crash never leaves an incomplete file at `path`, and a reader never sees one.
+ * is then renamed. So a crash never leaves an incomplete file at `path`, and a reader never sees one. Two calls for
+ * the same path must not overlap, unless each has its own `temporary` file.
  */
 export async function writeWhole(path: string, content: Uint8Array | string, options: WriteOptions = {}): Promise<void> {
   const { temporary = path + temporaryEnding, mode = 0o666, owner, keepsReaders = false, beforeRename } = options

@@ -8,7 +8,7 @@ import type { Command } from 'commander'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { createProgram } from '../../src/command-line/program.ts'
 import { readNodeConfig } from '../../src/config/read-node-config.ts'
-import { adapters, soloConfig, soloPeer } from '../fixtures/solo-config.ts'
+import { adapters, soloCluster, soloConfig, soloPeer } from '../fixtures/solo-config.ts'
 import { runSynodHere } from './run-synod-here.ts'
 import { main, runSynod, SynodProcess } from './run-synod.ts'
 
@@ -312,10 +312,11 @@ test.for(['{"id": 1}', 'null', '{"peers": null}'])('init --new names the invalid
 
 test('init --new creates new ids even if the config begins with a byte order mark', async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-init-'))
-  const [file, old] = [join(folder.path, 'n1.json'), soloConfig('n1', { store: { package: adapters, options: { disk: 'marked' } } })]
-  writeFileSync(file, `\uFEFF${JSON.stringify(old)}`)
+  const file = join(folder.path, 'n1.json')
+  const config = soloConfig('n1', { store: { package: adapters, options: { disk: crypto.randomUUID() } } })
+  writeFileSync(file, `\uFEFF${JSON.stringify(config)}`)
   expect(await runSynodHere(['init', '--new', '--config', file], nowhere)).toMatchObject({ code: 0 })
-  expect(readNodeConfig(file).cluster).not.toBe(old.cluster)
+  expect(readNodeConfig(file).cluster).not.toBe(soloCluster)
 })
 
 test('--new is refused if SYNOD_CLUSTER would replace the new id', async () => {

@@ -403,7 +403,7 @@ describe('a backup', () => {
     const backups = new ScheduledBackups(
       { folder: disk.path(), everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 },
       '/node.json',
-      { id: 'n1', answerSnapshot: (request) => source.answer(request) },
+      { id: 'n1', cluster: soloGenesis.configuration.cluster, answerSnapshot: (request) => source.answer(request) },
       { event: (event) => void events.push(event) },
       0,
     )
