@@ -1,5 +1,5 @@
 /** Reads events from a table in Postgres. */
-import type { Client, DatabaseError } from 'pg'
+import { types, type Client, type DatabaseError, type QueryResult } from 'pg'
 import { metadataWith, type OldStore } from './copy-events.ts'
 
 export interface EventTable {
@@ -41,11 +41,12 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
     let from = after
     const end = await endOf(database, name, query)
     await requireUniquePositions(database, query, from, end)
+    await requireValidPositions(database, query)
     await requireOrderedStreams(database, query, from, end)
     for (;;) {
       const page = `SELECT *, (extract(epoch FROM time) * 1000)::float8 AS milliseconds FROM (${query}) AS event
         WHERE position > $1 AND position <= $2 ORDER BY position LIMIT ${pageRows}`
-      const { rows } = await database.query<Row>(page, [from, end])
+      const { rows } = requireJson(await database.query<Row>(page, [from, end]))
       for (const { position, id, stream, type, data, metadata, milliseconds } of rows) {
         const time = new Date(milliseconds ?? NaN)
         const event = { type, data, metadata: metadataWith(time, metadata, position), ...(id !== null && { id }) }
@@ -83,7 +84,26 @@ async function requireUniquePositions(database: Client, query: string, from: str
   const shared = `SELECT position FROM (${query}) AS event
     WHERE position > $1 AND position <= $2 GROUP BY position HAVING count(*) > 1 LIMIT 1`
   const [row] = (await database.query<Pick<Row, 'position'>>(shared, [from, end])).rows
-  if (row !== undefined) throw new Error(`several events have the position ${row.position}: give each its own in the query`)
+  if (row !== undefined) throw new Error(`several events have the position ${row.position}: give each its own, in a column of the table`)
+}
+
+/** The copy would skip an event whose position is missing or negative. */
+async function requireValidPositions(database: Client, query: string): Promise<void> {
+  const invalid = `SELECT stream, position FROM (${query}) AS event WHERE position IS NULL OR position < 0 LIMIT 1`
+  const [row] = (await database.query<Pick<Row, 'stream' | 'position'>>(invalid)).rows
+  if (row !== undefined)
+    throw new Error(`an event of stream ${JSON.stringify(row.stream)} has the position ${row.position}: give it a position of 0 or more`)
+}
+
+/** JSON in a text column would be copied as one long string. */
+function requireJson(result: QueryResult<Row>): QueryResult<Row> {
+  const textTypes: readonly number[] = [types.builtins.TEXT, types.builtins.VARCHAR]
+  for (const name of ['data', 'metadata'] as const) {
+    const isText = result.fields.some((field) => field.name === name && textTypes.includes(field.dataTypeID))
+    if (isText && result.rows.some((row) => row[name] !== null))
+      throw new Error(`the column ${name} is text: select ${name}::jsonb in the query, or to_jsonb(${name}) if the text is not JSON`)
+  }
+  return result
 }
 
 /**

@@ -26,8 +26,12 @@ interface Opened {
 async function tableAt(address: string): Promise<Opened> {
   const database = new Client({ connectionString: address })
   await database.connect()
+  // With this setting, a query fails if a policy would hide rows from it.
+  await database.query('SET row_security = off')
   const table = kind === 'emmett' ? emmett : handMade
-  return { store: tableStore(database, table), source: `${database.host}:${database.port}/${database.database}/${table.name}` }
+  const withSchema = `SELECT identity FROM pg_identify_object('pg_class'::regclass, to_regclass($1), 0)`
+  const name = (await database.query<{ identity: string | null }>(withSchema, [table.name])).rows[0]?.identity ?? table.name
+  return { store: tableStore(database, table), source: `${database.host}:${database.port}/${database.database}/${name}` }
 }
 
 /** Needs @kurrent/kurrentdb-client, which is not a dependency of this example. Install it first. */

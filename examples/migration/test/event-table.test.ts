@@ -6,14 +6,27 @@ test("the table is not queried while it is locked, because the lock blocks the o
   const statements: string[] = []
   const query = (text: string): object => {
     statements.push(...text.split('; '))
-    return { rows: [] }
+    return { rows: [], fields: [] }
   }
   await Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
-  expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'SET', 'LOCK', 'COMMIT', 'SELECT', 'SELECT', 'SELECT'])
+  expect(statements.map((text) => text.split(' ')[0])).toEqual([
+    'SELECT',
+    'BEGIN',
+    'SET',
+    'LOCK',
+    'COMMIT',
+    'SELECT',
+    'SELECT',
+    'SELECT',
+    'SELECT',
+  ])
 })
 
 test.each([null, Infinity])('an event whose time is %s stops the copy with an error that gives its position', async (milliseconds) => {
-  const query = (text: string): object => ({ rows: /HAVING|OVER/.test(text) ? [] : [{ position: '7', metadata: {}, milliseconds }] })
+  const query = (text: string): object => ({
+    fields: [],
+    rows: /HAVING|IS NULL|OVER/.test(text) ? [] : [{ position: '7', metadata: {}, milliseconds }],
+  })
   const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
   await expect(reading).rejects.toThrow('the event at position 7 has no valid time')
 })

@@ -95,13 +95,54 @@ test('the original time depends on neither the date style nor the time zone', as
     `CREATE TABLE events AS SELECT 1 AS position, null AS id, 'dated-1' AS stream, 0 AS revision, 'Dated' AS type,
       '{}'::jsonb AS data, '{}'::jsonb AS metadata, '2020-02-01 12:00:00.123'::timestamp AS created_at`,
   )
-  await using client = connect({ nodes: cluster.urls })
-  await client.deleteStream('migration')
+  await forgetProgress()
   vi.stubEnv('TZ', 'America/New_York').stubEnv('PGOPTIONS', '-c DateStyle=SQL,DMY -c TimeZone=UTC+3')
   onTestFinished(() => void vi.unstubAllEnvs())
   await copy('table', database.connectionString)
   expect(await eventsOf('dated')).toMatchObject([{ metadata: { recordedAt: '2020-02-01T12:00:00.123Z' } }])
 })
+
+/** Creates the table `events` with three rows. `columns` selects `position` and `data` for the row `n`. */
+const createEvents = (columns = `n AS position, '{}'::jsonb AS data`, table = 'events'): string =>
+  `CREATE TABLE ${table} AS SELECT ${columns}, null AS id, 'odd-1' AS stream, n AS revision, 'Odd' AS type, null AS metadata,
+    now() AS created_at FROM generate_series(1, 3) AS n`
+
+test.for([
+  [`nullif(n, 2) AS position, '{}'::jsonb AS data`, 'has the position null'],
+  [`n - 2 AS position, '{}'::jsonb AS data`, 'has the position -1'],
+  [`n AS position, '{}'::text AS data`, 'select data::jsonb'],
+] as const)('a table with %s is refused, because its copy would be wrong', async ([columns, problem]) => {
+  await using database = await testDatabase()
+  await runStatement(database.connectionString, createEvents(columns))
+  await forgetProgress()
+  await expect(copy('table', database.connectionString)).rejects.toThrow(problem)
+})
+
+test('the copy fails if row-level security would hide events from it', async () => {
+  await using database = await testDatabase()
+  // Every Postgres server has the role pg_monitor. Unlike the owner of the table, that role is subject to the policy.
+  const restrict = `GRANT SELECT, UPDATE ON events TO pg_monitor; ALTER TABLE events ENABLE ROW LEVEL SECURITY;
+    CREATE POLICY few ON events USING (position <> 2)`
+  await runStatement(database.connectionString, `${createEvents()}; ${restrict}`)
+  await forgetProgress()
+  await expect(copy('table', `${database.connectionString}?options=-crole=pg_monitor`)).rejects.toThrow('row-level security')
+})
+
+test('a table of the same name in another schema counts as another source', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  await runStatement(connectionString, `CREATE SCHEMA other; ${createEvents()}; ${createEvents(undefined, 'other.events')}`)
+  await forgetProgress()
+  expect(await copy('table', connectionString)).toBe('copied 3 events\n')
+  await expect(copy('table', `${connectionString}?options=-csearch_path=other`)).rejects.toThrow(/a copy from .*public\.events has begun/)
+})
+
+/** Deletes the stream in which an earlier test's copy has saved its progress. */
+async function forgetProgress(): Promise<void> {
+  await using client = connect({ nodes: cluster.urls })
+  await client.append('migration', { type: 'Copied', data: {} }) // only an existing stream can be deleted
+  await client.deleteStream('migration')
+}
 
 async function copy(kind: string, connectionString: string): Promise<string> {
   const main = join(clone, 'examples', 'migration', 'src', 'main.ts')
