@@ -14,7 +14,7 @@ import type { ShopEvent } from './shop-event.ts'
 // retry it forever.
 const amount = Type.Integer({ minimum: 1, maximum: 2 ** 31 - 1 })
 // Names become parts of tags. A tag has at most 256 bytes, and a character takes up to four.
-const name = Type.String({ pattern: '^[^\\u0000]+$', maxLength: 60 })
+const name = Type.String({ pattern: '^[^\\u0000\\p{Surrogate}]+$', maxLength: 60 })
 // With this option, Fastify removes unknown fields from a body, so that they do not end up in an event.
 const knownFields = { additionalProperties: false }
 

@@ -58,6 +58,11 @@ it('refuses an empty order id, and a voucher that is too long for a tag', async 
   expect(await ask('PUT', '/orders/3', { ...order, voucher: 'x'.repeat(300) })).toMatchObject({ status: 400 })
 })
 
+it('refuses a voucher that is not well-formed Unicode', async () => {
+  const order = { customer: 'ada@example.com', product: 'tea', quantity: 1, voucher: '\uD800' }
+  expect(await ask('PUT', '/orders/3', order)).toMatchObject({ status: 400 })
+})
+
 it('does not store unknown fields of a request', async () => {
   await ask('PUT', '/products/salt', { cents: 50, stock: 1, junk: 1 })
   await ask('PUT', '/orders/4', { customer: 'ada@example.com', product: 'salt', quantity: 1, junk: 1 })
