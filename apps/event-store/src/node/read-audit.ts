@@ -25,16 +25,19 @@ export interface AuditPage {
  * have the same name.
  */
 const streamActions: readonly RequestedChange['action'][] = ['append', 'setMetadata', 'delete', 'tombstone']
-const changesMax = 256
+/** The search reads no further slots once it has found this many changes. */
+const changesEnough = 256
+/** A page with this many changes ends with its current slot, because a huge answer would pause the node. */
+const changesMax = 4096
 const slotsAtOnce = 256
 const milliseconds = 1_000
 
-/** Searches the log backward for the newest changes. Stops after about a second at the latest. */
+/** Searches the log backward for the newest changes. After a second, it only finishes the slots that it has begun. */
 export async function readAudit(log: Pick<OrderedLog<unknown>, 'entries' | 'status'>, { before, stream }: AuditQuery): Promise<AuditPage> {
   const deadline = performance.now() + milliseconds
   const changes: RequestedChange[] = []
   let from = Math.min(before ?? Infinity, log.status().applied + 1)
-  for (let slots = slotsAtOnce; from > 1 && changes.length < changesMax && performance.now() < deadline;) {
+  for (let slots = slotsAtOnce; from > 1 && changes.length < changesEnough && performance.now() < deadline;) {
     const first = Math.max(1, from - slots)
     const requested = await readChanges(log, first, from - 1)
     if (requested === undefined) {
@@ -45,7 +48,11 @@ export async function readAudit(log: Pick<OrderedLog<unknown>, 'entries' | 'stat
     const found = requested.filter(({ action, names }) =>
       stream === undefined ? action !== 'append' : streamActions.includes(action) && names.includes(stream),
     )
-    for (const change of found.toReversed()) changes.push(change)
+    for (const change of found.toReversed()) {
+      if (changes.length >= changesMax && change.slot < from) return { changes, from, isReclaimed: false }
+      changes.push(change)
+      from = change.slot
+    }
     from = first
   }
   return { changes, from, isReclaimed: false }

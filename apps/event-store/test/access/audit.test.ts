@@ -45,16 +45,16 @@ test('the search of the log holds one entry at a time, because an entry may have
   expect([changes.length, heldMax]).toEqual([200, 1])
 })
 
-test('the search of the log copes with full entries of appends to one stream', async () => {
+test('a page of the search is limited, and ends between two slots, even if the entries are full of appends to one stream', async () => {
   // This command appends one event to the stream "s", whatever its revision is.
   const body = Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 0x73, 0, 0, 0, 0, 1)
   const command = { version: 1, principal: '', body, blobs: [new Uint8Array(64).with(0, 1)] }
-  const entry = { kind: 'commands', commands: Array.from({ length: 1024 }, () => command) }
+  const entry = { kind: 'commands', commands: Array.from({ length: 1000 }, () => command) }
   async function* entries(first: number, last: number): AsyncGenerator<object> {
     for (let slot = first; slot <= last; slot++) yield { slot, entry }
   }
-  const { changes } = await readAudit({ entries, status: () => ({ applied: 200 }) } as never, { stream: 's' })
-  expect([changes.length, changes[0]?.slot]).toEqual([200 * 1024, 200])
+  const { changes, from } = await readAudit({ entries, status: () => ({ applied: 200 }) } as never, { stream: 's' })
+  expect([changes.length, changes[0]?.slot, changes.at(-1)?.slot, from]).toEqual([5 * 1000, 200, 196, 196])
 })
 
 test('forgetting a subject is not a change to the stream of the same name', async () => {

@@ -357,6 +357,19 @@ describe('the doctor finds', () => {
     }
   })
 
+  test('no reason to restore a backup while a node that is unchecked or has no quorum may have the keys', () => {
+    const { checkup: _, ...unchecked } = node('n3')
+    const [n1, n2] = ['n1', 'n2'].map((id) => node(id, { checkup: checkup(id, { isMissingKeys: true }) }))
+    for (const n3 of [unchecked, node('n3', unavailable)])
+      expect(found(cluster({ n1: n1!, n2: n2!, n3 }))).toEqual(expect.arrayContaining(['missingKeys n1', 'missingKeys n2']))
+  })
+
+  test('that the keys must be copied before a store is deleted, if another node lacks them', () => {
+    const n1 = node('n1', { checkup: checkup('n1', { isMissingKeys: true }) })
+    const [diverged] = diagnose(cluster({ n1, n3: node('n3', { state: 'diverged' }) }))
+    expect(commands(diverged!).join('\n')).toMatch(/cp -a \/var\/lib\/synod\/journal\/keys .*rm -rf/s)
+  })
+
   test.for(['foreign', 'wiped', 'recovering'])('no reason to discard any data while one store is foreign and another is %s', (state) => {
     const observed = cluster({ n1: node('n1', unavailable), n2: node('n2', { state: 'foreign' }), n3: node('n3', { state }) })
     expect(found(observed)).toEqual(expect.arrayContaining(['noQuorum all', 'foreignStore n2']))

@@ -57,7 +57,8 @@ function behind({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
 
 function missingKeys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const lacking = nodes.filter(({ checkup }) => checkup?.isMissingKeys)
-  const holders = nodes.filter((node) => node.state === 'serving' && node.checkup !== undefined && !lacking.includes(node))
+  // A node that was not checked, or that has no quorum, may have the keys too.
+  const holders = nodes.filter((node) => ['serving', 'catchingUp', 'unavailable'].includes(node.state) && !lacking.includes(node))
   if (lacking.length > 0 && holders.length === 0)
     return [
       {

@@ -109,6 +109,24 @@ export class Site {
 
   /** The steps that delete everything that a node has stored, and start it again. */
   empty(node: ObservedNode): readonly Step[] {
+    return [...this.#saveKeys(node), ...this.#deleteStore(node)]
+  }
+
+  /** The step that copies a node's keys for personal data. It is only needed if another node lacks the keys. */
+  #saveKeys(node: ObservedNode): readonly Step[] {
+    const journal = journalOf(node)
+    const lacking = this.#cluster.nodes.filter(({ checkup }) => checkup?.isMissingKeys)
+    if (journal === undefined || lacking.length === 0 || lacking.includes(node)) return []
+    return [
+      this.on(
+        node.id,
+        `copy the keys for personal data, because ${node.id} may be the last node that has them. Delete the copy once all nodes have the keys:`,
+        `cp -a ${quoteForShell(`${journal}/keys`)} ~/keys-of-${node.id}`,
+      ),
+    ]
+  }
+
+  #deleteStore(node: ObservedNode): readonly Step[] {
     const journal = journalOf(node)
     if (this.#data !== undefined) {
       const folders = [`${this.#data}/${node.id}/postgres`, ...(journal === undefined ? [] : [journal])]
